@@ -91,7 +91,7 @@ public class RefundsPage {
   /** What happens next, in a sentence. */
   public String next(JsonObject of) {
     if (of.getBoolean("needsOperator")) {
-      return "Needs you: nobody knows whether the provider has made it.";
+      return "Needs you: the provider cannot be asked from here, or has not said whether it made the refund.";
     }
     return switch (RefundStatus.valueOf(of.getString("status"))) {
       case PENDING ->

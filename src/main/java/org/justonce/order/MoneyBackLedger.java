@@ -8,7 +8,6 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.application.ComposedText;
@@ -125,7 +124,7 @@ class MoneyBackLedger {
         Timestamp.from(now));
   }
 
-  private List<MoneyBack> ofPayment(String provider, String providerRef) {
+  List<MoneyBack> ofPayment(String provider, String providerRef) {
     return entityManager
         .createQuery(
             "SELECT b FROM MoneyBack b WHERE b.provider = :provider AND b.providerRef IN :references",
@@ -135,36 +134,11 @@ class MoneyBackLedger {
         .getResultList();
   }
 
-  private List<MoneyBack> ofOrder(Order order) {
+  List<MoneyBack> ofOrder(Order order) {
     return entityManager
         .createQuery("SELECT b FROM MoneyBack b WHERE b.orderId = :order", MoneyBack.class)
         .setParameter("order", order.id())
         .getResultList();
-  }
-
-  /**
-   * What can be given back of the payments that have settled an order, the first ones first.
-   *
-   * @param asked the refunds of the order that were asked for here
-   */
-  List<Refundable> refundable(Order order, List<Refund> asked) {
-    List<Refundable> left = new ArrayList<>();
-    for (Payment payment : payments.settling(order.id())) {
-      String reference = payments.providersName(payment);
-      long gone =
-          ofPayment(payment.provider(), reference).stream()
-              .mapToLong(MoneyBack::missingMinor)
-              .sum();
-      long going =
-          asked.stream()
-              .filter(one -> one.isPendingOf(payment.provider(), reference))
-              .mapToLong(Refund::amountMinor)
-              .sum();
-      left.add(
-          new Refundable(
-              payment.provider(), reference, Math.max(0, payment.amountMinor() - gone - going)));
-    }
-    return left;
   }
 
   /** Writes into the order how much of its money is missing. */
@@ -253,11 +227,7 @@ class MoneyBackLedger {
    * @return whether it needs none
    */
   boolean endIfRefunded(Payment payment, Instant now) {
-    List<MoneyBack> told =
-        ofPayment(payment.provider(), payment.providerRef()).stream()
-            .filter(one -> one.currency().equals(payment.currency()))
-            .toList();
-    long refunded = sum(told, MoneyBack.Kind.REFUND);
+    long refunded = refunded(payment);
     Payment money = bookedAs(payment);
     if (money.refusalTo(ResolutionAction.REFUND).isEmpty() && refunded >= money.amountMinor()) {
       Decision decision =
@@ -265,6 +235,34 @@ class MoneyBackLedger {
       money.end(ResolutionAction.REFUND, decision, now);
     }
     return money.isResolvedBy(ResolutionAction.REFUND);
+  }
+
+  /**
+   * Money that the provider could not give back after all needs an operator again. What an operator
+   * has marked as refunded stays so: it may have gone back in another way.
+   *
+   * @return whether it waits again by this call
+   */
+  boolean reopenUnlessRefunded(Payment payment) {
+    long refunded = refunded(payment);
+    Payment money = bookedAs(payment);
+    boolean isOwed =
+        money.isResolvedBy(ResolutionAction.REFUND)
+            && money.resolvedBy().equals(BY_PROVIDER + payment.provider())
+            && refunded < money.amountMinor();
+    if (isOwed) {
+      money.reopen();
+      outcomes.fire(PaymentOutcome.UNAPPLIED);
+    }
+    return isOwed;
+  }
+
+  private long refunded(Payment payment) {
+    List<MoneyBack> told =
+        ofPayment(payment.provider(), payment.providerRef()).stream()
+            .filter(one -> one.currency().equals(payment.currency()))
+            .toList();
+    return sum(told, MoneyBack.Kind.REFUND);
   }
 
   /** The payment itself, or the one in which its money stands, as it is now. */

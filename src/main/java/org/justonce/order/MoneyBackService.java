@@ -27,7 +27,8 @@ public class MoneyBackService {
   /**
    * Takes a fact, once, however often and in which order such facts are told. The order that the
    * payment has settled counts, else the one that the provider names. When all money of an
-   * unapplied payment is refunded, that payment is resolved.
+   * unapplied payment is refunded, that payment is resolved; when such a refund fails, it waits
+   * again.
    *
    * <p>Transaction: mandatory. The order's row is locked, then the payment's; of rivals the others
    * see what the first has left.
@@ -63,6 +64,9 @@ public class MoneyBackService {
     if (!isUnapplied) {
       boolean isTooMuch = payment.filter(ledger::isOverdrawn).isPresent();
       return isTooMuch ? MoneyBackResult.OTHER_AMOUNT : result(home.isPresent());
+    }
+    if (ledger.reopenUnlessRefunded(payment.get())) {
+      return MoneyBackResult.TAKEN;
     }
     boolean isGivenBack = ledger.endIfRefunded(payment.get(), now);
     return result(fact.change() == MoneyBackFact.Change.REFUNDED && isGivenBack);

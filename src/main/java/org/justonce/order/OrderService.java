@@ -147,7 +147,7 @@ public class OrderService {
     return new PaymentResult.Refused(
         new Refusal(
             OrderProblem.PAYMENT_REFERENCE_USED,
-            "This reference is already recorded for another order, or as an unapplied payment."));
+            "This reference is already recorded for another order, as an unapplied payment, or for this order by another provider."));
   }
 
   /**

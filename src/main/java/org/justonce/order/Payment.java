@@ -190,6 +190,21 @@ public class Payment {
     resolve(action, end, decision, now);
   }
 
+  /**
+   * Lets it wait for an operator again, since the money that was sent back has not arrived.
+   *
+   * @throws IllegalStateException when it was not sent back
+   */
+  void reopen() {
+    if (status != Status.REFUNDED) {
+      throw new IllegalStateException("it is " + status);
+    }
+    status = Status.UNAPPLIED;
+    resolvedAt = null;
+    resolvedBy = null;
+    resolutionNote = null;
+  }
+
   private void resolve(ResolutionAction action, Status end, Decision decision, Instant now) {
     Optional<Refusal> refusal = refusalTo(action);
     if (refusal.isPresent()) {

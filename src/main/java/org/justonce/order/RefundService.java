@@ -28,7 +28,7 @@ import org.justonce.platform.StoredInstant;
 public class RefundService {
 
   @Inject private OrderStore orders;
-  @Inject private MoneyBackLedger ledger;
+  @Inject private Refundables refundables;
   @Inject private RefundStore refunds;
   @Inject private OrderHistory history;
   @Inject private Catalogue catalogue;
@@ -38,7 +38,8 @@ public class RefundService {
   /**
    * Records a refund that is to be made, and puts the returned pieces back into the stock. Never is
    * more given back than was paid, however many callers race: refunds that are under way and money
-   * that a customer's bank wants back count.
+   * that a customer's bank wants back count. It is taken from a payment of which exactly so much is
+   * left, else from the first that has enough.
    *
    * <p>Refused: 404 {@code order-not-found}; 409 {@code order-state-conflict} unless the order is
    * paid, {@code refund-reference-used}; 422 {@code refund-too-high}, {@code return-too-high}.
@@ -67,10 +68,15 @@ public class RefundService {
     if (refusal.isPresent()) {
       return new RefundResult.Refused(refusal.get());
     }
-    List<Refundable> left = ledger.refundable(order, before);
+    List<Refundable> left = refundables.of(order, before);
     return left.stream()
-        .filter(payment -> payment.leftMinor() >= command.amountMinor())
+        .filter(payment -> payment.leftMinor() == command.amountMinor())
         .findFirst()
+        .or(
+            () ->
+                left.stream()
+                    .filter(payment -> payment.leftMinor() >= command.amountMinor())
+                    .findFirst())
         .<RefundResult>map(
             payment -> new RefundResult.Asked(record(order, command, payment, arrival)))
         .orElseGet(() -> new RefundResult.Refused(tooHigh(order, left)));

@@ -109,6 +109,6 @@ final class PaymentProvider {
     LOG.warn("Payment provider " + settings.name() + " failed: " + cause);
     return new ProblemException(
         ProviderProblem.FAILED,
-        "The payment provider could not be reached or sent an unusable answer.");
+        "The payment provider could not be reached, refused the API key or sent an unusable answer. The server's log says which.");
   }
 }

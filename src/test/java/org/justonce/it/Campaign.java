@@ -40,6 +40,15 @@ class Campaign {
   }
 
   @Test
+  void inTheMiddleOfRefunds() throws Exception {
+    CampaignAudit audit =
+        run.onTwoServers(
+            (schedule, parts) -> schedule.killServersInRefunds(SERVER_BLOWS),
+            (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+    assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
+  }
+
+  @Test
   void onOneServerWithEverythingInside() throws Exception {
     CampaignAudit audit =
         run.onOneServer(

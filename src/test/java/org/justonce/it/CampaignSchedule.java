@@ -78,6 +78,11 @@ final class CampaignSchedule {
     strikeServers(kind::equals, blows);
   }
 
+  /** Kills the servers between the steps of refunds, together as often as told. */
+  void killServersInRefunds(int blows) {
+    strikeServers(name -> name.startsWith("kill server refund_"), blows);
+  }
+
   /**
    * Upgrades a server.
    *

@@ -38,7 +38,7 @@ abstract class MoneyBackContract {
 
   /** Each time as another delivery. */
   private String tell(String type, String reference, Settlement about) {
-    String member = type.equals("payment.refunded") ? "refundRef" : "disputeRef";
+    String member = type.startsWith("payment.refund") ? "refundRef" : "disputeRef";
     String event =
         about
             .asCallback()
@@ -50,6 +50,17 @@ abstract class MoneyBackContract {
         site.webhooks().as(about.provider()).deliver(id + "-" + deliveries, event).send();
     assertThat(answer.status()).as(answer.text()).isEqualTo(200);
     return answer.json().getString("outcome");
+  }
+
+  private String orderInParts() {
+    String body = Api.orderBody(TestArchive.sku(0), 1).strip();
+    String inParts = body.substring(0, body.length() - 1) + ",\"partialPayments\":true}";
+    return shop.post(Api.ORDERS, inParts).send().orderId();
+  }
+
+  private Answer refund(long amountMinor) {
+    return shop.post(Api.ORDERS + "/" + order + "/refunds", "{\"amountMinor\":" + amountMinor + "}")
+        .send();
   }
 
   private String balance() {
@@ -138,12 +149,48 @@ abstract class MoneyBackContract {
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
   }
 
+  /** The customer would never get the money. */
+  @Test
+  void aPaymentWhoseRefundHasFailedWaitsAgain() {
+    Settlement second = payment().withReference(id + "-2");
+    site.webhooks().deliver(id, second.asCallback()).send();
+    String status = "SELECT status FROM payment WHERE provider_ref = ?";
+    assertThat(tell("payment.refunded", "re-1", second)).isEqualTo(NOTED);
+
+    assertThat(tell("payment.refund-failed", "re-1", second)).isEqualTo(NOTED);
+    tell("payment.refunded", "re-1", second);
+    assertThat(site.rows().run(status, id + "-2")).containsExactly("UNAPPLIED");
+
+    assertThat(tell("payment.refunded", "re-2", second)).isEqualTo(NOTED);
+    tell("payment.refund-failed", "re-1", second);
+    assertThat(site.rows().run(status, id + "-2")).containsExactly("REFUNDED");
+  }
+
+  /** As after an operator has mistyped the reference of the payment. */
+  @Test
+  void whatWentBackUnderAnotherReferenceIsNotGivenBackAgain() {
+    Settlement otherName = payment().withReference(id + "-2").withAmount(30);
+    assertThat(tell("payment.refunded", "re-1", otherName)).isEqualTo(NOTED);
+    assertThat(tell("payment.refunded", "re-2", payment().withAmount(20))).isEqualTo(NOTED);
+
+    assertThat(refund(Api.PRICE - 49).summary()).isEqualTo("422 refund-too-high");
+    assertThat(refund(Api.PRICE - 50).status()).isEqualTo(201);
+  }
+
+  @Test
+  void partsCanBeRefundedOneByOneInAnyOrder() {
+    order = orderInParts();
+    shop.pay(payment().withReference(id + "-large").withAmount(60)).send();
+    shop.pay(payment().withReference(id + "-small").withAmount(40)).send();
+
+    assertThat(refund(40).text()).contains(id + "-small");
+    assertThat(refund(60).text()).contains(id + "-large");
+  }
+
   /** Somebody would give it back once more. */
   @Test
   void aPartThatWasRefundedIsNotReleasedToBeRefunded() {
-    String body = Api.orderBody(TestArchive.sku(0), 1).strip();
-    String inParts = body.substring(0, body.length() - 1) + ",\"partialPayments\":true}";
-    order = shop.post(Api.ORDERS, inParts).send().orderId();
+    order = orderInParts();
     shop.pay(payment().withReference(id + "-3").withAmount(40)).send();
     shop.pay(payment().withReference(id + "-4").withAmount(30)).send();
     Settlement part = payment().withReference(id + "-3");
@@ -266,9 +313,7 @@ abstract class MoneyBackContract {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aRefundFindsThePaymentThatAnOperatorHasBookedAnew(boolean isCancelled) {
-    String body = Api.orderBody(TestArchive.sku(0), 1).strip();
-    String inParts = body.substring(0, body.length() - 1) + ",\"partialPayments\":true}";
-    order = shop.post(Api.ORDERS, inParts).send().orderId();
+    order = orderInParts();
     shop.pay(payment().withReference(id + "-7").withAmount(40)).send();
     Settlement second = payment().withReference(id + "-7").withProvider("other-pay").withAmount(30);
     site.webhooks().as("other-pay").deliver(id, second.asCallback()).send();
