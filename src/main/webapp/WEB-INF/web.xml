@@ -192,6 +192,8 @@
     <res-ref-name>jdbc/justonce</res-ref-name>
     <res-type>javax.sql.DataSource</res-type>
     <res-auth>Container</res-auth>
+    <!-- for what works without JPA: a shared connection would stay with a request until a slow client has its answer -->
+    <res-sharing-scope>Unshareable</res-sharing-scope>
   </resource-ref>
   <resource-ref>
     <res-ref-name>jms/justonce</res-ref-name>

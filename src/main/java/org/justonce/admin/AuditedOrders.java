@@ -34,7 +34,7 @@ public class AuditedOrders {
       log.record(
           command.decision().operator(),
           AuditAction.ORDER_MARKED_PAID,
-          applied.order().id(),
+          applied.order().orElseThrow().id(),
           command.decision().note());
     }
     return result;

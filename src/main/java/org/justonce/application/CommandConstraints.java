@@ -2,6 +2,8 @@ package org.justonce.application;
 
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.MessageInterpolator;
+import jakarta.validation.Path;
+import jakarta.validation.TraversableResolver;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
 import jakarta.validation.constraints.Max;
@@ -9,6 +11,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.lang.annotation.Annotation;
+import java.lang.annotation.ElementType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +30,7 @@ final class CommandConstraints {
           .configure()
           .ignoreXmlConfiguration()
           .messageInterpolator(new Verbatim())
+          .traversableResolver(new Everything())
           .buildValidatorFactory()
           .getValidator();
 
@@ -42,6 +46,22 @@ final class CommandConstraints {
     @Override
     public String interpolate(String template, Context context, Locale locale) {
       return template;
+    }
+  }
+
+  /** No command is an entity; by default JPA is asked for each member whether it is loaded. */
+  private static final class Everything implements TraversableResolver {
+
+    @Override
+    public boolean isReachable(
+        Object owner, Path.Node member, Class<?> root, Path path, ElementType kind) {
+      return true;
+    }
+
+    @Override
+    public boolean isCascadable(
+        Object owner, Path.Node member, Class<?> root, Path path, ElementType kind) {
+      return true;
     }
   }
 

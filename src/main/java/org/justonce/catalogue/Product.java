@@ -4,7 +4,11 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StoredInstant;
 
 /**
  * Something that can be ordered, its price, and how many pieces are neither reserved nor sold.
@@ -14,6 +18,14 @@ import java.time.Instant;
 @Entity
 @Table(name = "product")
 public class Product {
+
+  /** Finds a copy of one by its sku, of which JPA knows nothing. */
+  static final SqlQuery<Product> BY_SKU =
+      new SqlQuery<>(
+          """
+          SELECT sku, currency, price_minor, available, name, moved, withdrawn_at
+          FROM product WHERE sku = ?""",
+          Product::new);
 
   @Id private String sku;
 
@@ -41,6 +53,13 @@ public class Product {
     this.currency = currency;
     this.priceMinor = priceMinor;
     this.available = available;
+  }
+
+  private Product(ResultSet row) throws SQLException {
+    this(row.getString(1), row.getString(2), row.getLong(3), row.getInt(4));
+    name = row.getString(5);
+    moved = row.getLong(6);
+    withdrawnAt = StoredInstant.of(row.getTimestamp(7));
   }
 
   /** Whether so many pieces can be reserved. */

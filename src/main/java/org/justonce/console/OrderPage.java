@@ -193,7 +193,7 @@ public class OrderPage {
       }
       ConsolePage.done(
           result instanceof PaymentResult.Applied applied
-              ? paid(applied.order())
+              ? paid(applied.order().orElseThrow())
               : "This payment had already paid the order. Nothing was changed.");
       return "/admin/order.xhtml?faces-redirect=true&id=" + id;
     } catch (ProblemException e) {

@@ -48,6 +48,8 @@ class RecentAnswers {
     answers =
         Caffeine.newBuilder()
             .ticker(clock)
+            // to wake another thread for each entry costs more than the cache's own work
+            .executor(Runnable::run)
             .maximumWeight(maxBytes)
             .weigher(RecentAnswers::bytes)
             .expireAfter(Expiry.writing((RecordId key, RecentAnswer answer) -> life(answer)))

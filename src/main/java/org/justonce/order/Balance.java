@@ -2,6 +2,8 @@ package org.justonce.order;
 
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 
 /**
@@ -41,6 +43,16 @@ public class Balance {
     this.currency = currency;
     this.totalMinor = total(lines, details.adjustments());
     this.partialPayments = details.partialPayments() ? 1 : 0;
+  }
+
+  /** As the row of its order has it. */
+  Balance(ResultSet row) throws SQLException {
+    currency = row.getString("currency");
+    totalMinor = row.getLong("total_minor");
+    partialPayments = row.getInt("partial_payments");
+    paidMinor = row.getObject("paid_minor", Long.class);
+    refundedMinor = row.getLong("refunded_minor");
+    disputedMinor = row.getLong("disputed_minor");
   }
 
   private static long total(List<OrderLine> lines, List<Adjustment> adjustments) {

@@ -17,6 +17,11 @@ public enum Door {
     this.keepsRefused = keepsRefused;
   }
 
+  /** Whether the answer to a payment shows its order. */
+  boolean showsOrder() {
+    return this == API || this == OPERATOR;
+  }
+
   /** Whether a refused fact is recorded as an unapplied payment. */
   boolean keepsRefused() {
     return keepsRefused;

@@ -8,8 +8,10 @@ import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
+import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Objects;
+import org.justonce.platform.SqlChange;
 
 /** Something that happened to an order after it was placed. Written once. */
 @Entity
@@ -109,6 +111,30 @@ public class HistoryEntry {
   HistoryEntry withNote(String itsNote) {
     note = itsNote;
     return this;
+  }
+
+  /** The statement that inserts one with a door and an outcome, as JPA would. */
+  SqlChange insert() {
+    return SqlChange.of(
+        """
+        INSERT INTO order_history
+          (order_id, id, occurred_at, type, door, outcome, reason, provider, provider_ref,
+           amount_minor, currency, delivery_id, actor, note)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
+        orderId,
+        id,
+        Timestamp.from(occurredAt),
+        type.name(),
+        door.name(),
+        outcome.name(),
+        reason,
+        provider,
+        providerRef,
+        amountMinor,
+        currency,
+        deliveryId,
+        actor,
+        note);
   }
 
   String id() {

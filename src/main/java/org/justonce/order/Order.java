@@ -17,6 +17,8 @@ import jakarta.persistence.OneToMany;
 import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.io.StringReader;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,8 +74,9 @@ public class Order {
   /** JSON; null for none. */
   private String adjustments;
 
+  /** Without an initial value: EclipseLink would take it for loaded, and read it with each lock. */
   @OneToMany(mappedBy = "order", cascade = CascadeType.PERSIST)
-  private List<OrderLine> lines = new ArrayList<>();
+  private List<OrderLine> lines;
 
   /** For JPA. */
   protected Order() {}
@@ -104,6 +107,21 @@ public class Order {
     this.status = OrderStatus.INVENTORY_RESERVED;
     this.createdAt = createdAt;
     this.expiresAt = expiresAt;
+  }
+
+  /** A copy of its row, without its lines, of which JPA knows nothing. */
+  Order(ResultSet row) throws SQLException {
+    id = row.getString("id");
+    tenant = row.getString("tenant");
+    status = OrderStatus.valueOf(row.getString("status"));
+    balance = new Balance(row);
+    lastSequence = row.getInt("last_sequence");
+    version = row.getInt("version");
+    createdAt = row.getTimestamp("created_at").toInstant();
+    expiresAt = row.getTimestamp("expires_at").toInstant();
+    reference = row.getString("reference");
+    metadata = row.getString("metadata");
+    adjustments = row.getString("adjustments");
   }
 
   /** The statements that insert a new order with its lines, as JPA would. */

@@ -48,7 +48,9 @@ public record OrderDetails(
                 .toList(),
             instant(document, "expiresAt"),
             document.optionalTruth("partialPayments"));
-    document.check(details);
+    if (!details.equals(NONE)) {
+      document.check(details);
+    }
     return details;
   }
 

@@ -1,17 +1,18 @@
 package org.justonce.order;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.Optional;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.SqlChange;
 
 /**
  * Writes the trail of an order: one insert for each thing that happens, in the transaction in which
  * it happens. That an order was placed stands in the order itself.
  */
-@ApplicationScoped
+@NodeSingleton
 class OrderHistory {
 
   @PersistenceContext(unitName = "justonce")
@@ -32,6 +33,14 @@ class OrderHistory {
       Instant now) {
     entityManager.persist(
         attempt(orderId, arrival, now).withFact(fact).withOutcome(outcome, reason));
+  }
+
+  /** The statement that notes a fact as applied, for a caller that runs it together with others. */
+  SqlChange applying(String orderId, PaymentFact fact, Arrival arrival, Instant now) {
+    return attempt(orderId, arrival, now)
+        .withFact(fact)
+        .withOutcome(AttemptOutcome.APPLIED, null)
+        .insert();
   }
 
   /** An attempt of which nothing but the provider is known for sure. */

@@ -1,6 +1,5 @@
 package org.justonce.order;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +15,7 @@ import org.justonce.catalogue.Product;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemType;
 import org.justonce.platform.StoredInstant;
 
@@ -26,7 +26,7 @@ import org.justonce.platform.StoredInstant;
  * reference tells. The products are locked before the reference is looked up, so of equal orders at
  * once one is placed, and the others find it.
  */
-@ApplicationScoped
+@NodeSingleton
 class OrderPlacement {
 
   /** What comes of a command. */

@@ -1,7 +1,7 @@
 package org.justonce.order;
 
 import jakarta.annotation.security.RolesAllowed;
-import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
@@ -34,13 +34,14 @@ import org.justonce.security.Roles;
 /** Orders of the caller's tenant: place, read, list, cancel. */
 @Path("/v1/orders")
 @Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
+@ApplicationScoped
 @OfOrder
 @RolesAllowed(Roles.ORDERS)
 public class OrderResource {
 
   @Inject private OrderService orders;
   @Inject private OrderQueries queries;
+  @Inject private CommittedOrders committed;
 
   @Context private HttpServletRequest request;
 
@@ -77,7 +78,7 @@ public class OrderResource {
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id, @Context Request conditions) {
-    return queries
+    return committed
         .find(CallerTenant.require(request), id)
         .map(order -> unlessKnown(order, conditions))
         .orElseGet(() -> Refusals.orderNotFound(id));

@@ -13,7 +13,6 @@ import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
 import org.justonce.platform.Database;
 import org.justonce.platform.Outcome;
-import org.justonce.platform.ProblemType;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
@@ -30,6 +29,7 @@ public class OrderService {
 
   @Inject private OrderStore orders;
   @Inject private OrderPlacement placement;
+  @Inject private OrderSettlement settlement;
   @Inject private Inventory inventory;
   @Inject private PaymentLedger payments;
   @Inject private MoneyBackLedger moneyBack;
@@ -88,66 +88,10 @@ public class OrderService {
     Instant now = StoredInstant.now();
     PaymentResult result =
         order
-            .map(found -> settle(found, fact, arrival.door(), now))
-            .orElseGet(() -> new PaymentResult.Refused(Refusal.orderNotFound(fact.orderId())));
-    PaymentResult kept = keep(result, fact, order.orElse(null), arrival, now);
-    order.ifPresent(found -> history.attempted(found.id(), fact, arrival, kept, now));
-    outcomes.fire(PaymentOutcome.of(kept, arrival.door()));
-    return kept;
-  }
-
-  /** A fact that is recorded already is not recorded again, and that is why it is refused. */
-  private PaymentResult keep(
-      PaymentResult result, PaymentFact fact, Order order, Arrival arrival, Instant now) {
-    boolean isToBeKept = result instanceof PaymentResult.Refused && arrival.door().keepsRefused();
-    if (!isToBeKept) {
-      return result;
-    }
-    ProblemType reason = ((PaymentResult.Refused) result).refusal().problem();
-    if (!payments.recordUnapplied(fact, arrival, now, reason)) {
-      return referenceUsed();
-    }
-    moneyBack.leave(order, payments.find(fact).orElseThrow(), now);
+            .map(found -> settlement.settle(found, fact, arrival, now))
+            .orElseGet(() -> settlement.refuse(fact, arrival, now));
+    outcomes.fire(PaymentOutcome.of(result, arrival.door()));
     return result;
-  }
-
-  private PaymentResult settle(Order order, PaymentFact fact, Door door, Instant now) {
-    Optional<Payment> known = payments.find(fact);
-    if (known.isPresent()) {
-      return repeat(order, known.get(), fact, door);
-    }
-    Optional<Refusal> refusal = order.refusalToPay(fact);
-    if (refusal.isPresent()) {
-      return new PaymentResult.Refused(refusal.get());
-    }
-    if (!payments.recordApplied(fact, door, now)) {
-      return referenceUsed();
-    }
-    orders.settle(order, fact, now);
-    Payment payment = payments.find(fact).orElseThrow();
-    moneyBack.join(order, payment, now);
-    orders.flush();
-    return new PaymentResult.Applied(OrderView.of(order, payment));
-  }
-
-  private static PaymentResult repeat(Order order, Payment known, PaymentFact fact, Door door) {
-    if (!known.isAppliedTo(order)) {
-      return referenceUsed();
-    }
-    OrderView paid = OrderView.of(order, known);
-    if (known.hasAmountOf(fact)) {
-      return new PaymentResult.AlreadyPaid(paid, Optional.empty());
-    }
-    return door.keepsRefused()
-        ? new PaymentResult.AlreadyPaid(paid, Optional.of(order.amountMismatch()))
-        : new PaymentResult.Refused(order.amountMismatch());
-  }
-
-  private static PaymentResult referenceUsed() {
-    return new PaymentResult.Refused(
-        new Refusal(
-            OrderProblem.PAYMENT_REFERENCE_USED,
-            "This reference is already recorded for another order, as an unapplied payment, or for this order by another provider."));
   }
 
   /**
@@ -302,5 +246,6 @@ public class OrderService {
     List<OrderLine> lines = order.lines();
     Map<String, Product> products = inventory.lock(lines.stream().map(OrderLine::sku).toList());
     lines.forEach(line -> products.get(line.sku()).release(line.quantity()));
+    orders.write(inventory.writing(products.values()));
   }
 }

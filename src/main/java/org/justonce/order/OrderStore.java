@@ -2,7 +2,6 @@ package org.justonce.order;
 
 import static org.justonce.platform.SharedJson.JSON;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.persistence.EntityManager;
@@ -16,13 +15,14 @@ import org.justonce.messaging.Outbox;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 
 /**
  * The order rows, and the events that tell of them. All methods join the caller's transaction. The
  * log names the order that was asked for or added last.
  */
-@ApplicationScoped
+@NodeSingleton
 class OrderStore {
 
   /** Of statements: an order of three products needs as many. */
@@ -45,7 +45,8 @@ class OrderStore {
         .filter(order -> tenant == null || order.belongsTo(tenant));
   }
 
-  private static Optional<String> known(String orderId) {
+  /** The id as it is stored; empty when no order can have it. */
+  static Optional<String> known(String orderId) {
     Optional<String> id =
         Optional.ofNullable(orderId)
             .map(Identifiers::inSmallLetters)
@@ -105,6 +106,11 @@ class OrderStore {
     List<SqlChange> all = new ArrayList<>(stock);
     all.addAll(order.inserts());
     all.addAll(events);
+    write(all);
+  }
+
+  /** Runs the statements in their order, in few round trips. */
+  void write(List<SqlChange> all) {
     for (int from = 0; from < all.size(); from += MOST_TOGETHER) {
       database.executeTogether(all.subList(from, Math.min(from + MOST_TOGETHER, all.size())));
     }
@@ -126,7 +132,7 @@ class OrderStore {
             .add("disputedMinor", order.balance().disputedMinor()));
   }
 
-  /** The statement that appends an event to those of a new order. */
+  /** The statement that appends an event to those of an order. */
   SqlChange telling(Order order, String type, Instant occurredAt) {
     return outbox.appending(
         order.id(), order.nextSequence(), type, occurredAt, data(order).build());
@@ -154,10 +160,15 @@ class OrderStore {
    * it is paid by that.
    */
   void settle(Order order, PaymentFact fact, Instant now) {
+    write(settling(order, fact, now));
+  }
+
+  /** As {@link #settle}; the caller runs the statements that tell of it. */
+  List<SqlChange> settling(Order order, PaymentFact fact, Instant now) {
     order.markPaid(fact);
-    if (order.status() == OrderStatus.PAID) {
-      tell(order, "order.paid", now);
-    }
+    return order.status() == OrderStatus.PAID
+        ? List.of(telling(order, "order.paid", now))
+        : List.of();
   }
 
   /** Settles the order, which the caller has locked and which waits, by whatever amount. */

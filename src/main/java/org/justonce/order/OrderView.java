@@ -5,6 +5,7 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
+import java.util.List;
 import org.justonce.application.ListCursor;
 import org.justonce.application.NullableText;
 
@@ -22,8 +23,13 @@ public record OrderView(
 
   /** The order with its payment, or null. */
   static OrderView of(Order order, Payment payment) {
+    return of(order, order.lines(), paymentOf(order, payment));
+  }
+
+  /** Of an order whose lines and payment were read apart from it. */
+  static OrderView of(Order order, List<OrderLine> itsLines, JsonValue payment) {
     var lines = JSON.createArrayBuilder();
-    for (OrderLine line : order.lines()) {
+    for (OrderLine line : itsLines) {
       lines.add(
           JSON.createObjectBuilder()
               .add("sku", line.sku())
@@ -37,7 +43,7 @@ public record OrderView(
             .add("currency", order.currency())
             .add("totalMinor", order.totalMinor())
             .add("lines", lines)
-            .add("payment", paymentOf(order, payment))
+            .add("payment", payment)
             .add("createdAt", order.createdAt().toString())
             .add("expiresAt", order.expiresAt().toString())
             .add("reference", NullableText.of(order.reference()))

@@ -20,7 +20,7 @@ public final class PaidAnswer {
     return result.map(
         applied ->
             Response.status(Response.Status.CREATED)
-                .entity(paid(json.apply(applied.order()), false))
+                .entity(paid(json.apply(applied.order().orElseThrow()), false))
                 .build(),
         already -> Response.ok(paid(json.apply(already.order()), true)).build(),
         refused -> Refusals.toResponse(refused.refusal()));

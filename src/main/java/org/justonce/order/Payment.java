@@ -10,9 +10,12 @@ import jakarta.persistence.Id;
 import jakarta.persistence.JoinColumn;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.Table;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 import org.justonce.application.ComposedText;
+import org.justonce.platform.StoredInstant;
 
 /**
  * One settled fact: applied to one order, or unapplied with its reason until it is resolved: by an
@@ -83,6 +86,31 @@ public class Payment {
 
   /** For JPA. */
   protected Payment() {}
+
+  /** One that has just been applied to the order of its fact. */
+  Payment(String id, PaymentFact fact, Door door, Instant recordedAt) {
+    this.id = id;
+    this.provider = fact.provider();
+    this.providerRef = fact.providerRef();
+    this.status = Status.APPLIED;
+    this.orderId = fact.orderId();
+    this.claimedOrderId = fact.orderId();
+    this.amountMinor = fact.amountMinor();
+    this.currency = fact.currency();
+    this.door = door;
+    this.recordedAt = recordedAt;
+  }
+
+  /** As much of an applied one as its order shows; JPA knows nothing of it. */
+  Payment(ResultSet row) throws SQLException {
+    id = row.getString("id");
+    provider = row.getString("provider");
+    providerRef = row.getString("provider_ref");
+    amountMinor = row.getLong("amount_minor");
+    currency = row.getString("currency");
+    recordedAt = row.getTimestamp("recorded_at").toInstant();
+    resolvedAt = StoredInstant.of(row.getTimestamp("resolved_at"));
+  }
 
   boolean isAppliedTo(Order order) {
     return status == Status.APPLIED && order.id().equals(orderId);

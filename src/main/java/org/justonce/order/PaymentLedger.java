@@ -231,33 +231,47 @@ class PaymentLedger {
    * @return whether this call recorded it
    */
   boolean recordApplied(PaymentFact fact, Door door, Instant now) {
-    return insert(fact, fact.orderId(), null, door, null, now);
+    return recordNew(fact, door, now).isPresent();
+  }
+
+  /**
+   * As {@link #recordApplied}; gives a copy of what it has recorded, of which JPA knows nothing.
+   */
+  Optional<Payment> recordNew(PaymentFact fact, Door door, Instant now) {
+    return insert(fact, fact.orderId(), null, door, null, now)
+        .map(id -> new Payment(id, fact, door, now));
   }
 
   /** Records the fact as unapplied, unless it is recorded already. */
   boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, ProblemType reason) {
-    // the unique index takes other forms of Unicode, which earlier releases stored, for others
-    return find(fact).isEmpty()
-        && insert(fact, null, reason.code(), arrival.door(), arrival.rawEvent(), now);
+    return insert(fact, null, reason.code(), arrival.door(), arrival.rawEvent(), now).isPresent();
   }
 
-  private boolean insert(
+  /** The id of the new row; empty when the fact is recorded already. */
+  private Optional<String> insert(
       PaymentFact fact, String orderId, String reason, Door door, String rawEvent, Instant now) {
+    // the unique index takes other forms of Unicode, which earlier releases stored, for others
+    if (ComposedText.stored(fact.providerRef()).size() > 1 && find(fact).isPresent()) {
+      return Optional.empty();
+    }
     Payment.Status status = orderId == null ? Payment.Status.UNAPPLIED : Payment.Status.APPLIED;
-    return database.insertIfAbsent(
-        INSERT,
-        Identifiers.next(),
-        fact.provider(),
-        fact.providerRef(),
-        status.name(),
-        orderId,
-        fact.orderId(),
-        fact.amountMinor(),
-        fact.currency(),
-        reason,
-        door.name(),
-        rawEvent,
-        Timestamp.from(now));
+    String id = Identifiers.next();
+    boolean isNew =
+        database.insertIfAbsent(
+            INSERT,
+            id,
+            fact.provider(),
+            fact.providerRef(),
+            status.name(),
+            orderId,
+            fact.orderId(),
+            fact.amountMinor(),
+            fact.currency(),
+            reason,
+            door.name(),
+            rawEvent,
+            Timestamp.from(now));
+    return isNew ? Optional.of(id) : Optional.empty();
   }
 
   /**

@@ -12,8 +12,12 @@ public sealed interface PaymentResult {
       Function<? super AlreadyPaid, ? extends T> alreadyPaid,
       Function<? super Refused, ? extends T> refused);
 
-  /** The fact settled the order, now. */
-  record Applied(OrderView order) implements PaymentResult {
+  /**
+   * The fact settled the order, now.
+   *
+   * @param order empty for callbacks and messages, whose senders are not shown it
+   */
+  record Applied(Optional<OrderView> order) implements PaymentResult {
 
     @Override
     public <T> T map(

@@ -142,6 +142,18 @@ public class Database {
         });
   }
 
+  /**
+   * Reads rows and locks them until the transaction ends. A rival that holds one is waited for.
+   *
+   * <p>Transaction: mandatory. It does not see what JPA has not written yet.
+   *
+   * @throws PersistenceException when the database fails, a lock timeout included
+   */
+  public <T> List<T> lock(SqlQuery<T> query, Object... values) {
+    SqlQuery<T> locking = new SqlQuery<>(query.sql() + dialect().locking(), query.reader());
+    return run(connection -> locking.on(connection, values));
+  }
+
   /** SQL for the database's wall clock. Transaction: mandatory. */
   public String now() {
     return dialect().now();

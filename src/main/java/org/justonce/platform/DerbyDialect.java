@@ -66,6 +66,12 @@ class DerbyDialect extends SqlDialect {
     return " WITH UR";
   }
 
+  /** Without the isolation a lock would end with the query. */
+  @Override
+  String locking() {
+    return " FOR UPDATE WITH RS";
+  }
+
   @Override
   String ofOneMoment() {
     return " WITH RR";

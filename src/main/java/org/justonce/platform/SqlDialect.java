@@ -85,6 +85,11 @@ public abstract class SqlDialect {
   /** SQL for the end of a query that waits for no lock. */
   abstract String withoutWaiting();
 
+  /** SQL for the end of a query that locks its rows until the transaction ends. */
+  String locking() {
+    return " FOR UPDATE";
+  }
+
   /** As {@link Database#ofOneMoment}. */
   abstract String ofOneMoment();
 

@@ -1,5 +1,6 @@
 package org.justonce.platform;
 
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +18,11 @@ public final class StoredInstant {
   private static volatile Duration correction = Duration.ZERO;
 
   private StoredInstant() {}
+
+  /** The instant of a column; null for NULL. */
+  public static Instant of(Timestamp column) {
+    return column == null ? null : column.toInstant();
+  }
 
   /**
    * Now, by this node's clock, in whole microseconds, so that it reads back as it was. A clock that

@@ -3,6 +3,7 @@ package org.justonce.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.json.JsonObject;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -175,6 +176,31 @@ abstract class MoneyBackContract {
 
     assertThat(refund(Api.PRICE - 49).summary()).isEqualTo("422 refund-too-high");
     assertThat(refund(Api.PRICE - 50).status()).isEqualTo(201);
+  }
+
+  /** Shops read it by statements of its own, lists by JPA. */
+  @Test
+  void anOrderIsTheSameByItselfAndInAList() {
+    order =
+        shop.post(
+                Api.ORDERS,
+                """
+                {"currency":"EUR","lines":[{"sku":"%s","quantity":2},{"sku":"%s","quantity":1}],
+                 "reference":"%s","metadata":{"cart":"c-1"},"partialPayments":true,
+                 "adjustments":[{"label":"Postage","amountMinor":7}]}"""
+                    .formatted(TestArchive.sku(97), TestArchive.sku(0), id))
+            .send()
+            .orderId();
+    for (long part : List.of(3L * Api.PRICE, 7L)) {
+      Settlement paid = payment().withReference(id + "-" + part).withAmount(part);
+      assertThat(shop.pay(paid).send().status()).isEqualTo(201);
+      tell("payment.refunded", "re-" + part, paid.withAmount(2));
+      tell("payment.disputed", "dp-" + part, paid.withAmount(3));
+
+      assertThat(shop.get(Api.ORDERS + "?reference=" + id).send().json().getJsonArray("items"))
+          .containsExactly(shop.get(Api.ORDERS + "/" + order).send().json());
+    }
+    assertThat(balance()).isEqualTo("PAID refunded 4 disputed 6");
   }
 
   @Test

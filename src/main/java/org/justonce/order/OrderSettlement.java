@@ -1,0 +1,94 @@
+package org.justonce.order;
+
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.ProblemType;
+import org.justonce.platform.SqlChange;
+
+/**
+ * What a payment fact does to its order. All methods join the transaction of {@link
+ * OrderService#markPaid}, which has locked the order.
+ */
+@NodeSingleton
+class OrderSettlement {
+
+  @Inject private OrderStore orders;
+  @Inject private PaymentLedger payments;
+  @Inject private MoneyBackLedger moneyBack;
+  @Inject private OrderHistory history;
+
+  /** The insert of the payment decides whether the fact is new; only otherwise is it looked for. */
+  PaymentResult settle(Order order, PaymentFact fact, Arrival arrival, Instant now) {
+    Optional<Refusal> refusal = order.refusalToPay(fact);
+    Optional<Payment> recorded =
+        refusal.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
+    if (recorded.isPresent()) {
+      return apply(order, fact, recorded.get(), arrival, now);
+    }
+    PaymentResult result =
+        payments
+            .find(fact)
+            .map(known -> repeat(order, known, fact, arrival.door()))
+            .or(() -> refusal.map(PaymentResult.Refused::new))
+            .orElseGet(OrderSettlement::referenceUsed);
+    PaymentResult kept = keep(result, fact, order, arrival, now);
+    history.attempted(order.id(), fact, arrival, kept, now);
+    return kept;
+  }
+
+  /** Of a fact whose order does not exist. */
+  PaymentResult refuse(PaymentFact fact, Arrival arrival, Instant now) {
+    return keep(
+        new PaymentResult.Refused(Refusal.orderNotFound(fact.orderId())), fact, null, arrival, now);
+  }
+
+  private PaymentResult apply(
+      Order order, PaymentFact fact, Payment payment, Arrival arrival, Instant now) {
+    List<SqlChange> trail = new ArrayList<>(orders.settling(order, fact, now));
+    moneyBack.join(order, payment, now);
+    trail.add(history.applying(order.id(), fact, arrival, now));
+    orders.flush();
+    orders.write(trail);
+    return new PaymentResult.Applied(
+        arrival.door().showsOrder() ? Optional.of(OrderView.of(order, payment)) : Optional.empty());
+  }
+
+  /** A fact that is recorded already is not recorded again, and that is why it is refused. */
+  private PaymentResult keep(
+      PaymentResult result, PaymentFact fact, Order order, Arrival arrival, Instant now) {
+    boolean isToBeKept = result instanceof PaymentResult.Refused && arrival.door().keepsRefused();
+    if (!isToBeKept) {
+      return result;
+    }
+    ProblemType reason = ((PaymentResult.Refused) result).refusal().problem();
+    if (!payments.recordUnapplied(fact, arrival, now, reason)) {
+      return referenceUsed();
+    }
+    moneyBack.leave(order, payments.find(fact).orElseThrow(), now);
+    return result;
+  }
+
+  private static PaymentResult repeat(Order order, Payment known, PaymentFact fact, Door door) {
+    if (!known.isAppliedTo(order)) {
+      return referenceUsed();
+    }
+    OrderView paid = OrderView.of(order, known);
+    if (known.hasAmountOf(fact)) {
+      return new PaymentResult.AlreadyPaid(paid, Optional.empty());
+    }
+    return door.keepsRefused()
+        ? new PaymentResult.AlreadyPaid(paid, Optional.of(order.amountMismatch()))
+        : new PaymentResult.Refused(order.amountMismatch());
+  }
+
+  private static PaymentResult referenceUsed() {
+    return new PaymentResult.Refused(
+        new Refusal(
+            OrderProblem.PAYMENT_REFERENCE_USED,
+            "This reference is already recorded for another order, as an unapplied payment, or for this order by another provider."));
+  }
+}
