@@ -36,4 +36,11 @@
     <connectionManager maxPoolSize="16" connectionTimeout="5s" agedTimeout="1m"/>
     <properties.artemis/>
   </jmsConnectionFactory>
+
+  <!-- for events that are sent together. Never without the window: the client would confirm what the broker does not have -->
+  <variable name="justonce.outbox.async-factory" defaultValue="jms/justonce-events"/>
+  <jmsConnectionFactory jndiName="jms/justonce-events">
+    <connectionManager maxPoolSize="2" connectionTimeout="5s" agedTimeout="1m" enableSharingForDirectLookups="false"/>
+    <properties.artemis ConfirmationWindowSize="1048576"/>
+  </jmsConnectionFactory>
 </server>

@@ -9,40 +9,42 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 
 /**
  * Sends events to a topic, those of one stream in their order, several streams at a time.
  *
- * <p>Each event is sent by itself, persistently and outside any transaction: inside one, a
- * duplicate that the broker recognises would take the whole batch with it.
+ * <p>Each event is sent persistently and outside any transaction: inside one, a duplicate that the
+ * broker recognises would take the whole batch with it.
  */
 final class EventSender {
 
   private final ConnectionFactory broker;
-  private final String topic;
-  private final String duplicateIdProperty;
+  private final EventTopic topic;
+  private final Optional<EventBurst> burst;
   private final int senders;
   private final ExecutorService threads;
 
   /**
-   * @param duplicateIdProperty in which the broker looks for what it has taken before
+   * @param burst is tried first for several streams; empty where the broker has no such way
    * @param senders streams that are sent at once, above 0
    * @param threads at least as many
    */
   EventSender(
       ConnectionFactory broker,
-      String topic,
-      String duplicateIdProperty,
+      EventTopic topic,
+      Optional<EventBurst> burst,
       int senders,
       ExecutorService threads) {
     this.broker = broker;
     this.topic = topic;
-    this.duplicateIdProperty = duplicateIdProperty;
+    this.burst = burst;
     this.senders = senders;
     this.threads = threads;
   }
@@ -73,7 +75,7 @@ final class EventSender {
    */
   void ask() {
     try (JMSContext jms = broker.createContext()) {
-      jms.createTopic(topic);
+      jms.createTopic(topic.name());
     }
   }
 
@@ -86,8 +88,12 @@ final class EventSender {
    * @param deadline by {@link System#nanoTime()}
    */
   Result send(List<List<WaitingEvent>> streams, long deadline) throws InterruptedException {
-    Run run = new Run(new ConcurrentLinkedQueue<>(streams), deadline);
-    int atOnce = Math.min(senders, streams.size());
+    List<WaitingEvent> confirmed =
+        burst.isPresent() && streams.size() > 1 ? burst.get().send(streams, deadline) : List.of();
+    List<List<WaitingEvent>> rest = without(confirmed, streams);
+    Run run = new Run(new ConcurrentLinkedQueue<>(rest), deadline);
+    run.sent.addAll(confirmed);
+    int atOnce = Math.min(senders, rest.size());
     if (atOnce == 1) {
       run.call();
     } else {
@@ -96,6 +102,15 @@ final class EventSender {
       }
     }
     return run.result();
+  }
+
+  private static List<List<WaitingEvent>> without(
+      List<WaitingEvent> sent, List<List<WaitingEvent>> streams) {
+    Set<String> ids = sent.stream().map(WaitingEvent::id).collect(Collectors.toSet());
+    return streams.stream()
+        .map(stream -> stream.stream().dropWhile(event -> ids.contains(event.id())).toList())
+        .filter(stream -> !stream.isEmpty())
+        .toList();
   }
 
   private static void await(Future<Void> done) throws InterruptedException {
@@ -143,7 +158,7 @@ final class EventSender {
       Refusal unsure = last;
       WaitingEvent current = null;
       try (JMSContext jms = broker.createContext()) {
-        Topic to = jms.createTopic(topic);
+        Topic to = jms.createTopic(topic.name());
         JMSProducer producer = jms.createProducer();
         if (unsure != null) {
           refused.add(unsure);
@@ -156,7 +171,7 @@ final class EventSender {
               break;
             }
             current = event;
-            send(jms, producer, to, event);
+            topic.send(jms, producer, to, event);
             sent.add(event);
           }
           current = null;
@@ -172,16 +187,6 @@ final class EventSender {
         }
         return null;
       }
-    }
-
-    private void send(JMSContext jms, JMSProducer producer, Topic to, WaitingEvent event) {
-      producer
-          .clearProperties()
-          .setProperty("id", event.id())
-          .setProperty("type", event.type())
-          .setProperty(duplicateIdProperty, event.id());
-      event.trace().ifPresent(trace -> trace.passTo(producer::setProperty));
-      producer.send(to, jms.createTextMessage(event.payload()));
     }
 
     Result result() {

@@ -11,7 +11,9 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.Optional;
 import org.justonce.platform.CallContext;
+import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlChange;
 
@@ -23,12 +25,16 @@ public class Outbox {
   private EntityManager entityManager;
 
   @Inject private Event<EventAppended> appended;
+  @Inject private FreshEvents fresh;
+  @Inject private Database database;
 
+  /** Up to the end of the claim. */
   private static final String INSERT =
       """
       INSERT INTO outbox
-        (id, stream, sequence, type, payload, trace_context, created_at, sent_at)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
+        (id, stream, sequence, type, payload, trace_context, created_at, sent_at,
+         claimed_by, claimed_until)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?,\s""";
 
   /**
    * Appends an event to its stream. It belongs to the trace of what the thread is working on.
@@ -44,43 +50,42 @@ public class Outbox {
   @Transactional(Transactional.TxType.MANDATORY)
   public void append(
       String stream, int sequence, String type, Instant occurredAt, JsonObject data) {
-    StoredMessage message = message(sequence, type, occurredAt, data);
+    WaitingEvent event = event(stream, sequence, type, occurredAt, data);
+    appended.fire(new EventAppended(Optional.empty()));
     entityManager.persist(
         new OutboxEvent(
-            message.id(),
-            stream,
-            sequence,
-            type,
-            message.payload(),
-            CallContext.current().trace().stored(),
-            occurredAt));
+            event.id(), stream, sequence, type, event.payload(), event.traceContext(), occurredAt));
   }
 
   /**
    * The statement that does what {@link #append} does, for a caller that runs it in this
-   * transaction together with others.
+   * transaction together with others. The caller must run it or roll back: after a commit the event
+   * is sent.
    *
    * <p>Transaction: mandatory; otherwise as {@link #append}.
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public SqlChange appending(
       String stream, int sequence, String type, Instant occurredAt, JsonObject data) {
-    StoredMessage message = message(sequence, type, occurredAt, data);
+    WaitingEvent event = event(stream, sequence, type, occurredAt, data);
+    Optional<FreshEvents.Claim> claim = sequence == 1 ? fresh.claim() : Optional.empty();
+    appended.fire(
+        new EventAppended(claim.map(own -> new FreshEvents.Fresh(event, own.deadline()))));
     return SqlChange.of(
-        INSERT,
-        message.id(),
+        INSERT + claim.map(own -> database.nowPlus(own.duration())).orElse("NULL") + ")",
+        event.id(),
         stream,
         sequence,
         type,
-        message.payload(),
-        CallContext.current().trace().stored(),
+        event.payload(),
+        event.traceContext(),
         Timestamp.from(occurredAt),
-        null);
+        null,
+        claim.map(FreshEvents.Claim::owner).orElse(null));
   }
 
-  private record StoredMessage(String id, String payload) {}
-
-  private StoredMessage message(int sequence, String type, Instant occurredAt, JsonObject data) {
+  private static WaitingEvent event(
+      String stream, int sequence, String type, Instant occurredAt, JsonObject data) {
     String id = Identifiers.next();
     JsonObject payload =
         JSON.createObjectBuilder()
@@ -90,7 +95,7 @@ public class Outbox {
             .add("sequence", sequence)
             .add("data", data)
             .build();
-    appended.fire(new EventAppended(id));
-    return new StoredMessage(id, payload.toString());
+    String trace = CallContext.current().trace().stored();
+    return new WaitingEvent(id, stream, sequence, type, payload.toString(), trace, occurredAt);
   }
 }

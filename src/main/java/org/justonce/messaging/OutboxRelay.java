@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -50,6 +51,7 @@ public class OutboxRelay {
 
   @Inject private RelayWakeUp wakeUp;
   @Inject private OutboxClaims claims;
+  @Inject private FreshEvents fresh;
   @Inject private Database database;
   @Inject private Pace pace;
   @Inject private Figures figures;
@@ -77,6 +79,10 @@ public class OutboxRelay {
   @Inject
   @ConfigProperty(name = "justonce.outbox.senders", defaultValue = "12")
   private int senders;
+
+  @Inject
+  @ConfigProperty(name = "justonce.outbox.async-factory")
+  private Optional<String> asyncFactory;
 
   private ExecutorService threads;
   private volatile Relay relay;
@@ -116,25 +122,27 @@ public class OutboxRelay {
 
   private void relay() {
     if (relay == null) {
-      EventSender sender =
-          new EventSender(broker(), topic.orElseThrow(), duplicateIdProperty, senders, threads);
-      relay = new Relay(Identifiers.next(), claims, database, sender, claim, batch, pace);
+      EventTopic to = new EventTopic(topic.orElseThrow(), duplicateIdProperty);
+      Optional<EventBurst> burst = asyncFactory.map(name -> new EventBurst(broker(name), to));
+      EventSender sender = new EventSender(broker(BROKER), to, burst, senders, threads);
+      relay = new Relay(Identifiers.next(), claims, fresh, database, sender, claim, batch, pace);
     }
     if (wakeUp.takeRetried()) {
       relay.lookFromTheFirst();
     }
     try {
       relay.run();
+      TimeUnit.NANOSECONDS.sleep(relay.gathering().toNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static ConnectionFactory broker() {
+  private static ConnectionFactory broker(String name) {
     try {
-      return InitialContext.doLookup(BROKER);
+      return InitialContext.doLookup(name);
     } catch (NamingException e) {
-      throw new IllegalStateException("The event relay needs the JNDI resource " + BROKER, e);
+      throw new IllegalStateException("The event relay needs the JNDI resource " + name, e);
     }
   }
 }

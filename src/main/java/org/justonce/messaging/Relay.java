@@ -22,6 +22,9 @@ final class Relay {
 
   private static final int BATCHES_OF_A_PASS = 50;
 
+  private static final Duration GATHERING_FOR_AN_EVENT = Duration.ofMillis(5);
+  private static final Duration LONGEST_GATHERING = Duration.ofMillis(100);
+
   private static final Duration REPORT_INTERVAL = Duration.ofMinutes(1);
 
   /** How long a broker that answered counts as reachable without another look. */
@@ -32,6 +35,7 @@ final class Relay {
   private final LookStart start = new LookStart();
   private final String owner;
   private final OutboxClaims claims;
+  private final FreshEvents fresh;
   private final Database database;
   private final EventSender sender;
   private final Duration claim;
@@ -40,6 +44,7 @@ final class Relay {
   private volatile boolean brokerIsDoubtful = true;
   private volatile boolean isSending;
   private volatile long sendingEndsAt;
+  private int sentInRun;
   private long lookedAt;
   private boolean hasReported;
   private long reportedAt;
@@ -53,6 +58,7 @@ final class Relay {
   Relay(
       String owner,
       OutboxClaims claims,
+      FreshEvents fresh,
       Database database,
       EventSender sender,
       Duration claim,
@@ -60,6 +66,7 @@ final class Relay {
       Pace pace) {
     this.owner = owner;
     this.claims = claims;
+    this.fresh = fresh;
     this.database = database;
     this.sender = sender;
     this.claim = claim;
@@ -84,16 +91,30 @@ final class Relay {
    * @throws jakarta.persistence.PersistenceException when the database fails
    */
   void run() throws InterruptedException {
+    sentInRun = 0;
     boolean isDone = false;
     try {
       relayAll();
       isDone = true;
+      if (sentInRun > 1) {
+        fresh.invite(owner, claim);
+      }
     } finally {
       pace.isLevel();
       if (!isDone) {
         start.fromTheFirst();
       }
     }
+  }
+
+  /**
+   * How long to let events gather before the next run. A run costs two commits and a write of the
+   * broker, however few it sends. So the more the last one has sent the longer, up to 100 ms; after
+   * a single event not at all.
+   */
+  Duration gathering() {
+    Duration pause = GATHERING_FOR_AN_EVENT.multipliedBy(Math.max(0, sentInRun - 1));
+    return pause.compareTo(LONGEST_GATHERING) < 0 ? pause : LONGEST_GATHERING;
   }
 
   /** The next run finds also what has waited for long, as an event does that was parked. */
@@ -105,6 +126,7 @@ final class Relay {
     if (brokerIsDoubtful || System.nanoTime() - lookedAt >= LOOK_INTERVAL.toNanos()) {
       lookForBroker();
     }
+    relayFresh();
     String begin = start.next();
     String from = begin;
     long beganAt = System.nanoTime();
@@ -146,33 +168,48 @@ final class Relay {
     lookedAt = System.nanoTime();
   }
 
+  /** After a failure the batches behind it wait until their claims are over. */
+  private void relayFresh() throws InterruptedException {
+    List<FreshEvents.Fresh> all = fresh.take();
+    for (int from = 0; from < all.size(); from += batch) {
+      List<FreshEvents.Fresh> some = all.subList(from, Math.min(from + batch, all.size()));
+      long now = System.nanoTime();
+      long left = some.stream().mapToLong(one -> one.deadline() - now).min().orElseThrow();
+      settle(send(some.stream().map(one -> List.of(one.event())).toList(), now + left), true);
+    }
+  }
+
   private OutboxClaims.Claimed relayBatch(String from) throws InterruptedException {
     long deadline = System.nanoTime() + claim.toNanos();
     OutboxClaims.Claimed claimed = claim(from);
     pace.isWorking(claimed.seen() == batch ? claimed.late() : Duration.ZERO);
     if (!claimed.streams().isEmpty()) {
-      EventSender.Result result = send(claimed.streams(), deadline);
-      if (!result.sent().isEmpty()) {
-        claims.markSent(result.sent());
-      }
-      List<WaitingEvent> back = new ArrayList<>(result.left());
-      List<WaitingEvent> refused =
-          result.refused().stream().map(EventSender.Refusal::event).toList();
-      if (result.sent().isEmpty() && claimed.seen() < batch) {
-        back.addAll(refused);
-      } else if (!refused.isEmpty()) {
-        claims.rest(owner, refused);
-      }
-      if (!back.isEmpty()) {
-        claims.release(owner, back);
-      }
-      report(result.refused());
-      if (result.failure().isPresent()) {
-        brokerIsDoubtful = true;
-        throw result.failure().get();
-      }
+      settle(send(claimed.streams(), deadline), claimed.seen() == batch);
     }
     return claimed;
+  }
+
+  /** Marks what was sent, and gives the rest back; what was refused rests if others may wait. */
+  private void settle(EventSender.Result result, boolean mayOthersWait) {
+    if (!result.sent().isEmpty()) {
+      claims.markSent(result.sent());
+      sentInRun += result.sent().size();
+    }
+    List<WaitingEvent> back = new ArrayList<>(result.left());
+    List<WaitingEvent> refused = result.refused().stream().map(EventSender.Refusal::event).toList();
+    if (result.sent().isEmpty() && !mayOthersWait) {
+      back.addAll(refused);
+    } else if (!refused.isEmpty()) {
+      claims.rest(owner, refused);
+    }
+    if (!back.isEmpty()) {
+      claims.release(owner, back);
+    }
+    report(result.refused());
+    if (result.failure().isPresent()) {
+      brokerIsDoubtful = true;
+      throw result.failure().get();
+    }
   }
 
   private EventSender.Result send(List<List<WaitingEvent>> streams, long deadline)

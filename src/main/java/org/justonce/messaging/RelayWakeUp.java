@@ -3,6 +3,7 @@ package org.justonce.messaging;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
+import jakarta.inject.Inject;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.justonce.platform.WakeUp;
 
@@ -10,10 +11,13 @@ import org.justonce.platform.WakeUp;
 @ApplicationScoped
 class RelayWakeUp {
 
+  @Inject private FreshEvents fresh;
+
   private final WakeUp wakeUp = new WakeUp();
   private final AtomicBoolean hasRetried = new AtomicBoolean();
 
   void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) EventAppended event) {
+    event.fresh().ifPresent(fresh::add);
     wakeUp.now();
   }
 

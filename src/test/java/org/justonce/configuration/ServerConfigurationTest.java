@@ -98,6 +98,21 @@ class ServerConfigurationTest {
     }
   }
 
+  /** Without a window Artemis confirms what it does not have. */
+  @Test
+  void eventsAreSentTogetherOnlyWhereTheBrokerConfirmsEach() {
+    XmlFile artemis = XmlFile.ofServer("artemis.xml");
+    String name = artemis.defaultOf("justonce.outbox.async-factory").orElseThrow();
+    assertThat(artemis.elements("jmsConnectionFactory"))
+        .filteredOn(factory -> factory.getAttribute("jndiName").equals(name))
+        .map(factory -> (Element) factory.getElementsByTagName("properties.artemis").item(0))
+        .singleElement()
+        .matches(
+            properties -> Integer.parseInt(properties.getAttribute("ConfirmationWindowSize")) > 0);
+    assertThat(XmlFile.read("liberty/artemis-rar/META-INF/ra.xml").texts("config-property-name"))
+        .contains("ConfirmationWindowSize");
+  }
+
   @Test
   void bothBrokersAreReachedInTheSameWay() {
     for (String kind : List.of("embedded", "remote")) {

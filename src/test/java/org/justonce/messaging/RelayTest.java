@@ -7,12 +7,15 @@ import static org.awaitility.Awaitility.await;
 import jakarta.jms.JMSRuntimeException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -37,7 +40,9 @@ class RelayTest {
   private static final int SENDERS = 3;
 
   private final HeardPace pace = new HeardPace();
-  private final VmBroker broker = new VmBroker();
+  final VmBroker broker = new VmBroker();
+  private final AtomicLong nanos = new AtomicLong(System.nanoTime());
+  private final FreshEvents fresh = new FreshEvents(nanos::get);
   private final ExecutorService threads = Executors.newFixedThreadPool(SENDERS);
   private OutboxRows outbox;
   private Relay relay;
@@ -57,11 +62,22 @@ class RelayTest {
 
   private Relay relay(String owner, String duplicateIdProperty) {
     return new Relay(
-        owner, outbox, new Database(), sender(duplicateIdProperty), CLAIM, BATCH, pace);
+        owner, outbox, fresh, new Database(), sender(duplicateIdProperty), CLAIM, BATCH, pace);
   }
 
   private EventSender sender(String duplicateIdProperty) {
-    return new EventSender(broker.factory(), VmBroker.TOPIC, duplicateIdProperty, SENDERS, threads);
+    return sender(duplicateIdProperty, this::burst);
+  }
+
+  private EventSender sender(
+      String duplicateIdProperty, Function<EventTopic, Optional<EventBurst>> burst) {
+    EventTopic topic = new EventTopic(VmBroker.TOPIC, duplicateIdProperty);
+    return new EventSender(broker.factory(), topic, burst.apply(topic), SENDERS, threads);
+  }
+
+  /** How events are sent together: not at all. */
+  Optional<EventBurst> burst(EventTopic topic) {
+    return Optional.empty();
   }
 
   private List<String> received(int atLeast) {
@@ -115,6 +131,75 @@ class RelayTest {
     assertThat(outbox.held()).isZero();
   }
 
+  @Test
+  void onlyABusyRelayLetsEventsGatherAndTakesFreshOnesAndOnlyForAMoment()
+      throws InterruptedException {
+    outbox.append("e1", "a", 1);
+    relay.run();
+    assertThat(relay.gathering()).isZero();
+    assertThat(fresh.claim()).isEmpty();
+
+    appendOrders(20);
+    relay.run();
+    assertThat(relay.gathering()).hasMillis(100);
+    assertThat(fresh.claim()).map(FreshEvents.Claim::owner).contains("relay");
+
+    nanos.addAndGet(FreshEvents.INVITATION.toNanos());
+    assertThat(fresh.claim()).isEmpty();
+  }
+
+  /** As orders that are placed while the relay is busy. */
+  private void placeFresh(int count) {
+    for (int i = 0; i < count; i++) {
+      outbox.append("placed-%03d".formatted(i), "order-" + i, 1);
+    }
+    outbox
+        .claim("relay", CLAIM, OutboxClaims.START, count)
+        .streams()
+        .forEach(
+            stream ->
+                fresh.add(new FreshEvents.Fresh(stream.get(0), nanos.get() + CLAIM.toNanos())));
+  }
+
+  @Test
+  void freshEventsAreSentByTheirRelayAloneAndBeforeWhatFollowsThem() throws InterruptedException {
+    placeFresh(BATCH + 2);
+    outbox.append("paid-000", "order-0", 2);
+    assertThat(outbox.claimed("another", CLAIM, BATCH)).isEmpty();
+
+    relay.run();
+
+    assertThat(received(BATCH + 3)).doesNotHaveDuplicates().endsWith("paid-000");
+    assertThat(outbox.unsent()).isZero();
+  }
+
+  @Test
+  void aFreshEventWhoseClaimIsOverIsSentOnlyIfItsRowSaysSo() throws InterruptedException {
+    placeFresh(2);
+    nanos.addAndGet(CLAIM.toNanos());
+    outbox.endClaims();
+    outbox.park("placed-000");
+
+    relay.run();
+
+    assertThat(received(1)).containsExactly("placed-001");
+    assertThat(outbox.unsent()).isOne();
+  }
+
+  @Test
+  void freshEventsThatMeetNoBrokerAreGivenBack() throws InterruptedException {
+    relay.run();
+    placeFresh(3);
+    broker.stop();
+    assertThatThrownBy(relay::run).isInstanceOf(JMSRuntimeException.class);
+    assertThat(outbox.unsent()).isEqualTo(3);
+
+    broker.start();
+    relay.run();
+
+    assertThat(received(3)).hasSize(3);
+  }
+
   /** A stream that waits for long is not looked for each time. */
   @Test
   void whatHasWaitedForLongIsFoundWhenItMayBeThere() throws InterruptedException {
@@ -166,7 +251,16 @@ class RelayTest {
   @Test
   void aBrokerThatLetsItsSendersWaitDoesNotCountAsReached() throws InterruptedException {
     Duration claim = Duration.ofSeconds(1);
-    Relay hanging = new Relay("hanging", outbox, new Database(), sender("any"), claim, BATCH, pace);
+    Relay hanging =
+        new Relay(
+            "hanging",
+            outbox,
+            fresh,
+            new Database(),
+            sender("any", any -> Optional.empty()),
+            claim,
+            BATCH,
+            pace);
     hanging.run();
     assertThat(hanging.reachesBroker()).isTrue();
     CountDownLatch room = new CountDownLatch(1);

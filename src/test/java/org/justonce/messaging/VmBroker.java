@@ -37,11 +37,14 @@ final class VmBroker implements AutoCloseable {
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final List<String> traces = new CopyOnWriteArrayList<>();
   private final ActiveMQConnectionFactory factory;
+  private final ActiveMQConnectionFactory confirming;
   private EmbeddedActiveMQ server;
   private JMSContext subscriber;
 
   VmBroker() {
     factory = new ActiveMQConnectionFactory("vm://" + number);
+    confirming =
+        new ActiveMQConnectionFactory("vm://" + number + "?confirmationWindowSize=1048576");
     start();
   }
 
@@ -127,6 +130,11 @@ final class VmBroker implements AutoCloseable {
     refused.clear();
   }
 
+  /** For asynchronous sends. */
+  ConnectionFactory confirmingFactory() {
+    return confirming;
+  }
+
   ConnectionFactory factory() {
     return factory;
   }
@@ -146,5 +154,6 @@ final class VmBroker implements AutoCloseable {
   public void close() {
     stop();
     factory.close();
+    confirming.close();
   }
 }
