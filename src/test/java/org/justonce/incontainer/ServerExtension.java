@@ -42,6 +42,7 @@ public class ServerExtension implements LoadableExtension {
         -Xmn256m
         -XX:MetaspaceSize=160m
         -XX:TieredStopAtLevel=1
+        -XX:-UseParallelGC
         -XX:+UseSerialGC
         """;
     private static final int AFTER_THE_CONTAINER = -10;

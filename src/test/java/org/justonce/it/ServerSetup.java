@@ -38,6 +38,7 @@ public record ServerSetup(
           "-Xmn192m",
           "-XX:MetaspaceSize=160m",
           "-XX:TieredStopAtLevel=1",
+          "-XX:-UseParallelGC",
           "-XX:+UseSerialGC",
           "-XX:+UseTransparentHugePages",
           "-XX:CICompilerCount=1");
