@@ -36,11 +36,15 @@ final class Clients {
    * @throws WrongAnswerException when one answer is not the right one
    */
   Slice send(Slice.Limit limit, Kind... kinds) {
-    ExecutorService threads = Executors.newFixedThreadPool(clients.size());
+    return send(clients, limit, kinds);
+  }
+
+  private Slice send(List<Client> some, Slice.Limit limit, Kind... kinds) {
+    ExecutorService threads = Executors.newFixedThreadPool(some.size());
     try {
-      CyclicBarrier start = new CyclicBarrier(clients.size() + 1);
+      CyclicBarrier start = new CyclicBarrier(some.size() + 1);
       List<Future<long[]>> latencies = new ArrayList<>();
-      for (Client client : clients) {
+      for (Client client : some) {
         latencies.add(threads.submit(sending(client, start, limit, kinds)));
       }
       start.await();
@@ -75,15 +79,22 @@ final class Clients {
    * @throws IllegalStateException when it still compiles after minutes
    */
   int warmUp(LibertyServer server, Duration time, Kind... kinds) {
+    // many clients would leave the compilers next to no processor
+    int sent = untilCompiled(server, clients.subList(0, Math.min(2, clients.size())), kinds);
+    sent += send(Slice.Limit.of(time), kinds).requests();
+    return sent + untilCompiled(server, clients, kinds);
+  }
+
+  private int untilCompiled(LibertyServer server, List<Client> some, Kind... kinds) {
     long begin = System.nanoTime();
-    int sent = send(Slice.Limit.of(time), kinds).requests();
+    int sent = 0;
     double compiled;
     do {
       if (System.nanoTime() - begin > LONGEST_WARM_UP.toNanos()) {
         throw new IllegalStateException("the server still compiles");
       }
       double before = ServerJvm.compiledSeconds(server);
-      sent += send(Slice.Limit.of(MORE_WARMTH), kinds).requests();
+      sent += send(some, Slice.Limit.of(MORE_WARMTH), kinds).requests();
       compiled = ServerJvm.compiledSeconds(server) - before;
     } while (compiled > QUIET_COMPILERS * MORE_WARMTH.toSeconds());
     return sent;

@@ -53,7 +53,8 @@ final class Laboratory implements AutoCloseable {
     return new Site(start(ServerSetup.postgres("speed-plain", archive, database)), database.rows());
   }
 
-  private Site start(PostgresDatabase database, Path archive) {
+  /** Starts a server with another archive. */
+  Site start(PostgresDatabase database, Path archive) {
     return new Site(
         start(ServerSetup.postgres("speed-" + database.name(), archive, database)),
         database.rows());
@@ -65,6 +66,13 @@ final class Laboratory implements AutoCloseable {
     ServerSetup setup = ServerSetup.postgres("speed-sharing", TestArchive.product(), database);
     start(setup, ClassArchive.written(classes)).stop();
     return start(setup, ClassArchive.read(classes));
+  }
+
+  /** Starts a server in a JVM that does not optimize, as {@code liberty:run} does. */
+  LibertyServer startForDevelopment(PostgresDatabase database) {
+    return start(
+        ServerSetup.postgres("speed-development", TestArchive.product(), database),
+        List.of("-XX:TieredStopAtLevel=1"));
   }
 
   /** The same with everything embedded. */

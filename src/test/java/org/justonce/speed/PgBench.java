@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.justonce.it.PostgresDatabase;
+import org.justonce.it.SentStatement;
 import org.justonce.it.StatementLog;
 
 /**
@@ -37,6 +39,16 @@ final class PgBench {
    * @param clients connections at once
    */
   PgBench(Shop shop, PostgresDatabase database, Kind kind, int clients) {
+    this(shop, database, kind, clients, UnaryOperator.identity());
+  }
+
+  /** The same with other statements, which are made of the server's and write the same rows. */
+  PgBench(
+      Shop shop,
+      PostgresDatabase database,
+      Kind kind,
+      int clients,
+      UnaryOperator<List<SentStatement>> change) {
     this.shop = shop;
     this.database = database;
     this.kind = kind;
@@ -44,8 +56,9 @@ final class PgBench {
     this.script =
         new PgBenchScript(
             shop.tenant(),
-            StatementLog.ofCall(
-                database, this::place, "INSERT INTO customer_order", shop.tenant()));
+            change.apply(
+                StatementLog.ofCall(
+                    database, this::place, "INSERT INTO customer_order", shop.tenant())));
   }
 
   private void place() {

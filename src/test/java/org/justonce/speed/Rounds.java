@@ -15,7 +15,7 @@ import java.util.function.ToDoubleFunction;
  */
 final class Rounds {
 
-  private static final String ROW = "%-7s %-20s %12s %10s %10s %10s%n";
+  private static final String ROW = "%-7s %-28s %12s %10s %10s %10s %12s%n";
 
   private final Map<String, List<Slice>> slices = new LinkedHashMap<>();
 
@@ -35,7 +35,7 @@ final class Rounds {
   /** All that was seen, and the medians. */
   String table() {
     StringBuilder table = new StringBuilder();
-    table.append(row("round", "", "per second", "p50 ms", "p99 ms", "server ms"));
+    table.append(row("round", "", "per second", "p50 ms", "p99 ms", "server ms", "database ms"));
     int count = slices.values().iterator().next().size();
     for (int round = 0; round < count; round++) {
       for (Map.Entry<String, List<Slice>> subject : slices.entrySet()) {
@@ -54,12 +54,13 @@ final class Rounds {
         number(median(seen, Slice::throughput)),
         number(median(seen, slice -> slice.percentileMs(0.50))),
         number(median(seen, slice -> slice.percentileMs(0.99))),
-        number(median(seen, Slice::busyMs)));
+        number(median(seen, Slice::busyMs)),
+        number(median(seen, Slice::databaseBusyMs)));
   }
 
   private static String row(Object round, String name, String... columns) {
     return String.format(
-        Locale.ROOT, ROW, round, name, columns[0], columns[1], columns[2], columns[3]);
+        Locale.ROOT, ROW, round, name, columns[0], columns[1], columns[2], columns[3], columns[4]);
   }
 
   private static String number(double value) {
@@ -87,6 +88,11 @@ final class Rounds {
   /** The server's processor time for a request of one by that of another. */
   Ratio busy(String name, String by) {
     return ratio("server's work", name, by, Slice::busyMs);
+  }
+
+  /** The database's processor time for a request of one by that of another. */
+  Ratio databaseBusy(String name, String by) {
+    return ratio("database's work", name, by, Slice::databaseBusyMs);
   }
 
   private Ratio ratio(String what, String name, String by, ToDoubleFunction<Slice> figure) {

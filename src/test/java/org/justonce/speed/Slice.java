@@ -11,8 +11,9 @@ import java.util.stream.LongStream;
  * @param elapsed from the start of the clients until the last has ended
  * @param latenciesNs of all requests, ascending; at least one
  * @param busy what the server used of its processors meanwhile; zero where nobody looked
+ * @param databaseBusy the same of the database
  */
-record Slice(Duration elapsed, long[] latenciesNs, Duration busy) {
+record Slice(Duration elapsed, long[] latenciesNs, Duration busy, Duration databaseBusy) {
 
   /** How long a slice lasts: each client ends at the first of the two. */
   record Limit(Duration time, int requestsPerClient) {
@@ -25,7 +26,7 @@ record Slice(Duration elapsed, long[] latenciesNs, Duration busy) {
   static Slice of(Duration elapsed, List<long[]> latenciesOfClients) {
     long[] all = latenciesOfClients.stream().flatMapToLong(LongStream::of).toArray();
     Arrays.sort(all);
-    return new Slice(elapsed, all, Duration.ZERO);
+    return new Slice(elapsed, all, Duration.ZERO, Duration.ZERO);
   }
 
   int requests() {
@@ -40,6 +41,11 @@ record Slice(Duration elapsed, long[] latenciesNs, Duration busy) {
   /** Processor time of the server for one request, in milliseconds. */
   double busyMs() {
     return busy.toNanos() / 1e6 / requests();
+  }
+
+  /** Processor time of the database for one request, in milliseconds. */
+  double databaseBusyMs() {
+    return databaseBusy.toNanos() / 1e6 / requests();
   }
 
   /** The latency that the given share of the requests did not exceed, in milliseconds. */

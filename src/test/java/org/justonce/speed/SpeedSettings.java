@@ -1,7 +1,9 @@
 package org.justonce.speed;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,8 @@ import java.util.stream.Stream;
  * @param messages {@code speed.messages}: payment results of a slice
  * @param events {@code speed.events}: orders whose events are waited for
  * @param lasting {@code speed.lasting}: seconds for which orders are placed without a pause
+ * @param before {@code speed.before}: the archive of an earlier build, to be measured beside this
+ *     one
  */
 record SpeedSettings(
     int clients,
@@ -32,7 +36,8 @@ record SpeedSettings(
     int claims,
     int messages,
     int events,
-    Duration lasting) {
+    Duration lasting,
+    Optional<Path> before) {
 
   static SpeedSettings given() {
     return new SpeedSettings(
@@ -46,7 +51,8 @@ record SpeedSettings(
         Integer.getInteger("speed.claims", 20_000),
         Integer.getInteger("speed.messages", 2_000),
         Integer.getInteger("speed.events", 300),
-        Duration.ofSeconds(Integer.getInteger("speed.lasting", 600)));
+        Duration.ofSeconds(Integer.getInteger("speed.lasting", 600)),
+        Optional.ofNullable(System.getProperty("speed.before")).map(Path::of));
   }
 
   private static List<Integer> numbers(String name, String standard) {

@@ -11,12 +11,13 @@ import org.justonce.it.LibertyServer;
 
 /**
  * Prints how soon a server serves: at its first start, on an empty database; at its later ones; and
- * at later ones in a JVM that shares the classes of one before.
+ * at later ones in a JVM that shares the classes of one before, or does not optimize.
  */
 class StartSpeed {
 
   private static final String FIRST = "first";
   private static final String LATER = "later";
+  private static final String DEVELOPMENT = "development";
   private static final String SHARING = "sharing";
 
   private final SpeedSettings settings = SpeedSettings.given();
@@ -28,17 +29,22 @@ class StartSpeed {
       plain.stop();
       LibertyServer sharing = laboratory.startSharingClasses(laboratory.createDatabase("sharing"));
       sharing.stop();
+      LibertyServer development =
+          laboratory.startForDevelopment(laboratory.createDatabase(DEVELOPMENT));
+      development.stop();
       AtomicInteger firsts = new AtomicInteger();
       Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
       subjects.put(FIRST, () -> first(laboratory, "first_" + firsts.incrementAndGet()));
       subjects.put(LATER, () -> again(plain));
       subjects.put(SHARING, () -> again(sharing));
+      subjects.put(DEVELOPMENT, () -> again(development));
       Rounds seen = Rounds.of(settings.rounds(), subjects);
       System.out.printf(
-          "%n== Starts ==%n%s%n%s%s",
+          "%n== Starts ==%n%s%n%s%s%s",
           seen.table(),
           seen.throughput(LATER, FIRST).line(),
-          seen.throughput(SHARING, LATER).line());
+          seen.throughput(SHARING, LATER).line(),
+          seen.throughput(DEVELOPMENT, LATER).line());
     }
   }
 

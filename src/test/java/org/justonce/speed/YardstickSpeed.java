@@ -2,7 +2,9 @@ package org.justonce.speed;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.PostgresDatabase;
@@ -20,6 +22,12 @@ class YardstickSpeed {
   private static final String KEYED_ORDER = "order with a key";
   private static final String REPLAY = "replay";
   private static final String READ = "read";
+
+  private static final String PAYMENT = "payment result";
+  private static final String BEFORE = ", before";
+
+  /** So many slices of payment results are taken before any is measured. */
+  private static final int WARM_UP_SLICES = 10;
 
   private final SpeedSettings settings = SpeedSettings.given();
 
@@ -39,13 +47,42 @@ class YardstickSpeed {
       subjects.put(PLAIN_READ, () -> plain.measure(Kind.READ));
       subjects.put(READ, () -> product.measure(Kind.READ));
       subjects.put(REPLAY, () -> product.measure(Kind.REPLAY));
+      Optional<Subject> before =
+          settings
+              .before()
+              .map(war -> new Subject(laboratory.start(laboratory.createDatabase("earlier"), war)));
+      before.ifPresent(earlier -> addEarlier(subjects, earlier, product));
       Rounds seen = Rounds.of(settings.rounds(), subjects);
       plain.check();
       product.check();
       System.out.printf(
           "%n== Beside a plain application: %d clients ==%n%s%n%s",
           settings.clients(), seen.table(), ratios(seen));
+      if (before.isPresent()) {
+        before.get().check();
+        List.of(KEYED_ORDER, READ, REPLAY)
+            .forEach(name -> System.out.print(seen.throughput(name, name + BEFORE).line()));
+        System.out.print(seen.throughput(PAYMENT, PAYMENT + BEFORE).atLeast(1.30));
+      }
     }
+  }
+
+  /**
+   * The plain application takes no payment results, so they are measured beside an earlier build
+   * only.
+   */
+  private static void addEarlier(
+      Map<String, Supplier<Slice>> subjects, Subject earlier, Subject product) {
+    earlier.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ);
+    for (int i = 0; i < WARM_UP_SLICES; i++) {
+      product.takePayments();
+      earlier.takePayments();
+    }
+    subjects.put(REPLAY + BEFORE, () -> earlier.measure(Kind.REPLAY));
+    subjects.put(READ + BEFORE, () -> earlier.measure(Kind.READ));
+    subjects.put(KEYED_ORDER + BEFORE, () -> earlier.measure(Kind.FIRST));
+    subjects.put(PAYMENT + BEFORE, earlier::takePayments);
+    subjects.put(PAYMENT, product::takePayments);
   }
 
   private static String ratios(Rounds seen) {
@@ -54,7 +91,8 @@ class YardstickSpeed {
         + seen.throughput(READ, PLAIN_READ).atLeast(0.80)
         + seen.throughput(REPLAY, PLAIN_READ).atLeast(0.80)
         + seen.p99(KEYED_ORDER, PLAIN_ORDER).atMost(1.50)
-        + seen.busy(KEYED_ORDER, PLAIN_ORDER).atMost(1.70);
+        + seen.busy(KEYED_ORDER, PLAIN_ORDER).atMost(1.70)
+        + seen.databaseBusy(KEYED_ORDER, PLAIN_ORDER).line();
   }
 
   /** A server, and clients of a shop of their own. */
@@ -63,9 +101,11 @@ class YardstickSpeed {
     private final Site site;
     private final Shop shop;
     private final Clients clients;
+    private final PaymentResults payments;
 
     Subject(Site site) {
       this.site = site;
+      this.payments = new PaymentResults(site);
       this.shop = Shop.open(site);
       this.clients = new Clients(shop, settings.clients());
     }
@@ -77,13 +117,21 @@ class YardstickSpeed {
 
     Slice measure(Kind kind) {
       Duration busy = ServerJvm.busy(site.server());
+      DatabaseWork database = DatabaseWork.of(site.rows());
       long begun = System.nanoTime();
       Slice sent = clients.send(Slice.Limit.of(settings.slice()), kind);
       shop.awaitEvents();
       return new Slice(
           Duration.ofNanos(System.nanoTime() - begun),
           sent.latenciesNs(),
-          ServerJvm.busy(site.server()).minus(busy));
+          ServerJvm.busy(site.server()).minus(busy),
+          DatabaseWork.of(site.rows()).since(database));
+    }
+
+    Slice takePayments() {
+      Slice taken = payments.consume("paid-", settings.messages());
+      shop.awaitEvents();
+      return taken;
     }
 
     void check() {
