@@ -152,6 +152,18 @@ public class Order {
     return inserts;
   }
 
+  /** The statement that writes what {@link #markPaid} and its event change, as JPA would. */
+  SqlChange updateAfterPayment() {
+    return SqlChange.of(
+        """
+        UPDATE customer_order SET status = ?, paid_minor = ?, last_sequence = ?, version = version + 1
+        WHERE id = ?""",
+        status.name(),
+        balance.storedPaidMinor(),
+        lastSequence,
+        id);
+  }
+
   /** Whether the command says what this order was placed for; until when matters not. */
   boolean isPlacedBy(PlaceOrder command) {
     Map<String, Integer> own =

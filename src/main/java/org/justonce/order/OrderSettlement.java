@@ -48,11 +48,18 @@ class OrderSettlement {
 
   private PaymentResult apply(
       Order order, PaymentFact fact, Payment payment, Arrival arrival, Instant now) {
-    List<SqlChange> trail = new ArrayList<>(orders.settling(order, fact, now));
-    moneyBack.join(order, payment, now);
-    trail.add(history.applying(order.id(), fact, arrival, now));
-    orders.flush();
-    orders.write(trail);
+    boolean needsTheEntity =
+        arrival.door().showsOrder()
+            || !moneyBack.ofPayment(fact.provider(), fact.providerRef()).isEmpty();
+    List<SqlChange> changes = new ArrayList<>(orders.settling(order, fact, now));
+    if (needsTheEntity) {
+      moneyBack.join(order, payment, now);
+      orders.flush();
+    } else {
+      changes.add(orders.writingPaid(order));
+    }
+    changes.add(history.applying(order.id(), fact, arrival, now));
+    orders.write(changes);
     return new PaymentResult.Applied(
         arrival.door().showsOrder() ? Optional.of(OrderView.of(order, payment)) : Optional.empty());
   }

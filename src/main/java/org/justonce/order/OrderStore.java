@@ -171,6 +171,15 @@ class OrderStore {
         : List.of();
   }
 
+  /**
+   * The statement that writes what {@link #settling} has changed; JPA does not write the order any
+   * more.
+   */
+  SqlChange writingPaid(Order order) {
+    entityManager.detach(order);
+    return order.updateAfterPayment();
+  }
+
   /** Settles the order, which the caller has locked and which waits, by whatever amount. */
   void settleAnyway(Order order, PaymentFact fact, Instant now) {
     order.acceptAsPaid(fact);

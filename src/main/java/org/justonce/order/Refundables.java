@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** What can still be given back of an order's money. */
 @ApplicationScoped
@@ -14,8 +15,8 @@ class Refundables {
 
   /**
    * The payments that have settled an order, the first ones first. What a provider has given back
-   * for the order under a reference that none of them has is taken from the first ones: it may be
-   * the same money by another name.
+   * for the order under a reference that none of them has is taken from its own payments, then from
+   * others: it may be the same money by another name.
    *
    * <p>Transaction: the caller's, which has locked the order.
    *
@@ -36,21 +37,26 @@ class Refundables {
       long rest = Math.max(0, payment.amountMinor() - missing(told) - going);
       left.add(new Refundable(payment.provider(), reference, rest));
     }
-    return without(missing(ofNoPayment), left);
+    for (MoneyBack gone : ofNoPayment) {
+      long rest = take(gone.missingMinor(), left, gone.provider()::equals);
+      take(rest, left, anyProvider -> true);
+    }
+    return left;
   }
 
   private static long missing(List<MoneyBack> told) {
     return told.stream().mapToLong(MoneyBack::missingMinor).sum();
   }
 
-  private static List<Refundable> without(long goneMinor, List<Refundable> payments) {
-    List<Refundable> left = new ArrayList<>();
-    long toTake = goneMinor;
-    for (Refundable one : payments) {
-      long taken = Math.min(toTake, one.leftMinor());
+  /** Lessens what is left of the providers' payments, and gives what they did not have. */
+  private static long take(long minor, List<Refundable> payments, Predicate<String> providers) {
+    long toTake = minor;
+    for (int i = 0; i < payments.size(); i++) {
+      Refundable one = payments.get(i);
+      long taken = providers.test(one.provider()) ? Math.min(toTake, one.leftMinor()) : 0;
       toTake -= taken;
-      left.add(new Refundable(one.provider(), one.providerRef(), one.leftMinor() - taken));
+      payments.set(i, new Refundable(one.provider(), one.providerRef(), one.leftMinor() - taken));
     }
-    return left;
+    return toTake;
   }
 }

@@ -204,6 +204,31 @@ abstract class MoneyBackContract {
   }
 
   @Test
+  void whatWentBackUnderAnotherReferenceIsTakenFromItsOwnProvider() {
+    order = orderInParts();
+    Settlement other = payment().withProvider("other-pay").withAmount(50);
+    shop.pay(payment().withReference(id + "-first").withAmount(50)).send();
+    shop.pay(other).send();
+    assertThat(tell("payment.refunded", "re-1", other.withReference(id + "-2"))).isEqualTo(NOTED);
+
+    assertThat(refund(50).text()).contains(id + "-first");
+  }
+
+  @Test
+  void eachPartByCallbackChangesTheOrderAndItsTag() {
+    order = orderInParts();
+    for (int due : List.of(50, 0)) {
+      String tag = shop.get(Api.ORDERS + "/" + order).send().header("ETag").orElseThrow();
+      Settlement part = payment().withReference(id + due).withAmount(50);
+      site.webhooks().deliver(id + due, part.asCallback()).send();
+
+      Answer changed = shop.get(Api.ORDERS + "/" + order).header("If-None-Match", tag).send();
+      assertThat(changed.status()).isEqualTo(200);
+      assertThat(changed.json().getInt("dueMinor")).isEqualTo(due);
+    }
+  }
+
+  @Test
   void partsCanBeRefundedOneByOneInAnyOrder() {
     order = orderInParts();
     shop.pay(payment().withReference(id + "-large").withAmount(60)).send();
