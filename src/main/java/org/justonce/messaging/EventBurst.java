@@ -29,6 +29,7 @@ final class EventBurst {
 
   private final ConnectionFactory broker;
   private final EventTopic topic;
+  private boolean isFailing;
 
   /**
    * @param broker confirms an asynchronous send only when the broker has stored the message.
@@ -63,8 +64,12 @@ final class EventBurst {
                 .map(stream -> stream.subList(1, stream.size()))
                 .toList();
       }
+      isFailing = false;
     } catch (RuntimeException e) {
-      LOG.trace("Cannot send events together; sending them one by one", e);
+      if (!isFailing) {
+        LOG.info("Cannot send events together; sending them one by one: " + e.getMessage());
+      }
+      isFailing = true;
     }
     return sent;
   }

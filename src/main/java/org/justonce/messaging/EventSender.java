@@ -88,8 +88,10 @@ final class EventSender {
    * @param deadline by {@link System#nanoTime()}
    */
   Result send(List<List<WaitingEvent>> streams, long deadline) throws InterruptedException {
+    // a lost confirmation leaves time to send one by one
+    long halfway = deadline - (deadline - System.nanoTime()) / 2;
     List<WaitingEvent> confirmed =
-        burst.isPresent() && streams.size() > 1 ? burst.get().send(streams, deadline) : List.of();
+        burst.isPresent() && streams.size() > 1 ? burst.get().send(streams, halfway) : List.of();
     List<List<WaitingEvent>> rest = without(confirmed, streams);
     Run run = new Run(new ConcurrentLinkedQueue<>(rest), deadline);
     run.sent.addAll(confirmed);

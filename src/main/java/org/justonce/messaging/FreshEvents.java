@@ -11,11 +11,11 @@ import org.justonce.platform.NodeSingleton;
 
 /**
  * The short way from a transaction to the busy relay of its node. The first event of a stream is
- * inserted with the relay's claim on it, and handed over here after the commit: nobody has to read
- * the row, or change it to claim it.
+ * inserted with the relay's claim on it, and handed over here after the commit: nobody has to
+ * change the row to claim it.
  *
- * <p>The row stays the truth. An event that is lost here, as when the process ends, is found by any
- * relay when its claim is over.
+ * <p>The row stays the truth: the relay asks whether it is there before it sends. An event that is
+ * lost here, as when the process ends, is found by any relay when its claim is over.
  */
 @NodeSingleton
 class FreshEvents {
@@ -56,6 +56,11 @@ class FreshEvents {
   /** The relay takes events this way for the next moment. */
   void invite(String owner, Duration claim) {
     invitation = new Invitation(owner, claim, nanos.getAsLong() + INVITATION.toNanos());
+  }
+
+  /** The relay cannot send now; new events are left to any. */
+  void withdraw() {
+    invitation = null;
   }
 
   /** The claim for a first event that is about to be inserted; empty when it is to have none. */

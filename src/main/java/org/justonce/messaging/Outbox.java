@@ -59,8 +59,7 @@ public class Outbox {
 
   /**
    * The statement that does what {@link #append} does, for a caller that runs it in this
-   * transaction together with others. The caller must run it or roll back: after a commit the event
-   * is sent.
+   * transaction together with others.
    *
    * <p>Transaction: mandatory; otherwise as {@link #append}.
    */

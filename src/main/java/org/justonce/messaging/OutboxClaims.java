@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
@@ -246,6 +247,33 @@ class OutboxClaims {
       first.put((String) columns[0], ((Number) columns[1]).intValue());
     }
     return first;
+  }
+
+  /**
+   * Of first events that were inserted with the relay's claim, those whose rows are there and still
+   * have it.
+   *
+   * <p>Transaction: a new one.
+   *
+   * @param heads at least one
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  List<WaitingEvent> stillClaimed(String owner, List<WaitingEvent> heads) {
+    database.connect();
+    List<String> ids = heads.stream().map(WaitingEvent::id).toList();
+    Set<String> claimed =
+        Set.copyOf(
+            entityManager
+                .createQuery(
+                    """
+                    SELECT e.id FROM OutboxEvent e WHERE e.sentAt IS NULL
+                    AND e.id BETWEEN :first AND :last AND e.claimedBy = :owner""",
+                    String.class)
+                .setParameter("first", Collections.min(ids))
+                .setParameter("last", Collections.max(ids))
+                .setParameter("owner", owner)
+                .getResultList());
+    return heads.stream().filter(head -> claimed.contains(head.id())).toList();
   }
 
   /**

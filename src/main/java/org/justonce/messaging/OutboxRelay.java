@@ -97,6 +97,12 @@ public class OutboxRelay {
           "justonce.outbox.poll-interval must be at least PT0.001S, .claim at least PT1S, .batch"
               + " and .senders at least 1");
     }
+    if (asyncFactory.filter(BROKER::endsWith).isPresent()) {
+      throw new IllegalArgumentException(
+          "justonce.outbox.async-factory must name a factory of its own, whose sends the broker"
+              + " confirms; not "
+              + asyncFactory.get());
+    }
     figures.show(
         "justonce_outbox_behind_seconds",
         "For how long events have come faster than this node sends them; 0 if they do not.",

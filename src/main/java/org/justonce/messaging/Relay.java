@@ -102,6 +102,7 @@ final class Relay {
     } finally {
       pace.isLevel();
       if (!isDone) {
+        fresh.withdraw();
         start.fromTheFirst();
       }
     }
@@ -126,12 +127,12 @@ final class Relay {
     if (brokerIsDoubtful || System.nanoTime() - lookedAt >= LOOK_INTERVAL.toNanos()) {
       lookForBroker();
     }
-    relayFresh();
     String begin = start.next();
     String from = begin;
     long beganAt = System.nanoTime();
     boolean hasClaimed = false;
     for (int batches = 1; !Thread.currentThread().isInterrupted(); batches++) {
+      relayFresh();
       OutboxClaims.Claimed claimed = relayBatch(from);
       hasClaimed |= !claimed.streams().isEmpty();
       boolean more = claimed.seen() == batch;
@@ -175,7 +176,9 @@ final class Relay {
       List<FreshEvents.Fresh> some = all.subList(from, Math.min(from + batch, all.size()));
       long now = System.nanoTime();
       long left = some.stream().mapToLong(one -> one.deadline() - now).min().orElseThrow();
-      settle(send(some.stream().map(one -> List.of(one.event())).toList(), now + left), true);
+      List<WaitingEvent> own =
+          claims.stillClaimed(owner, some.stream().map(FreshEvents.Fresh::event).toList());
+      settle(send(own.stream().map(List::of).toList(), now + left), true);
     }
   }
 

@@ -3,6 +3,7 @@ package org.justonce.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,6 +44,7 @@ class OutagesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120 + TORN / 10);
   private static final Duration POLL = Duration.ofMillis(2);
   private static final List<String> EVENTS = List.of("1 order.placed", "2 order.paid");
+  private static final byte[] IN_EACH_EVENT = "_AMQ_DUPL_ID".getBytes(StandardCharsets.UTF_16LE);
   private static final String DUPLICATE = "Duplicate message detected";
 
   private final TestBed bed;
@@ -71,8 +73,7 @@ class OutagesIT {
         ServerSetup.postgres(name, bed.testArchive(), database)
             .withBroker("remote")
             .without("justonce.broker.acceptor")
-            .with("justonce.broker.port", String.valueOf(wayToBroker.port()))
-            .with("justonce.outbox.senders", "1");
+            .with("justonce.broker.port", String.valueOf(wayToBroker.port()));
     return new Site(bed.start(setup), database.rows());
   }
 
@@ -327,10 +328,13 @@ class OutagesIT {
       for (int i = 0; i < blows.size(); i++) {
         wayToBroker.cut();
         orders.addAll(placedAndPaid(seed + "-" + i, share));
-        int moment = 2 * i * share + 1 + random.nextInt(share / 2);
+        int some = 1 + random.nextInt(share / 2);
+        int moment = 2 * i * share + some;
+        // of each relay the last event may have passed in part
+        wayToBroker.holdAfter(IN_EACH_EVENT, some + 2);
         wayToBroker.mend();
-        awaitSoon("some are sent", () -> subscription.waiting(watch) >= moment);
-        wayToBroker.hold();
+        awaitSoon(
+            "some are sent", () -> wayToBroker.isHeld() && subscription.waiting(watch) >= moment);
         blows.get(i).strike.run();
         wayToBroker.release();
         blows.get(i).recovery.run();

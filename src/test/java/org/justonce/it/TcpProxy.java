@@ -10,11 +10,13 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** A way to another port that can be cut and mended: connections break, new ones are refused. */
 final class TcpProxy implements AutoCloseable {
@@ -26,6 +28,8 @@ final class TcpProxy implements AutoCloseable {
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private ServerSocket listener;
   private boolean held;
+  private String mark = "";
+  private int marksUntilHeld;
   private volatile Duration delay = Duration.ZERO;
 
   private TcpProxy(int target) {
@@ -60,6 +64,33 @@ final class TcpProxy implements AutoCloseable {
   void hold() {
     synchronized (sockets) {
       held = true;
+    }
+  }
+
+  /**
+   * Holds once these bytes have passed so often, or a little later: what has passed last gets no
+   * answer.
+   */
+  void holdAfter(byte[] bytes, int times) {
+    synchronized (sockets) {
+      mark = new String(bytes, StandardCharsets.ISO_8859_1);
+      marksUntilHeld = times;
+    }
+  }
+
+  boolean isHeld() {
+    synchronized (sockets) {
+      return held;
+    }
+  }
+
+  private void countMarks(byte[] bytes, int length) {
+    synchronized (sockets) {
+      if (marksUntilHeld > 0) {
+        String passing = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+        marksUntilHeld -= passing.split(Pattern.quote(mark), -1).length - 1;
+        held = marksUntilHeld <= 0;
+      }
     }
   }
 
@@ -158,6 +189,7 @@ final class TcpProxy implements AutoCloseable {
       byte[] bytes = new byte[BUFFER];
       for (int length = in.read(bytes); length >= 0; length = in.read(bytes)) {
         awaitRelease();
+        countMarks(bytes, length);
         LockSupport.parkNanos(delay.toNanos());
         out.write(bytes, 0, length);
       }

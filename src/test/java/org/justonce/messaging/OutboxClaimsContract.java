@@ -121,6 +121,19 @@ abstract class OutboxClaimsContract {
   }
 
   @Test
+  void onlyOwnRowsThatWaitAreStillClaimed() {
+    List.of("e1", "e2", "e3", "e4").forEach(id -> outbox.append(id, id, 1));
+    List<WaitingEvent> heads = all(outbox.claim("me", LONG, OutboxClaims.START, MANY));
+    outbox.markSent(heads.subList(1, 2));
+    outbox.release("me", heads.subList(2, 3));
+    outbox.claimed("another", LONG, MANY);
+
+    assertThat(outbox.stillClaimed("me", heads))
+        .extracting(WaitingEvent::id)
+        .containsExactly("e1", "e4");
+  }
+
+  @Test
   void aStreamThatIsGivenBackIsFreeAtOnce() {
     outbox.append("e1", "a", 1);
     Claimed mine = outbox.claim("me", LONG, OutboxClaims.START, MANY);

@@ -22,6 +22,11 @@ final class OutboxRows extends OutboxClaims {
   }
 
   @Override
+  List<WaitingEvent> stillClaimed(String owner, List<WaitingEvent> heads) {
+    return database.commit(em -> new OutboxClaims(em).stillClaimed(owner, heads));
+  }
+
+  @Override
   void markSent(Collection<WaitingEvent> events) {
     database.run(em -> new OutboxClaims(em).markSent(events));
   }

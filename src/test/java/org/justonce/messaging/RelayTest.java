@@ -186,13 +186,27 @@ class RelayTest {
     assertThat(outbox.unsent()).isOne();
   }
 
+  /** As when a commit was taken for done, and was not. */
   @Test
-  void freshEventsThatMeetNoBrokerAreGivenBack() throws InterruptedException {
+  void aFreshEventWithoutItsRowIsNotSent() throws InterruptedException {
+    WaitingEvent phantom = new WaitingEvent("phantom", "none", 1, "test", "{}", null);
+    fresh.add(new FreshEvents.Fresh(phantom, nanos.get() + CLAIM.toNanos()));
+    outbox.append("e1", "a", 1);
+
     relay.run();
+
+    assertThat(received(1)).containsExactly("e1");
+  }
+
+  @Test
+  void freshEventsThatMeetNoBrokerAreSentLaterAndNoMoreAreTaken() throws InterruptedException {
+    relay.run();
+    fresh.invite("relay", CLAIM);
     placeFresh(3);
     broker.stop();
     assertThatThrownBy(relay::run).isInstanceOf(JMSRuntimeException.class);
     assertThat(outbox.unsent()).isEqualTo(3);
+    assertThat(fresh.claim()).isEmpty();
 
     broker.start();
     relay.run();
