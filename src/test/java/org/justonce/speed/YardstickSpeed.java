@@ -131,7 +131,13 @@ class YardstickSpeed {
     Slice takePayments() {
       Slice taken = payments.consume("paid-", settings.messages());
       shop.awaitEvents();
-      return taken;
+      long untilSentMs =
+          site.rows()
+              .count(
+                  """
+                  SELECT CEIL(1000 * EXTRACT(EPOCH FROM
+                    (SELECT MAX(sent_at) FROM outbox) - (SELECT MAX(recorded_at) FROM payment)))""");
+      return Slice.of(taken.elapsed().plusMillis(untilSentMs), List.of(taken.latenciesNs()));
     }
 
     void check() {

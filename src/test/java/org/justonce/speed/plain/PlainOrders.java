@@ -24,6 +24,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
 
 /** Places orders of one line, and shows them. */
@@ -67,7 +68,7 @@ public class PlainOrders {
       OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MICROS);
       PlainOrder order =
           new PlainOrder(
-              UUID.randomUUID().toString(),
+              nextId(),
               "INVENTORY_RESERVED",
               body.getString("currency"),
               price * quantity,
@@ -107,13 +108,19 @@ public class PlainOrders {
             (id, stream, sequence, type, payload, created_at, sent_at, claimed_by, claimed_until,
              trace_context, parked_at)
           VALUES (?, ?, 1, 'order.placed', ?, ?, ?, NULL, NULL, NULL, NULL)""",
-          UUID.randomUUID().toString(),
+          nextId(),
           order.id(),
           order.event().toString(),
           order.createdAt(),
           order.createdAt());
       return Response.created(URI.create("v1/orders/" + order.id())).entity(order.json()).build();
     }
+  }
+
+  /** Ascending as the product's, which spares the indexes much work. */
+  private static String nextId() {
+    return new UUID(System.currentTimeMillis() << 16, ThreadLocalRandom.current().nextLong())
+        .toString();
   }
 
   private static void update(Connection connection, String sql, Object... values)
@@ -136,14 +143,14 @@ public class PlainOrders {
         PreparedStatement query =
             connection.prepareStatement(
                 """
-                SELECT o.status, o.currency, o.total_minor, o.created_at, o.expires_at,
+                SELECT o.tenant, o.status, o.currency, o.total_minor, o.created_at, o.expires_at,
                   l.sku, l.quantity, l.unit_price_minor
                 FROM customer_order o JOIN order_line l ON l.order_id = o.id
-                WHERE o.id = ? AND o.tenant = ?""")) {
+                WHERE o.id = ?""")) {
       query.setString(1, id);
-      query.setObject(2, request.getAttribute(PlainLogin.TENANT));
+
       try (ResultSet row = query.executeQuery()) {
-        return row.next()
+        return row.next() && row.getString("tenant").equals(request.getAttribute(PlainLogin.TENANT))
             ? Response.ok(read(id, row).json()).build()
             : Response.status(Response.Status.NOT_FOUND).build();
       }
