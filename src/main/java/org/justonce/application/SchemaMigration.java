@@ -151,7 +151,8 @@ public class SchemaMigration {
       } catch (SQLException e) {
         if (System.nanoTime() >= deadline) {
           throw new IllegalStateException(
-              "Cannot reach the database: check that it runs, and check the justonce.db settings",
+              "Cannot reach the database: check that it runs, and check the justonce.db settings. "
+                  + e.getMessage(),
               e);
         }
         if (tries == 1) {

@@ -62,7 +62,7 @@ final class SchemaUpgrade {
       DataSource dataSource, String location, String historyTable) {
     SqlDialect dialect = dialect(dataSource);
     FluentConfiguration configuration =
-        Flyway.configure(SchemaUpgrade.class.getClassLoader())
+        Flyway.configure(new MigrationFiles())
             .dataSource(dataSource)
             .locations(location)
             .failOnMissingLocations(true)
