@@ -36,6 +36,9 @@
     <!-- files that stood before Error Prone came, and are not clean yet -->
     <error-prone.exempt>.*/(AnsweredKeys|ApiKeyProblem|ApiOutcome|ArchitectureTest|BrokerConsole|CallContext|CallerTenant|CampaignBooks|CampaignSchedule|Chart|ClaimCosts|Client|CommandConstraints|CommonProblem|ConcurrentOrdersIT|ConsoleIT|DocumentationIT|FailuresResource|FormRequest|Http2Wire|HttpAnswer|IdempotencyProblem|IdempotencyRecord|IdempotencyStoreContract|IdempotentReceiver|InboxContract|KnownVulnerabilitiesIT|Log|LogLines|LostNodesIT|MessagesIT|MessagingProblem|Metrics|OpenApiProblems|OrderProblem|OrderTest|OrderTraffic|OrdersIT|OutboxEvent|PaymentRequest|PeriodicWork|PgBench|PostgresErrorContext|ProtectedOperation|Protection|ProviderProblem|PurgeWatch|RecentAnswersTest|RecentFigures|RecordProblem|RelayTest|Release|RequestBodiesIT|RequestDocument|RequestHeadersFuzz|RotateApiKey|Rounds|SchemaMigrationContract|SdkDocumentationTest|SdkSchemaContract|SenderTest|ServerConfigurationTest|ServerJvm|SettingsCheck|Slice|StandingRecord|StoredAnswer|StoredHeadersTest|TestBed|ThrowableMapperTest|Ticket|TraceContext|WaitingIT|WebhookProblem|WebhookVerifier).java</error-prone.exempt>
 
+    <!-- whether target/justonce-server.jar is left out -->
+    <server.skip>true</server.skip>
+
     <!-- which tests run: the profiles below choose others -->
     <unit.skip>false</unit.skip>
     <unit.excluded.groups/>
@@ -296,6 +299,7 @@
           <failOnMissingWebXml>true</failOnMissingWebXml>
           <!-- what an earlier build left and this one lacks is no part of the archive -->
           <outdatedCheckPath>/</outdatedCheckPath>
+          <packagingExcludes>WEB-INF/classes/org/justonce/launcher/**</packagingExcludes>
         </configuration>
       </plugin>
       <plugin>
@@ -366,6 +370,28 @@
             <goals>
               <goal>create</goal>
             </goals>
+            <configuration>
+              <serverEnvFile>${project.basedir}/.mvn/development.env</serverEnvFile>
+              <mergeServerEnv>true</mergeServerEnv>
+            </configuration>
+          </execution>
+          <!-- Open Liberty with the features in use and no others -->
+          <execution>
+            <id>small-runtime</id>
+            <phase>package</phase>
+            <goals>
+              <goal>create</goal>
+              <goal>package</goal>
+            </goals>
+            <configuration>
+              <skip>${server.skip}</skip>
+              <serverName>justonce-package</serverName>
+              <bootstrapProperties>
+                <justonce.http.kind>tls</justonce.http.kind>
+              </bootstrapProperties>
+              <include>minify</include>
+              <packageName>small-runtime</packageName>
+            </configuration>
           </execution>
           <!-- the server that the tests copy, start, stop and kill -->
           <execution>
@@ -376,6 +402,38 @@
             </goals>
             <configuration>
               <serverName>justonce-test</serverName>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <!-- the configuration comes from liberty/, since the server that was made above has the values of development -->
+          <execution>
+            <id>server-jar</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${server.skip}</skip>
+              <target>
+                <delete file="${project.build.directory}/justonce-server.jar"/>
+                <jar destfile="${project.build.directory}/justonce-server.jar" level="1">
+                  <manifest>
+                    <attribute name="Main-Class" value="org.justonce.launcher.Launcher"/>
+                    <attribute name="Premain-Class" value="org.justonce.launcher.Tether"/>
+                  </manifest>
+                  <fileset dir="${project.build.outputDirectory}" includes="org/justonce/launcher/**"/>
+                  <fileset file="LICENSE"/>
+                  <zipfileset src="${project.build.directory}/small-runtime.zip" includes="wlp/**" excludes="wlp/usr/**"/>
+                  <zipfileset dir="liberty" includes="**/*.xml,jvm.options" prefix="wlp/usr/servers/justonce"/>
+                  <zipfileset dir="${project.build.directory}/liberty/wlp/usr/servers/justonce-package/lib" prefix="wlp/usr/servers/justonce/lib"/>
+                  <zipfileset file="${project.build.directory}/justonce.war" prefix="wlp/usr/servers/justonce/apps"/>
+                </jar>
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -483,11 +541,19 @@
   </build>
 
   <profiles>
+    <!-- one file that runs -->
+    <profile>
+      <id>server</id>
+      <properties>
+        <server.skip>false</server.skip>
+      </properties>
+    </profile>
     <!-- what decides beside the quick build whether a change lands -->
     <profile>
       <id>proof</id>
       <properties>
         <unit.skip>true</unit.skip>
+        <server.skip>false</server.skip>
         <it.groups>proof | in-container | first</it.groups>
         <it.excluded.groups/>
         <it.in-container.database>derby</it.in-container.database>

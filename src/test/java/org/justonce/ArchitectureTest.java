@@ -42,6 +42,7 @@ class ArchitectureTest {
   private static final Map<String, Set<String>> ROOMS =
       Map.ofEntries(
           entry("platform", Set.of()),
+          entry("launcher", Set.of()),
           entry("application", Set.of("platform")),
           entry("security", Set.of("application", "platform")),
           entry("idempotency", Set.of("platform")),
@@ -255,6 +256,9 @@ class ArchitectureTest {
     noClasses()
         .that()
         .doNotHaveFullyQualifiedName(ROOT + "platform.Log")
+        .and()
+        // it speaks before there is a server
+        .doNotHaveFullyQualifiedName(ROOT + "launcher.Launcher")
         .and(
             describe(
                 "are no part of it", type -> !type.getName().startsWith(ROOT + "platform.Log$")))

@@ -23,6 +23,15 @@ public final class BuildOutput {
     return existing(FOLDER.resolve("justonce.war"));
   }
 
+  /** The one file that runs. */
+  static Path serverJar() {
+    Path jar = FOLDER.resolve("justonce-server.jar");
+    if (!Files.exists(jar)) {
+      throw new IllegalStateException(jar + " is missing: add -Pserver to the command");
+    }
+    return jar;
+  }
+
   /** The library of the layers. */
   static Path library() {
     return existing(FOLDER.resolve("justonce-sdk.jar"));

@@ -1,0 +1,78 @@
+package org.justonce.launcher;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs the server until it is told to stop. A start that fails says why in its last line. */
+public final class Launcher {
+
+  private static final String USAGE =
+      """
+      Usage: java -jar justonce-server.jar
+
+      Settings are environment variables. The first ones:
+        JUSTONCE_BOOTSTRAP_OPS_KEY  the first operator's key: 32 or more random letters and digits
+        JUSTONCE_DATA_DIR           the folder for data and logs (justonce-data)
+        JUSTONCE_HTTP_PORT          the port, on 127.0.0.1 unless JUSTONCE_HTTP_HOST is set (9080)
+        JUSTONCE_DB_HOST            PostgreSQL in place of the embedded database,
+        JUSTONCE_DB_PASSWORD        with the database and the user justonce""";
+
+  private Launcher() {}
+
+  /**
+   * Ends with 78 for wrong settings, with 1 when the server does not start otherwise, and else with
+   * the server's status.
+   */
+  public static void main(String[] arguments) throws InterruptedException, URISyntaxException {
+    if (arguments.length > 0) {
+      System.out.println(USAGE);
+      System.exit(List.of("--help", "-h").contains(arguments[0]) ? 0 : StartFailure.WRONG_SETTINGS);
+    }
+    Path jar = Path.of(Launcher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    try {
+      System.exit(run(jar, Settings.of(System.getenv(), System.getProperties())));
+    } catch (StartFailure e) {
+      System.err.println("Justonce did not start: " + e.getMessage());
+      System.exit(e.status());
+    }
+  }
+
+  private static int run(Path jar, Settings settings) throws StartFailure, InterruptedException {
+    SettingRules.unknown(settings)
+        .forEach(name -> System.err.println("Justonce does not know the setting " + name));
+    StartCheck.require(settings);
+    try (DataFolder folder = DataFolder.open(settings)) {
+      String ready = ready(settings, folder);
+      folder.unpack(jar);
+      ServerProcess server = ServerProcess.start(jar, folder, settings, System.out);
+      if (server.awaitStart()) {
+        folder.noteDatabase();
+        System.err.println(ready);
+      }
+      return server.awaitEnd();
+    } catch (IOException e) {
+      throw new StartFailure(
+          Settings.variable(Settings.DATA)
+              + " is '"
+              + settings.dataFolder()
+              + "', but must be a folder that this account can write to ("
+              + e
+              + ")");
+    }
+  }
+
+  private static String ready(Settings settings, DataFolder folder) {
+    String ready =
+        "Justonce is ready at %s; database: %s, broker: %s, data and logs: %s"
+            .formatted(
+                settings.address(),
+                settings.databaseKind(),
+                settings.brokerKind(),
+                settings.dataFolder());
+    return folder.isNew() && settings.get("bootstrap.ops-key").isEmpty()
+        ? ready + ". A new database lets nobody in: start with JUSTONCE_BOOTSTRAP_OPS_KEY"
+        : ready;
+  }
+}

@@ -1,0 +1,181 @@
+package org.justonce.launcher;
+
+import static org.justonce.launcher.Rule.atLeast;
+import static org.justonce.launcher.Rule.duration;
+import static org.justonce.launcher.Rule.matching;
+import static org.justonce.launcher.Rule.number;
+import static org.justonce.launcher.Rule.oneOf;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The form of each setting, as src/docs/configuration.md has it, so that all wrong ones can be
+ * named before a server starts. The application still has the last word.
+ */
+final class SettingRules {
+
+  private static final String MILLISECOND = "PT0.001S";
+  private static final String TEN_YEARS = "P3650D";
+  private static final Rule TEXT = matching("(?s).*", "a text");
+  private static final Rule TRUTH = oneOf("true", "false");
+  private static final Rule PORT = number(1, 65535);
+
+  private static final Map<String, Rule> RULES = new TreeMap<>();
+
+  /** By the end of the variable; the provider's name stands before it. */
+  private static final Map<String, Rule> OF_PROVIDERS =
+      Map.of(
+          "TYPE",
+          TEXT,
+          "URL",
+          matching(
+                  "https?://[^\\s/@?#]+[^\\s?#]*",
+                  "an http or https URL without user, query and fragment")
+              .secret(),
+          "API_KEY",
+          matching("[!-~]+", "visible ASCII characters").secret(),
+          "TIMEOUT",
+          duration(MILLISECOND, "PT20S"),
+          "KEY_LENGTH",
+          number(16, 250),
+          "KEY_QUOTED",
+          TRUTH,
+          "KEY_LIFETIME",
+          duration(MILLISECOND, "P365D"),
+          "WEBHOOK_SECRETS",
+          TEXT);
+
+  private static final Pattern OF_A_PROVIDER =
+      Pattern.compile(
+          "JUSTONCE_PAYMENT_PROVIDERS_\\w{1,32}_(" + String.join("|", OF_PROVIDERS.keySet()) + ")");
+
+  static {
+    httpAndLogins();
+    database();
+    brokerAndMessages();
+    idempotency();
+    ordersAndPayments();
+  }
+
+  private SettingRules() {}
+
+  private static void httpAndLogins() {
+    add(oneOf("plain", "tls"), "http.kind");
+    add(TEXT, "http.host", "http.keystore", "http.keystore.password", "node-name");
+    add(PORT, "http.port");
+    add(atLeast(1), "http.threads", "http.max-request-bytes", "login.max-failures");
+    add(duration("PT1S", "P1D"), "login.failure-window");
+    add(
+        matching("(?=.{32,255}$)[A-Za-z0-9._~+/-]+=*", "32 to 255 letters, digits and ._~+/-")
+            .secret(),
+        "bootstrap.ops-key");
+    add(oneOf("simple", "json"), "log.format");
+    add(TRUTH, "dev-data");
+  }
+
+  private static void database() {
+    add(oneOf("derby", "postgres"), "db.kind");
+    add(TEXT, "data.dir", "db.name", "db.user", "db.password", "db.ssl-root-cert");
+    add(
+        matching("[^\\s/@]+", "a host name or address, not a URL").secret(),
+        "db.host",
+        "broker.host");
+    add(PORT, "db.port");
+    add(oneOf("disable", "allow", "prefer", "require", "verify-ca", "verify-full"), "db.ssl-mode");
+    add(atLeast(2), "db.pool.size");
+    add(
+        matching("[0-9]+|([0-9]+(ms|s|m|h|d))+", "a duration such as 5s, 1m30s or 500ms"),
+        "db.lock.timeout",
+        "db.abandon.timeout",
+        "transaction.timeout");
+    add(duration("PT0S"), "db.start.wait");
+  }
+
+  private static void brokerAndMessages() {
+    add(oneOf("embedded", "remote"), "broker.kind");
+    add(TEXT, "broker.user", "broker.password", "broker.connection-parameters");
+    add(PORT, "broker.port");
+    add(
+        matching("tcp://[^\\s?]+:[0-9]{1,5}(\\?.*)?", "an address such as tcp://127.0.0.1:61616")
+            .secret(),
+        "broker.acceptor");
+    add(atLeast(1), "broker.max-delivery-attempts", "broker.id-cache-size", "messages.sessions");
+    add(duration("PT0S"), "broker.redelivery-delay", "broker.max-redelivery-delay");
+    add(matching("[1-9][0-9]*(\\.[0-9]+)?", "1.0 or more"), "broker.redelivery-multiplier");
+    add(atLeast(0), "messages.window.bytes");
+    add(TEXT, "messages.dead-letter-queue");
+    add(duration("PT0S"), "messages.store-wait");
+    add(duration("PT1S", TEN_YEARS), "messages.inbox-retention", "messages.failure-retention");
+    add(duration(MILLISECOND), "messages.purge-interval", "outbox.poll-interval");
+    add(TEXT, "outbox.topic", "outbox.duplicate-id-property", "outbox.async-factory");
+    add(duration("PT1S"), "outbox.claim");
+    add(atLeast(1), "outbox.batch", "outbox.senders");
+    add(duration("PT1S", TEN_YEARS), "outbox.retention");
+  }
+
+  private static void idempotency() {
+    String header = " *[!#$%&'*+.^_`|~0-9A-Za-z-]+ *";
+    add(
+        matching(header + "(," + header + ")*", "header names, separated by commas"),
+        "idempotency.header-names",
+        "idempotency.stored-headers");
+    add(TRUTH, "idempotency.key-required", "idempotency.effects-in-transactions");
+    add(oneOf("409", "422"), "idempotency.reused-status");
+    add(duration("PT1S", TEN_YEARS).inWholeSeconds(), "idempotency.retention");
+    add(duration("PT3S", "P1D").inWholeSeconds(), "idempotency.lease");
+    add(duration(MILLISECOND, "PT10S"), "idempotency.claim-wait");
+    add(atLeast(1), "idempotency.max-concurrent", "idempotency.max-concurrent-leased");
+    add(atLeast(0), "idempotency.max-queued", "idempotency.max-waiting");
+    add(duration("PT0S", "PT10M"), "idempotency.admission-wait", "idempotency.max-wait");
+    add(atLeast(1), "idempotency.fail-fast-failures", "idempotency.max-response-bytes");
+    add(number(0, Long.MAX_VALUE), "idempotency.cache-bytes");
+    add(duration(MILLISECOND, TEN_YEARS), "idempotency.purge-interval");
+    add(atLeast(1), "idempotency.purge-batch");
+    add(duration("PT0S", "PT10M"), "idempotency.purge-pause");
+  }
+
+  private static void ordersAndPayments() {
+    add(duration(MILLISECOND), "order.reservation", "order.longest-reservation");
+    add(duration(MILLISECOND), "order.expiry-interval", "order.history-purge-interval");
+    add(duration("PT1S"), "order.history-retention");
+    add(duration("PT1S", "PT24H"), "payment.webhook-tolerance");
+    add(atLeast(1), "payment.webhook-max-concurrent");
+  }
+
+  private static void add(Rule rule, String... names) {
+    for (String name : names) {
+      RULES.put(Settings.variable(name), rule);
+    }
+  }
+
+  private static Optional<Rule> of(String variable) {
+    Matcher provider = OF_A_PROVIDER.matcher(variable);
+    return Optional.ofNullable(
+        provider.matches() ? OF_PROVIDERS.get(provider.group(1)) : RULES.get(variable));
+  }
+
+  /** One sentence for each setting whose value is not allowed. */
+  static List<String> faults(Settings settings) {
+    List<String> faults = new ArrayList<>();
+    settings
+        .given()
+        .forEach(
+            (variable, value) ->
+                of(variable).flatMap(rule -> rule.fault(variable, value)).ifPresent(faults::add));
+    return faults;
+  }
+
+  /**
+   * Probably misspelt. They stop no start, since Kubernetes makes such variables for a service of
+   * this name.
+   */
+  static List<String> unknown(Settings settings) {
+    return settings.given().keySet().stream().filter(variable -> of(variable).isEmpty()).toList();
+  }
+}

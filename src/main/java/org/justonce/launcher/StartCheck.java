@@ -1,0 +1,132 @@
+package org.justonce.launcher;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.UnrecoverableKeyException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds all that would keep the server from starting and can be known without it. */
+final class StartCheck {
+
+  private final Settings settings;
+  private final List<String> faults;
+
+  /** What may pass without a change of the settings. */
+  private final List<String> obstacles = new ArrayList<>();
+
+  private StartCheck(Settings settings) {
+    this.settings = settings;
+    this.faults = new ArrayList<>(SettingRules.faults(settings));
+  }
+
+  /**
+   * Checks the settings, the files that they name, and the ports.
+   *
+   * @throws StartFailure with all that is wrong
+   */
+  static void require(Settings settings) throws StartFailure {
+    StartCheck check = new StartCheck(settings);
+    check.logins();
+    check.keystore();
+    check.ports();
+    if (!check.faults.isEmpty()) {
+      check.faults.addAll(check.obstacles);
+      throw StartFailure.ofSettings(check.faults);
+    }
+    if (!check.obstacles.isEmpty()) {
+      throw new StartFailure(String.join("; ", check.obstacles));
+    }
+  }
+
+  private void logins() {
+    if (settings.databaseKind().equals("postgres")) {
+      needed("db.password", "the password for PostgreSQL");
+    }
+    if (settings.brokerKind().equals("remote") || settings.get("broker.acceptor").isPresent()) {
+      needed("broker.user", "the user at the broker");
+      needed("broker.password", "the password at the broker");
+    }
+  }
+
+  private Optional<String> needed(String name, String what) {
+    Optional<String> value = settings.get(name);
+    if (value.isEmpty()) {
+      faults.add(Settings.variable(name) + " is not set, but must be " + what);
+    }
+    return value;
+  }
+
+  private void keystore() {
+    if (!settings.hasTls()) {
+      return;
+    }
+    String what = "a readable PKCS 12 file with the server's certificate and key";
+    Optional<String> file = needed("http.keystore", what);
+    Optional<String> password = needed("http.keystore.password", "the password of the keystore");
+    if (file.isEmpty() || password.isEmpty()) {
+      return;
+    }
+    String wrongFile = "JUSTONCE_HTTP_KEYSTORE is '" + file.get() + "', but must be " + what;
+    try {
+      if (!hasKey(Path.of(file.get()), password.get())) {
+        faults.add(wrongFile);
+      }
+    } catch (IOException | GeneralSecurityException e) {
+      faults.add(
+          e.getCause() instanceof UnrecoverableKeyException
+              ? "JUSTONCE_HTTP_KEYSTORE_PASSWORD does not open '" + file.get() + "'"
+              : wrongFile);
+    }
+  }
+
+  private static boolean hasKey(Path file, String password)
+      throws IOException, GeneralSecurityException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    try (InputStream in = Files.newInputStream(file)) {
+      store.load(in, password.toCharArray());
+    }
+    for (String alias : Collections.list(store.aliases())) {
+      if (store.isKeyEntry(alias)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void ports() {
+    listen("JUSTONCE_HTTP_HOST and JUSTONCE_HTTP_PORT say", settings.host(), settings.port());
+    Matcher acceptor =
+        Pattern.compile("tcp://([^?]+):([0-9]+).*")
+            .matcher(settings.get("broker.acceptor").orElse(""));
+    if (settings.brokerKind().equals("embedded") && acceptor.matches()) {
+      listen("JUSTONCE_BROKER_ACCEPTOR says", acceptor.group(1), acceptor.group(2));
+    }
+  }
+
+  private void listen(String who, String host, String port) {
+    if (Rule.number(1, 65535).fault(who, port).isPresent()) {
+      return;
+    }
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(
+          new InetSocketAddress(
+              host.equals("*") ? null : InetAddress.getByName(host), Integer.parseInt(port)));
+    } catch (IOException e) {
+      obstacles.add(
+          "%s %s:%s, which must be a free port of this machine (%s)"
+              .formatted(who, host, port, e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package org.justonce.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DataFolderTest {
+
+  @TempDir private Path root;
+
+  private void unpack(String... entries) throws IOException, StartFailure {
+    Path jar = root.resolve("server.jar");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+      for (String entry : entries) {
+        zip.putNextEntry(new ZipEntry(entry));
+      }
+    }
+    try (DataFolder folder =
+        DataFolder.open(StartCheckTest.settings("data.dir", root.toString()))) {
+      folder.unpack(jar);
+    }
+  }
+
+  @Test
+  void anotherReleaseReplacesTheServerAndNothingElse() throws Exception {
+    unpack("wlp/old.jar");
+    Path workedOut = Files.createFile(root.resolve("wlp/workarea"));
+    Path data = Files.createFile(root.resolve("derby"));
+    unpack("wlp/old.jar");
+    assertThat(workedOut).exists();
+
+    unpack("wlp/new.jar", "other.class");
+
+    assertThat(List.of(root.resolve("wlp/new.jar"), data)).allMatch(Files::exists);
+    assertThat(List.of(root.resolve("wlp/old.jar"), root.resolve("other.class"), workedOut))
+        .noneMatch(Files::exists);
+  }
+
+  @Test
+  void anOpenLibertyThatSomebodyHasInstalledThereStays() throws IOException {
+    Path theirs = Files.createDirectories(root.resolve("wlp/usr"));
+    assertThatThrownBy(() -> unpack("wlp/new.jar")).isInstanceOf(StartFailure.class);
+    assertThat(theirs).exists();
+  }
+
+  @Test
+  void theOperatorsFilesCountForAsLongAsTheyAreThere() throws Exception {
+    Path own =
+        Files.writeString(
+            Files.createDirectory(root.resolve("config")).resolve("proxy.xml"), "<server/>");
+    Path used = root.resolve("wlp/usr/servers/justonce/configDropins/overrides/proxy.xml");
+    unpack("wlp/a.jar");
+    assertThat(used).hasContent("<server/>");
+
+    Files.delete(own);
+    unpack("wlp/a.jar");
+    assertThat(used).doesNotExist();
+  }
+}

@@ -1,0 +1,121 @@
+package org.justonce.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StartCheckTest {
+
+  static Settings settings(String... namesAndValues) {
+    Map<String, String> environment = new HashMap<>();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      environment.put(Settings.variable(namesAndValues[i]), namesAndValues[i + 1]);
+    }
+    return Settings.of(environment, new Properties());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "node-name, a, plain derby embedded",
+    "db.host, ' ', plain derby embedded",
+    "db.password, a, plain postgres embedded",
+    "broker.host, a, plain derby remote",
+    "http.keystore, a, tls derby embedded"
+  })
+  void thePartsFollowFromWhatIsSet(String name, String value, String kinds) {
+    Settings settings = settings(name, value);
+    assertThat(
+            String.join(" ", settings.httpKind(), settings.databaseKind(), settings.brokerKind()))
+        .isEqualTo(kinds);
+  }
+
+  @Test
+  void anOptionWinsOverTheEnvironment() {
+    Properties options = new Properties();
+    options.setProperty("justonce.http.port", "2");
+    assertThat(Settings.of(Map.of("JUSTONCE_HTTP_PORT", "1"), options).port()).isEqualTo("2");
+  }
+
+  @Test
+  void allFaultsAreOneLineThatShowsNoSecret() {
+    Settings settings =
+        settings(
+            "http.port",
+            "8\n0",
+            "broker.host",
+            "tcp://user:hush@127.0.0.1",
+            "bootstrap.ops-key",
+            "hush",
+            "idempotency.lease",
+            "PT3.5S",
+            "payment.providers.my-bank.timeout",
+            "PT21S",
+            "http.keystore",
+            "pom.xml",
+            "http.keystore.password",
+            "hush");
+
+    assertThatThrownBy(() -> StartCheck.require(settings))
+        .hasMessageContainingAll(
+            "JUSTONCE_HTTP_PORT is '8 0', but must be a whole number from 1 to 65535",
+            "JUSTONCE_BROKER_HOST has another form",
+            "JUSTONCE_BROKER_USER is not set",
+            "JUSTONCE_BROKER_PASSWORD is not set",
+            "JUSTONCE_BOOTSTRAP_OPS_KEY has another form (4 characters)",
+            "JUSTONCE_IDEMPOTENCY_LEASE is 'PT3.5S'",
+            "JUSTONCE_PAYMENT_PROVIDERS_MY_BANK_TIMEOUT is 'PT21S'",
+            "JUSTONCE_HTTP_KEYSTORE is 'pom.xml'")
+        .hasMessageNotContainingAny("hush", "\n");
+  }
+
+  @Test
+  void aTakenPortIsWorthAnotherTry() throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Settings settings = settings("http.port", String.valueOf(taken.getLocalPort()));
+      assertThatThrownBy(() -> StartCheck.require(settings))
+          .hasMessageContaining(taken.getLocalPort() + ", which must be a free port")
+          .isInstanceOfSatisfying(
+              StartFailure.class, failure -> assertThat(failure.status()).isOne());
+    }
+  }
+
+  @Test
+  void aMisspeltSettingIsNamed() {
+    assertThat(SettingRules.unknown(settings("db.hots", "a", "db.host", "a")))
+        .containsExactly("JUSTONCE_DB_HOTS");
+  }
+
+  /** The first setting of each row of the tables that have defaults. */
+  @Test
+  void eachDocumentedSettingIsKnownAndMayHaveItsDefault() throws IOException {
+    Pattern row =
+        Pattern.compile(
+            "\\| `justonce\\.([^`]+)`[^|]*\\|[^|]*\\| (?:`([^`]+)`|([0-9.]+))?[^|]*\\|[^|]*\\|");
+    List<Matcher> rows =
+        Files.readAllLines(Path.of("src/docs/configuration.md")).stream()
+            .map(row::matcher)
+            .filter(Matcher::matches)
+            .toList();
+    assertThat(rows).hasSizeGreaterThan(70);
+    for (Matcher found : rows) {
+      String name = found.group(1).replace("<name>", "bank");
+      String usual = found.group(2) != null ? found.group(2) : found.group(3);
+      assertThat(SettingRules.unknown(settings(name, "any"))).isEmpty();
+      assertThat(SettingRules.faults(settings(name, usual == null ? "" : usual))).isEmpty();
+    }
+  }
+}
