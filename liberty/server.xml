@@ -23,7 +23,6 @@
     <feature>mpHealth-4.0</feature>
     <feature>mpMetrics-5.1</feature>
     <feature>mpOpenAPI-4.1</feature>
-    <feature>localConnector-1.0</feature>
   </featureManager>
 
   <!-- an archive has beans when it says so: to search the classes of all libraries for some costs each start a fifth of its work -->

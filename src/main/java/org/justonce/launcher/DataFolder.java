@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 
 /**
  * The one folder that a node writes to, locked against a second node. Of all in it, only {@code
@@ -102,7 +105,7 @@ final class DataFolder implements AutoCloseable {
   /**
    * Unpacks the server unless that of this jar is there, and gives it the operator's own files.
    *
-   * @throws StartFailure when something else stands in its place
+   * @throws StartFailure when something else stands in its place, or one of these files is broken
    */
   void unpack(Path jar) throws IOException, StartFailure {
     Path stamp = root.resolve(STAMP);
@@ -146,14 +149,29 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  private void copyOwnConfiguration() throws IOException {
+  private void copyOwnConfiguration() throws IOException, StartFailure {
     Path overrides = server().resolve("configDropins/overrides");
     delete(overrides);
     Files.createDirectories(overrides);
     try (Stream<Path> files = Files.list(Files.createDirectories(root.resolve("config")))) {
       for (Path file : files.filter(one -> one.toString().endsWith(".xml")).toList()) {
+        requireXml(file);
         Files.copy(file, overrides.resolve(file.getFileName()));
       }
+    }
+  }
+
+  /** Open Liberty would start without a file that it cannot read. */
+  private static void requireXml(Path file) throws IOException, StartFailure {
+    XMLInputFactory parsers = XMLInputFactory.newDefaultFactory();
+    parsers.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    try (InputStream in = Files.newInputStream(file)) {
+      XMLStreamReader xml = parsers.createXMLStreamReader(in);
+      while (xml.hasNext()) {
+        xml.next();
+      }
+    } catch (XMLStreamException e) {
+      throw StartFailure.ofSettings(List.of(file + " must be XML: " + e.getMessage()));
     }
   }
 

@@ -70,6 +70,10 @@ final class ServerProcess {
     command.add("-Djdk.attach.allowAttachSelf=true");
     command.addAll(options(folder.liberty().resolve("lib/platform/java/java9.options")));
     command.addAll(options(folder.server().resolve("jvm.options")));
+    if (System.getProperty("os.name").equals("Linux")) {
+      // it knows all of these, so an unknown one is a mistake in JVM_ARGS
+      command.add("-XX:-IgnoreUnrecognizedVMOptions");
+    }
     Pattern.compile("\\S+")
         .matcher(System.getenv().getOrDefault("JVM_ARGS", ""))
         .results()
@@ -102,7 +106,7 @@ final class ServerProcess {
         show(line);
       }
       if (log.hasStarted()) {
-        return true;
+        return !isToldToStop;
       }
       if (log.hasFailed() && !hadFailed) {
         new Thread(this::end).start();

@@ -39,6 +39,7 @@ final class StartCheck {
   static void require(Settings settings) throws StartFailure {
     StartCheck check = new StartCheck(settings);
     check.logins();
+    check.webhookSecrets();
     check.keystore();
     check.ports();
     if (!check.faults.isEmpty()) {
@@ -66,6 +67,30 @@ final class StartCheck {
       faults.add(Settings.variable(name) + " is not set, but must be " + what);
     }
     return value;
+  }
+
+  /** Of the providers that surely speak our own protocol; another has secrets of its own form. */
+  private void webhookSecrets() {
+    String one = " *whsec_[A-Za-z0-9+/]{32,86}={0,2} *";
+    Rule rule =
+        Rule.matching(one + "(," + one + ")*", "whsec_ and 24 to 64 bytes in base64").secret();
+    Pattern ofProvider = Pattern.compile("JUSTONCE_(PAYMENT_PROVIDERS_\\w+)_WEBHOOK_SECRETS");
+    settings
+        .given()
+        .forEach(
+            (variable, value) -> {
+              Matcher provider = ofProvider.matcher(variable);
+              if (provider.matches() && isGeneric(provider.group(1))) {
+                rule.fault(variable, value).ifPresent(faults::add);
+              }
+            });
+  }
+
+  private boolean isGeneric(String provider) {
+    boolean hasOnlyAKey =
+        settings.get(provider + ".url").isEmpty()
+            && settings.get(provider + ".api-key").isPresent();
+    return settings.get(provider + ".type").map("generic"::equals).orElse(!hasOnlyAKey);
   }
 
   private void keystore() {

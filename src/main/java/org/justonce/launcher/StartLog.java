@@ -43,7 +43,8 @@ final class StartLog {
     hasApplication |= line.contains("CWWKZ0001I");
     hasServer |= line.contains("CWWKF0011I");
     hasFailed |= APPLICATION_FAILED.matcher(line).find();
-    Matcher own = OWN_WORDS.matcher(line);
+    // without the stack trace that JSON has in the same line
+    Matcher own = OWN_WORDS.matcher(line.split("\\\\n", 2)[0]);
     if (ownWords == null && !line.contains("FFDC1015I") && own.lookingAt()) {
       ownWords = own.group(1);
     }

@@ -7,19 +7,12 @@ import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLNonTransientConnectionException;
-import java.sql.SQLRecoverableException;
-import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * The statements that JPA cannot say, on the connection of the current transaction, and the meaning
@@ -236,16 +229,7 @@ public class Database {
 
   /** What the failure means: the first of its SQL causes that is no mere defect decides. */
   public StoreFailure classify(Throwable thrown) {
-    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (Throwable t = thrown; t != null && seen.add(t); t = t.getCause()) {
-      if (t instanceof SQLException e) {
-        StoreFailure failure = classify(e);
-        if (failure != StoreFailure.OTHER) {
-          return failure;
-        }
-      }
-    }
-    return StoreFailure.OTHER;
+    return SqlFailures.classify(thrown);
   }
 
   /**
@@ -288,7 +272,7 @@ public class Database {
    * Whether the database answers, but can write nothing now: its disk is full, or it is read-only.
    */
   public boolean takesNoWrites(Throwable thrown) {
-    return hasState(thrown, SqlDialect::takesNoWrites);
+    return SqlFailures.hasState(thrown, SqlDialect::takesNoWrites);
   }
 
   /**
@@ -296,45 +280,14 @@ public class Database {
    * nothing now, or has ended the work at a time limit that an administrator has set.
    */
   public boolean isNoFaultOfTheWork(Throwable thrown) {
-    return takesNoWrites(thrown) || hasState(thrown, SqlDialect::isTimeLimit);
+    return takesNoWrites(thrown) || SqlFailures.hasState(thrown, SqlDialect::isTimeLimit);
   }
 
   /**
    * Whether the database has refused values: too long, of a wrong form, or against a constraint.
    */
   public boolean refusesValues(Throwable thrown) {
-    return hasState(thrown, state -> state.startsWith("22") || state.startsWith("23"));
-  }
-
-  private static boolean hasState(Throwable thrown, Predicate<String> wanted) {
-    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (Throwable t = thrown; t != null && seen.add(t); t = t.getCause()) {
-      for (SQLException e = t instanceof SQLException sql ? sql : null;
-          e != null;
-          e = e.getNextException()) {
-        if (e.getSQLState() != null && wanted.test(e.getSQLState())) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  private static StoreFailure classify(SQLException thrown) {
-    for (SQLException e = thrown; e != null; e = e.getNextException()) {
-      if (e instanceof SQLTransientConnectionException
-          || e instanceof SQLNonTransientConnectionException
-          || e instanceof SQLRecoverableException) {
-        return StoreFailure.UNAVAILABLE;
-      }
-      if (e.getSQLState() != null) {
-        StoreFailure failure = SqlDialect.classify(e.getSQLState());
-        if (failure != StoreFailure.OTHER) {
-          return failure;
-        }
-      }
-    }
-    return StoreFailure.OTHER;
+    return SqlFailures.hasState(thrown, state -> state.startsWith("22") || state.startsWith("23"));
   }
 
   private SqlDialect dialect() {

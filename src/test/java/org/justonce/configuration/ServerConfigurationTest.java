@@ -346,6 +346,14 @@ class ServerConfigurationTest {
         .isEqualTo("false");
   }
 
+  /** Its port is open on all addresses. */
+  @Test
+  void thereIsNoConnectorForJmx() {
+    assertThat(files().flatMap(file -> file.texts("feature").stream()))
+        .isNotEmpty()
+        .noneMatch(name -> name.contains("Connector-"));
+  }
+
   @Test
   void featuresAreListedOneByOneWithTheirVersions() {
     assertThat(XmlFile.ofServer("server.xml").texts("feature"))

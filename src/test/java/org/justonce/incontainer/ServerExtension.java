@@ -69,6 +69,13 @@ public class ServerExtension implements LoadableExtension {
       Path server = servers.resolve(name);
       copy(servers.resolve("justonce-test"), server);
       Files.writeString(server.resolve("application.xml"), "<server/>\n");
+      // Arquillian looks for it in this file; the product leaves it out, since it opens a port
+      Path main = server.resolve("server.xml");
+      Files.writeString(
+          main,
+          Files.readString(main)
+              .replace(
+                  "</featureManager>", "<feature>localConnector-1.0</feature></featureManager>"));
       Path options = server.resolve("jvm.options");
       Files.writeString(options, QUICK_START, StandardOpenOption.APPEND);
       Files.write(options, ClassArchive.read(), StandardOpenOption.APPEND);

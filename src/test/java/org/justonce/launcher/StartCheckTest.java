@@ -64,6 +64,12 @@ class StartCheckTest {
             "PT3.5S",
             "payment.providers.my-bank.timeout",
             "PT21S",
+            "payment.providers.my-bank.webhook-secrets",
+            "whsec_hush",
+            "payment.providers.stripe.api-key",
+            "sk_hush",
+            "payment.providers.stripe.webhook-secrets",
+            "whsec_hush",
             "http.keystore",
             "pom.xml",
             "http.keystore.password",
@@ -74,12 +80,13 @@ class StartCheckTest {
             "JUSTONCE_HTTP_PORT is '8 0', but must be a whole number from 1 to 65535",
             "JUSTONCE_BROKER_HOST has another form",
             "JUSTONCE_BROKER_USER is not set",
+            "MY_BANK_WEBHOOK_SECRETS has another form",
             "JUSTONCE_BROKER_PASSWORD is not set",
             "JUSTONCE_BOOTSTRAP_OPS_KEY has another form (4 characters)",
             "JUSTONCE_IDEMPOTENCY_LEASE is 'PT3.5S'",
             "JUSTONCE_PAYMENT_PROVIDERS_MY_BANK_TIMEOUT is 'PT21S'",
             "JUSTONCE_HTTP_KEYSTORE is 'pom.xml'")
-        .hasMessageNotContainingAny("hush", "\n");
+        .hasMessageNotContainingAny("hush", "STRIPE", "\n");
   }
 
   @Test

@@ -1,0 +1,62 @@
+package org.justonce.platform;
+
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Reads the SQL causes of what was thrown. */
+final class SqlFailures {
+
+  private SqlFailures() {}
+
+  /** As {@link Database#classify}. */
+  static StoreFailure classify(Throwable thrown) {
+    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Throwable t = thrown; t != null && seen.add(t); t = t.getCause()) {
+      if (t instanceof SQLException e) {
+        StoreFailure failure = ofChain(e);
+        if (failure != StoreFailure.OTHER) {
+          return failure;
+        }
+      }
+    }
+    return StoreFailure.OTHER;
+  }
+
+  /** Whether one of them has such a SQLState. */
+  static boolean hasState(Throwable thrown, Predicate<String> wanted) {
+    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Throwable t = thrown; t != null && seen.add(t); t = t.getCause()) {
+      for (SQLException e = t instanceof SQLException sql ? sql : null;
+          e != null;
+          e = e.getNextException()) {
+        if (e.getSQLState() != null && wanted.test(e.getSQLState())) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static StoreFailure ofChain(SQLException thrown) {
+    for (SQLException e = thrown; e != null; e = e.getNextException()) {
+      if (e instanceof SQLTransientConnectionException
+          || e instanceof SQLNonTransientConnectionException
+          || e instanceof SQLRecoverableException) {
+        return StoreFailure.UNAVAILABLE;
+      }
+      if (e.getSQLState() != null) {
+        StoreFailure failure = SqlDialect.classify(e.getSQLState());
+        if (failure != StoreFailure.OTHER) {
+          return failure;
+        }
+      }
+    }
+    return StoreFailure.OTHER;
+  }
+}
