@@ -152,15 +152,20 @@ public class Order {
     return inserts;
   }
 
-  /** The statement that writes what {@link #markPaid} and its event change, as JPA would. */
+  /**
+   * The statement that writes what {@link #markPaid} and its event change, as JPA would. It fails
+   * if the row has another version, since the column takes no NULL.
+   */
   SqlChange updateAfterPayment() {
     return SqlChange.of(
         """
-        UPDATE customer_order SET status = ?, paid_minor = ?, last_sequence = ?, version = version + 1
+        UPDATE customer_order SET status = ?, paid_minor = ?, last_sequence = ?,
+          version = CASE WHEN version = ? THEN version + 1 END
         WHERE id = ?""",
         status.name(),
         balance.storedPaidMinor(),
         lastSequence,
+        version,
         id);
   }
 
