@@ -39,9 +39,15 @@
     <!-- whether target/justonce-server.jar is left out -->
     <server.skip>true</server.skip>
 
+    <!-- whether these are not fetched for tests -->
+    <wildfly.skip>true</wildfly.skip>
+    <payara.skip>true</payara.skip>
+    <activemq.skip>true</activemq.skip>
+
     <!-- which tests run: the profiles below choose others -->
     <unit.skip>false</unit.skip>
     <unit.excluded.groups/>
+    <it.server>liberty</it.server>
     <it.include>**/*IT.java</it.include>
     <it.groups/>
     <it.excluded.groups>proof</it.excluded.groups>
@@ -73,6 +79,14 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <!-- Flyway's, newer than it asks for -->
       <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>3.1.8</version><type>pom</type><scope>import</scope></dependency>
+      <!-- SmallRye's, newer than it asks for -->
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>2.21.9</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <!-- the resource adapter's too, which has not been released since -->
       <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-bom</artifactId><version>${artemis.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
@@ -84,9 +98,6 @@
     <!-- given by the server -->
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><version>10.0.0</version><scope>provided</scope></dependency>
     <dependency><groupId>org.eclipse.microprofile</groupId><artifactId>microprofile</artifactId><version>7.1</version><type>pom</type><scope>provided</scope></dependency>
-
-    <!-- no longer part of MicroProfile as a whole -->
-    <dependency><groupId>org.eclipse.microprofile.metrics</groupId><artifactId>microprofile-metrics-api</artifactId><version>5.1.1</version><scope>provided</scope></dependency>
 
     <!-- copied beside the server's configuration -->
     <dependency>
@@ -112,8 +123,9 @@
       </exclusions>
     </dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${slf4j.version}</version><scope>provided</scope></dependency>
-    <!-- the broker's own, provided although test libraries bring it too -->
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version><scope>provided</scope></dependency>
+    <!-- in the archive too, for the import -->
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version>
+      <scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derby</artifactId><version>${derby.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.derby</groupId><artifactId>derbytools</artifactId><version>${derby.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version><scope>provided</scope></dependency>
@@ -136,8 +148,71 @@
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version><scope>runtime</scope></dependency>
     <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId><version>2.5.2</version></dependency>
 
-    <!-- reads the alert rules, to see that what they ask for is there -->
-    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version><scope>test</scope></dependency>
+    <!-- /metrics and /openapi on other servers than Open Liberty -->
+    <dependency>
+      <groupId>org.eclipse.microprofile.metrics</groupId>
+      <artifactId>microprofile-metrics-api</artifactId>
+      <version>5.1.1</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.hdrhistogram</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.latencyutils</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.micrometer</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.microprofile.openapi</groupId>
+      <artifactId>microprofile-openapi-api</artifactId>
+      <version>4.1</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.smallrye</groupId>
+      <artifactId>smallrye-open-api-core</artifactId>
+      <version>4.2.4</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.eclipse.microprofile.config</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>2.7</version>
+      <scope>runtime</scope>
+    </dependency>
+
     <!-- tests -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
@@ -352,6 +427,10 @@
               <!-- the broker's own too; being direct dependencies, they are not taken for its transitive ones -->
               <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
               <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
+              <dependency>
+                <groupId>io.micrometer</groupId>
+                <artifactId>micrometer-core</artifactId>
+              </dependency>
               <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId></dependency>
             </dependencyGroup>
             <dependencyGroup>
@@ -410,6 +489,28 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
+          <!-- what sets other servers up, with the libraries that they lack -->
+          <execution>
+            <id>other-servers</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${server.skip}</skip>
+              <target>
+                <copy todir="${project.build.directory}/servers">
+                  <fileset dir="src/servers"/>
+                </copy>
+                <copy file="${org.postgresql:postgresql:jar}" tofile="${project.build.directory}/servers/postgresql.jar" overwrite="true"/>
+                <copy file="${org.eclipse.persistence:eclipselink:jar}" tofile="${project.build.directory}/servers/eclipselink.jar" overwrite="true"/>
+                <zip destfile="${project.build.directory}/servers/artemis.rar" compress="false">
+                  <fileset dir="liberty/artemis-rar"/>
+                  <fileset dir="${project.build.directory}/liberty/wlp/usr/servers/justonce-package/lib/broker" excludes="artemis*server*,artemis-j*store*,artemis-journal*,micrometer*"/>
+                </zip>
+              </target>
+            </configuration>
+          </execution>
           <!-- the configuration comes from liberty/, since the server that was made above has the values of development -->
           <execution>
             <id>server-jar</id>
@@ -469,6 +570,43 @@
               </artifactItems>
             </configuration>
           </execution>
+          <!-- for tests: the other servers, and the other broker -->
+          <execution>
+            <id>wildfly</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <skip>${wildfly.skip}</skip>
+              <artifact>org.wildfly:wildfly-dist:39.0.1.Final:zip</artifact>
+              <outputDirectory>${project.build.directory}/wildfly</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>payara</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <skip>${payara.skip}</skip>
+              <artifact>fish.payara.distributions:payara:6.2025.9:zip</artifact>
+              <outputDirectory>${project.build.directory}/payara</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>activemq</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <skip>${activemq.skip}</skip>
+              <artifact>org.apache.activemq:activemq-rar:6.1.8:rar</artifact>
+              <outputDirectory>${project.build.directory}/activemq</outputDirectory>
+            </configuration>
+          </execution>
           <!-- makes clients from the OpenAPI document; in a process of its own, since its libraries are older than the tests' -->
           <execution>
             <id>client-generator</id>
@@ -497,6 +635,9 @@
           <reportsDirectory>${it.reports}</reportsDirectory>
           <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
           <systemPropertyVariables>
+            <it.server>${it.server}</it.server>
+            <!-- or else each object of JSON would search the class path -->
+            <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
             <!-- the container of arquillian.xml -->
             <arquillian.launch>${it.in-container.database}</arquillian.launch>
           </systemPropertyVariables>
@@ -554,10 +695,36 @@
       <properties>
         <unit.skip>true</unit.skip>
         <server.skip>false</server.skip>
+        <wildfly.skip>false</wildfly.skip>
+        <payara.skip>false</payara.skip>
+        <activemq.skip>false</activemq.skip>
         <it.groups>proof | in-container | first</it.groups>
         <it.excluded.groups/>
         <it.in-container.database>derby</it.in-container.database>
         <it.reports>${project.build.directory}/proof-reports</it.reports>
+      </properties>
+    </profile>
+    <!-- the black-box tests on another server -->
+    <profile>
+      <id>wildfly</id>
+      <properties>
+        <unit.skip>true</unit.skip>
+        <server.skip>false</server.skip>
+        <wildfly.skip>false</wildfly.skip>
+        <it.server>wildfly</it.server>
+        <it.excluded.groups>liberty | in-container | (proof &amp; !browser)</it.excluded.groups>
+        <it.reports>${project.build.directory}/wildfly-reports</it.reports>
+      </properties>
+    </profile>
+    <profile>
+      <id>payara</id>
+      <properties>
+        <unit.skip>true</unit.skip>
+        <server.skip>false</server.skip>
+        <payara.skip>false</payara.skip>
+        <it.server>payara</it.server>
+        <it.excluded.groups>liberty | in-container | (proof &amp; !browser)</it.excluded.groups>
+        <it.reports>${project.build.directory}/payara-reports</it.reports>
       </properties>
     </profile>
     <!-- -Dit.test=OneIT: that class alone, whatever its group -->

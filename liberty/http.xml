@@ -8,6 +8,9 @@
   <!-- the application decompresses request bodies itself: bounded, and after their fingerprint was taken -->
   <!-- an idle connection stays longer than common load balancers keep theirs, which is 60 s: whoever closes first must be the client -->
   <httpOptions id="defaultHttpOptions" removeServerHeader="true" AutoDecompression="false" persistTimeout="75s"/>
+  <!-- once a second: after a kill, the port may not be free at once -->
+  <tcpOptions id="defaultTCPOptions" portOpenRetries="10"/>
+
   <!-- nobody in front of the server is trusted to speak for its callers -->
   <httpDispatcher trustedHeaderOrigin="none" enableWelcomePage="false"/>
   <!-- like health: whoever reaches this endpoint may read them -->

@@ -32,6 +32,15 @@
   <security-role>
     <role-name>ops</role-name>
   </security-role>
+  <security-role>
+    <role-name>orders</role-name>
+  </security-role>
+  <security-role>
+    <role-name>payments</role-name>
+  </security-role>
+  <security-role>
+    <role-name>catalogue</role-name>
+  </security-role>
 
   <!-- the console; extensions alone, so that nothing of the API or the health checks passes it -->
   <servlet>

@@ -47,7 +47,8 @@ class ArchitectureTest {
           entry("security", Set.of("application", "platform")),
           entry("idempotency", Set.of("platform")),
           entry("messaging", Set.of("platform")),
-          entry("broker", Set.of("platform")),
+          entry("broker", Set.of("messaging", "platform")),
+          entry("portability", Set.of("platform")),
           entry("spreadsheet", Set.of("platform")),
           entry("reply", Set.of("application", "messaging", "platform")),
           entry(
@@ -327,6 +328,8 @@ class ArchitectureTest {
             "org.mozilla.universalchardet.",
             "org.primefaces.",
             "com.stripe.",
+            "io.micrometer.",
+            "io.smallrye.openapi.",
             "com.fasterxml.uuid.")
         .stream()
         .anyMatch(packageName::startsWith);

@@ -17,14 +17,19 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /**
  * Keeps what everybody knows, like the keys of development data, from protecting a server that
  * others can reach. It asks the server for its HTTP endpoints and the settings for the broker's
- * acceptor; a server that does not tell its endpoints counts as open.
+ * acceptor; of a server that does not tell its endpoints {@code justonce.http.host} is believed,
+ * and without that it counts as open.
  */
 @ApplicationScoped
 public class LoopbackListeners {
 
   @Inject
   @ConfigProperty(name = "justonce.broker.acceptor")
-  private Optional<String> brokerAcceptor;
+  private Optional<String> brokerAcceptor = Optional.empty();
+
+  @Inject
+  @ConfigProperty(name = "justonce.http.host")
+  Optional<String> httpHost = Optional.empty();
 
   /**
    * Checks every listener.
@@ -36,8 +41,13 @@ public class LoopbackListeners {
   public void require(String reason, String remedy) {
     List<String> hosts = httpHosts();
     if (hosts.isEmpty()) {
+      httpHost.ifPresent(hosts::add);
+    }
+    if (hosts.isEmpty()) {
       throw new IllegalStateException(
-          reason + ", but the server does not say where it listens. " + remedy);
+          reason
+              + ", but the server does not say where it listens (justonce.http.host). "
+              + remedy);
     }
     brokerAcceptor.map(LoopbackListeners::hostOf).ifPresent(hosts::add);
     for (String host : hosts) {

@@ -1,6 +1,5 @@
 package org.justonce.application;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -11,12 +10,13 @@ import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import org.justonce.platform.CommonProblem;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StrictJson;
 
 /** Reads a request body as a {@link RequestDocument}; 400 {@code malformed-request} otherwise. */
 @Provider
-@ApplicationScoped
+@NodeSingleton
 public class RequestDocumentReader implements MessageBodyReader<RequestDocument> {
 
   @Override

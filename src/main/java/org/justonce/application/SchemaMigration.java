@@ -81,7 +81,7 @@ public class SchemaMigration {
   }
 
   @PostConstruct
-  void migrate() {
+  void prepare() {
     start.complete(
         "Preparing the database schema",
         deadline -> {

@@ -7,7 +7,6 @@ import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.reply.Answer;
 import org.justonce.reply.MessageRequests;
 
 /**
@@ -22,26 +21,10 @@ public class StockMovementsListener implements MessageListener {
   public static final ConsumedQueue QUEUE =
       new ConsumedQueue("stock-movements", "justonce.stock-movements");
 
-  private static final int CREATED = 201;
-  private static final int OK = 200;
-
-  @Inject private MessageRequests requests;
-  @Inject private Catalogue catalogue;
+  @Inject private StockMovementsReader reader;
 
   @Override
   public void onMessage(Message message) {
-    requests.receive(
-        QUEUE, message, document -> MoveStock.read(document.text("sku"), document), this::move);
-  }
-
-  private Answer move(MoveStock command) {
-    MovementResult result = catalogue.move(command, QUEUE.queue());
-    if (result instanceof MovementResult.Moved moved) {
-      return new Answer.Done(CREATED, moved.movement().json());
-    }
-    if (result instanceof MovementResult.MovedBefore before) {
-      return new Answer.Done(OK, before.movement().json());
-    }
-    return new Answer.Refused(((MovementResult.Refused) result).problem());
+    reader.take(message);
   }
 }

@@ -98,7 +98,7 @@ public class PaymentAttemptsPart {
 
   /** The name of the attempt that was chosen; null before. */
   public String getChosen() {
-    return ConsolePage.request().getParameter("attempt");
+    return ConsolePage.request().getParameter("which");
   }
 
   /** Ends the chosen attempt, once, however often the form is sent. */

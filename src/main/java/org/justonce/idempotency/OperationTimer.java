@@ -6,10 +6,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
 import org.eclipse.microprofile.metrics.Metadata;
-import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
-import org.eclipse.microprofile.metrics.Timer;
+import org.justonce.platform.Meters;
 import org.justonce.platform.NodeSingleton;
 
 /**
@@ -28,9 +28,9 @@ class OperationTimer {
           .withDescription("Duration of calls to protected operations.")
           .build();
 
-  @Inject private MetricRegistry metrics;
+  @Inject private Meters metrics;
 
-  private final ConcurrentMap<Kind, Timer> timers = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Kind, Consumer<Duration>> timers = new ConcurrentHashMap<>();
 
   private record Kind(String operation, int status, boolean replay) {}
 
@@ -47,11 +47,11 @@ class OperationTimer {
               operation.name(),
               response.getStatus() / 100,
               response.getHeader(StoredAnswer.REPLAYED) != null);
-      timers.computeIfAbsent(kind, this::timer).update(time);
+      timers.computeIfAbsent(kind, this::timer).accept(time);
     }
   }
 
-  private Timer timer(Kind kind) {
+  private Consumer<Duration> timer(Kind kind) {
     return metrics.timer(
         TIMES,
         new Tag("operation", shortName(kind.operation())),

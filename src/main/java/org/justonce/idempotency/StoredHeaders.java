@@ -48,9 +48,9 @@ class StoredHeaders {
 
   @Inject
   StoredHeaders(
-      @ConfigProperty(name = "justonce.idempotency.stored-headers") Optional<List<String>> more) {
+      @ConfigProperty(name = "justonce.idempotency.stored-headers") Optional<String[]> more) {
     names.addAll(ALWAYS);
-    more.ifPresent(list -> list.forEach(name -> names.add(name.strip())));
+    more.ifPresent(list -> List.of(list).forEach(name -> names.add(name.strip())));
     NEVER.forEach(names::remove);
   }
 

@@ -109,7 +109,7 @@ final class SettingRules {
     add(duration("PT0S"), "broker.redelivery-delay", "broker.max-redelivery-delay");
     add(matching("[1-9][0-9]*(\\.[0-9]+)?", "1.0 or more"), "broker.redelivery-multiplier");
     add(atLeast(0), "messages.window.bytes");
-    add(TEXT, "messages.dead-letter-queue");
+    add(TEXT, "messages.dead-letter-queue", "messages.pull-factory");
     add(duration("PT0S"), "messages.store-wait");
     add(duration("PT1S", TEN_YEARS), "messages.inbox-retention", "messages.failure-retention");
     add(duration(MILLISECOND), "messages.purge-interval", "outbox.poll-interval");

@@ -4,13 +4,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
-import jakarta.jms.JMSConsumer;
-import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageFormatException;
 import jakarta.jms.QueueBrowser;
+import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.ResourceAllocationRuntimeException;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
@@ -86,9 +86,8 @@ class DeadLetterQueue {
    */
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   int count(ConsumedQueue from, int most) throws JMSException {
-    try (JMSContext jms = broker().createContext();
-        QueueBrowser browser =
-            jms.createBrowser(jms.createQueue(deadLetterQueue), selector(from))) {
+    try (BrokerSession jms = BrokerSession.open(broker());
+        QueueBrowser browser = jms.browse(from.deadLetters(deadLetterQueue), selector(from))) {
       Enumeration<?> messages = browser.getEnumeration();
       int dead = 0;
       while (dead < most && messages.hasMoreElements()) {
@@ -96,7 +95,7 @@ class DeadLetterQueue {
         dead++;
       }
       if (dead < most) {
-        requireAnswer(jms, selector(from));
+        requireAnswer(jms, from, selector(from));
       }
       return dead;
     }
@@ -112,8 +111,8 @@ class DeadLetterQueue {
     List<DeadLetter.DeadMessage> front = new ArrayList<>();
     List<DeadLetter.DeadMessage> behind = new ArrayList<>();
     boolean passed = false;
-    try (JMSContext jms = broker().createContext();
-        QueueBrowser browser = jms.createBrowser(jms.createQueue(deadLetterQueue), selector)) {
+    try (BrokerSession jms = BrokerSession.open(broker());
+        QueueBrowser browser = jms.browse(from.deadLetters(deadLetterQueue), selector)) {
       Enumeration<?> messages = browser.getEnumeration();
       boolean wantsMore = true;
       while (wantsMore && messages.hasMoreElements()) {
@@ -130,7 +129,7 @@ class DeadLetterQueue {
         }
       }
       if (wantsMore) {
-        requireAnswer(jms, selector);
+        requireAnswer(jms, from, selector);
       }
     } catch (JMSException | JMSRuntimeException e) {
       throw unavailable(e);
@@ -156,8 +155,9 @@ class DeadLetterQueue {
   }
 
   /** To a browser a broker that is gone looks like the end of the queue. */
-  private void requireAnswer(JMSContext jms, String selector) throws JMSException {
-    try (QueueBrowser another = jms.createBrowser(jms.createQueue(deadLetterQueue), selector)) {
+  private void requireAnswer(BrokerSession jms, ConsumedQueue from, String selector)
+      throws JMSException {
+    try (QueueBrowser another = jms.browse(from.deadLetters(deadLetterQueue), selector)) {
       another.getEnumeration();
     }
   }
@@ -173,16 +173,16 @@ class DeadLetterQueue {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   boolean redrive(ConsumedQueue from, DeadLetterId id) {
-    try (JMSContext jms = broker().createContext();
-        JMSConsumer consumer =
-            jms.createConsumer(jms.createQueue(deadLetterQueue), selector(from, id))) {
+    try (BrokerSession jms = BrokerSession.open(broker());
+        MessageConsumer consumer =
+            jms.consume(from.deadLetters(deadLetterQueue), selector(from, id))) {
       Message message = consumer.receive(TAKE_MS);
       if (message == null) {
         return false;
       }
-      sender.send(jms, from.queue(), message);
+      sender.send(jms.session(), from.queue(), message);
       return true;
-    } catch (ResourceAllocationRuntimeException e) {
+    } catch (ResourceAllocationRuntimeException | ResourceAllocationException e) {
       LOG.warn("The broker has no room for a dead letter that is sent again", e);
       throw new ProblemException(
           MessagingProblem.BROKER_UNAVAILABLE,

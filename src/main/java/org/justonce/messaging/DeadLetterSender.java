@@ -4,9 +4,10 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -21,7 +22,8 @@ import org.justonce.platform.Identifiers;
 class DeadLetterSender {
 
   /** Properties that a broker has set or reads, none of the sender's own. */
-  private static final List<String> PREFIXES_OF_BROKERS = List.of("JMS", "_AMQ", "__AMQ");
+  private static final List<String> PREFIXES_OF_BROKERS =
+      List.of("JMS", "_AMQ", "__AMQ", "dlqDeliveryFailureCause", "originalExpiration");
 
   private static final int HIGHEST_PRIORITY = 9;
 
@@ -42,16 +44,13 @@ class DeadLetterSender {
    * @throws jakarta.jms.ResourceAllocationRuntimeException when the broker had no room for it for
    *     10 seconds; the transaction must be rolled back
    */
-  void send(JMSContext jms, String queue, Message message) throws JMSException {
+  void send(Session jms, String queue, Message message) throws JMSException {
     prepare(message);
-    SendLimit.run(
-        LONGEST_SEND,
-        timer,
-        () ->
-            jms.createProducer()
-                .setDeliveryMode(message.getJMSDeliveryMode())
-                .setPriority(Math.min(message.getJMSPriority(), HIGHEST_PRIORITY))
-                .send(jms.createQueue(queue), message));
+    try (MessageProducer producer = jms.createProducer(null)) {
+      producer.setDeliveryMode(message.getJMSDeliveryMode());
+      producer.setPriority(Math.min(message.getJMSPriority(), HIGHEST_PRIORITY));
+      SendLimit.run(LONGEST_SEND, timer, () -> producer.send(jms.createQueue(queue), message));
+    }
   }
 
   /** Leaves what the sender has said, and makes sure that the message keeps its id. */

@@ -3,6 +3,7 @@ package org.justonce.messaging;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
 import jakarta.jms.Topic;
@@ -65,7 +66,7 @@ final class EventBurst {
                 .toList();
       }
       isFailing = false;
-    } catch (RuntimeException e) {
+    } catch (JMSException | RuntimeException e) {
       if (!isFailing) {
         LOG.info("Cannot send events together; sending them one by one: " + e.getMessage());
       }
@@ -77,7 +78,7 @@ final class EventBurst {
   /** The streams whose first event was confirmed in time. */
   private List<List<WaitingEvent>> sendHeads(
       JMSContext jms, Topic to, List<List<WaitingEvent>> streams, long deadline)
-      throws InterruptedException {
+      throws InterruptedException, JMSException {
     Queue<List<WaitingEvent>> confirmed = new ConcurrentLinkedQueue<>();
     CountDownLatch open = new CountDownLatch(streams.size());
     JMSProducer producer = jms.createProducer();
@@ -86,7 +87,7 @@ final class EventBurst {
         break;
       }
       producer.setAsync(new Confirmation(() -> confirmed.add(stream), open));
-      topic.send(jms, producer, to, stream.get(0));
+      producer.send(to, topic.fill(jms.createTextMessage(), stream.get(0)));
     }
     open.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     return List.copyOf(confirmed);

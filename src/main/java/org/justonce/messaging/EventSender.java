@@ -1,8 +1,8 @@
 package org.justonce.messaging;
 
 import jakarta.jms.ConnectionFactory;
-import jakarta.jms.JMSContext;
-import jakarta.jms.JMSProducer;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Topic;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,8 +74,10 @@ final class EventSender {
    * @throws jakarta.jms.JMSRuntimeException when it does not answer
    */
   void ask() {
-    try (JMSContext jms = broker.createContext()) {
-      jms.createTopic(topic.name());
+    try (BrokerSession jms = BrokerSession.open(broker)) {
+      jms.session().createTopic(topic.name());
+    } catch (JMSException e) {
+      throw BrokerSession.unchecked(e);
     }
   }
 
@@ -159,9 +161,9 @@ final class EventSender {
     private Refusal sendUntilOneFails(Refusal last) {
       Refusal unsure = last;
       WaitingEvent current = null;
-      try (JMSContext jms = broker.createContext()) {
-        Topic to = jms.createTopic(topic.name());
-        JMSProducer producer = jms.createProducer();
+      try (BrokerSession jms = BrokerSession.open(broker);
+          MessageProducer producer = jms.session().createProducer(null)) {
+        Topic to = jms.session().createTopic(topic.name());
         if (unsure != null) {
           refused.add(unsure);
           unsure = null;
@@ -173,17 +175,17 @@ final class EventSender {
               break;
             }
             current = event;
-            topic.send(jms, producer, to, event);
+            producer.send(to, topic.fill(jms.session().createTextMessage(), event));
             sent.add(event);
           }
           current = null;
         }
         return null;
-      } catch (RuntimeException e) {
+      } catch (JMSException | RuntimeException e) {
         if (current != null && !sent.contains(current)) {
-          return new Refusal(current, e);
+          return new Refusal(current, BrokerSession.unchecked(e));
         }
-        failures.add(e);
+        failures.add(BrokerSession.unchecked(e));
         if (unsure != null) {
           late.add(unsure.event());
         }

@@ -1,8 +1,7 @@
 package org.justonce.messaging;
 
-import jakarta.jms.JMSContext;
-import jakarta.jms.JMSProducer;
-import jakarta.jms.Topic;
+import jakarta.jms.JMSException;
+import jakarta.jms.TextMessage;
 
 /**
  * Where events go, and how they look there.
@@ -12,14 +11,15 @@ import jakarta.jms.Topic;
  */
 record EventTopic(String name, String duplicateIdProperty) {
 
-  /** Sends an event as a persistent text message. */
-  void send(JMSContext jms, JMSProducer producer, Topic to, WaitingEvent event) {
-    producer
-        .clearProperties()
-        .setProperty("id", event.id())
-        .setProperty("type", event.type())
-        .setProperty(duplicateIdProperty, event.id());
-    event.trace().ifPresent(trace -> trace.passTo(producer::setProperty));
-    producer.send(to, jms.createTextMessage(event.payload()));
+  /** Writes the event into an empty message, and returns that. */
+  TextMessage fill(TextMessage message, WaitingEvent event) throws JMSException {
+    message.setText(event.payload());
+    message.setStringProperty("id", event.id());
+    message.setStringProperty("type", event.type());
+    message.setStringProperty(duplicateIdProperty, event.id());
+    if (event.trace().isPresent()) {
+      BrokerSession.trace(message, event.trace().get());
+    }
+    return message;
   }
 }

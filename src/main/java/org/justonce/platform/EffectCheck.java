@@ -4,7 +4,10 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.SystemException;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
@@ -94,11 +97,21 @@ public class EffectCheck {
   /** So says the transaction manager, which cannot tell what has become of it. */
   static boolean wasLostDuringCommit(Throwable thrown) {
     for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
-      if (t instanceof HeuristicMixedException || t instanceof HeuristicRollbackException) {
+      if (t instanceof HeuristicMixedException
+          || t instanceof HeuristicRollbackException
+          || t instanceof SystemException
+          || hidesALostConnection(t)) {
         return true;
       }
     }
     return false;
+  }
+
+  /** WildFly calls each commit that has failed a rollback, and tells why only on the side. */
+  private static boolean hidesALostConnection(Throwable thrown) {
+    return thrown instanceof RollbackException
+        && Stream.of(thrown.getSuppressed())
+            .anyMatch(reason -> SqlFailures.classify(reason) == StoreFailure.UNAVAILABLE);
   }
 
   /** Unless a layer has noted it, the application's word counts. */

@@ -6,14 +6,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.DoubleSupplier;
 import org.eclipse.microprofile.metrics.Metadata;
-import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
 
 /** Shows figures of this node, as they are when somebody asks. */
 @ApplicationScoped
 public class Figures {
 
-  @Inject private MetricRegistry metrics;
+  @Inject private Meters metrics;
 
   private final ConcurrentMap<String, DoubleSupplier> withoutTags = new ConcurrentHashMap<>();
 
@@ -30,10 +29,7 @@ public class Figures {
       withoutTags.put(name, figure);
     }
     metrics.gauge(
-        Metadata.builder().withName(name).withDescription(description).build(),
-        figure,
-        DoubleSupplier::getAsDouble,
-        tags);
+        Metadata.builder().withName(name).withDescription(description).build(), figure, tags);
   }
 
   /**

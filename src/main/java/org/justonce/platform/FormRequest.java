@@ -43,6 +43,7 @@ final class FormRequest extends HttpServletRequestWrapper {
   private byte[] received;
   private IOException failure;
   private byte[] decoded;
+  private Body body;
   private Map<String, String[]> parameters;
 
   /**
@@ -96,7 +97,14 @@ final class FormRequest extends HttpServletRequestWrapper {
 
   @Override
   public ServletInputStream getInputStream() throws IOException {
-    return form ? new Body() : super.getInputStream();
+    if (!form) {
+      return super.getInputStream();
+    }
+    // Jersey asks again for each read
+    if (body == null || body.hasEnded) {
+      body = new Body();
+    }
+    return body;
   }
 
   @Override
@@ -170,9 +178,10 @@ final class FormRequest extends HttpServletRequestWrapper {
     }
   }
 
-  /** The bytes as received, from the start for each reader. */
+  /** The bytes as received, from the start again after a reader has reached their end. */
   private final class Body extends ServletInputStream {
     private ByteArrayInputStream bytes;
+    private boolean hasEnded;
 
     private ByteArrayInputStream bytes() throws IOException {
       if (bytes == null) {
@@ -183,12 +192,17 @@ final class FormRequest extends HttpServletRequestWrapper {
 
     @Override
     public int read() throws IOException {
-      return bytes().read();
+      return noted(bytes().read());
     }
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-      return bytes().read(into, offset, length);
+      return length == 0 ? 0 : noted(bytes().read(into, offset, length));
+    }
+
+    private int noted(int read) {
+      hasEnded = read < 0;
+      return read;
     }
 
     @Override

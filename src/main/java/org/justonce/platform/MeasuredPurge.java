@@ -4,7 +4,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import org.eclipse.microprofile.metrics.Metadata;
-import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
 
 /**
@@ -28,14 +27,14 @@ public class MeasuredPurge {
           .build();
 
   @Inject private Purge purge;
-  @Inject private MetricRegistry metrics;
+  @Inject private Meters metrics;
 
   /** As {@link Purge#run}. */
   public void run(PurgeRule rule, int batch, Duration pause) {
     Tag table = new Tag("table", rule.table());
     long begun = System.nanoTime();
     long deleted = purge.run(rule, batch, pause);
-    metrics.timer(RUNS, table).update(Duration.ofNanos(System.nanoTime() - begun));
-    metrics.counter(ROWS, table).inc(deleted);
+    metrics.timer(RUNS, table).accept(Duration.ofNanos(System.nanoTime() - begun));
+    metrics.counter(ROWS, table).accept(deleted);
   }
 }

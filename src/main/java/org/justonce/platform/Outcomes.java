@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import org.eclipse.microprofile.metrics.Counter;
+import java.util.function.LongConsumer;
 import org.eclipse.microprofile.metrics.Metadata;
-import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
 
 /**
@@ -31,11 +30,11 @@ public class Outcomes {
           .withDescription("Requests, payments and messages by layer and outcome.")
           .build();
 
-  @Inject private MetricRegistry metrics;
+  @Inject private Meters metrics;
 
   @Inject @Any private Instance<OutcomeCatalog> catalogs;
 
-  private final ConcurrentMap<Outcome, Counter> counters = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Outcome, LongConsumer> counters = new ConcurrentHashMap<>();
 
   void begin(@Observes @Initialized(ApplicationScoped.class) Object application) {
     catalogs.forEach(catalog -> catalog.outcomes().forEach(this::counter));
@@ -47,7 +46,7 @@ public class Outcomes {
 
   /** Counts at once. */
   public void count(Outcome outcome) {
-    counter(outcome).inc();
+    counter(outcome).accept(1);
   }
 
   /**
@@ -68,7 +67,7 @@ public class Outcomes {
                     outcome.layer(),
                     nameOf(outcome),
                     outcome.isRepeat(),
-                    counter(outcome).getCount()))
+                    metrics.count(OUTCOMES, tags(outcome))))
         .sorted(Comparator.comparing(Count::layer))
         .toList();
   }
@@ -77,11 +76,11 @@ public class Outcomes {
     return outcome.name().toLowerCase(Locale.ROOT);
   }
 
-  private Counter counter(Outcome outcome) {
-    return counters.computeIfAbsent(
-        outcome,
-        one ->
-            metrics.counter(
-                OUTCOMES, new Tag("layer", one.layer()), new Tag("outcome", nameOf(one))));
+  private LongConsumer counter(Outcome outcome) {
+    return counters.computeIfAbsent(outcome, one -> metrics.counter(OUTCOMES, tags(one)));
+  }
+
+  private static Tag[] tags(Outcome outcome) {
+    return new Tag[] {new Tag("layer", outcome.layer()), new Tag("outcome", nameOf(outcome))};
   }
 }

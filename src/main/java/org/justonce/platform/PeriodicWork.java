@@ -40,15 +40,15 @@ public class PeriodicWork {
 
   /** On the given threads. */
   PeriodicWork(ThreadFactory threads) {
-    start(threads);
+    startOn(threads);
   }
 
   @PostConstruct
   void start() {
-    start(containersThreads);
+    startOn(containersThreads);
   }
 
-  private void start(ThreadFactory factory) {
+  private void startOn(ThreadFactory factory) {
     threads = new ScheduledThreadPoolExecutor(0, factory);
   }
 

@@ -2,6 +2,7 @@ package org.justonce.platform;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -14,6 +15,7 @@ import java.lang.reflect.Type;
 
 /** Writes a {@link Problem} as {@code application/problem+json}. */
 @Provider
+@Produces(Problem.MEDIA_TYPE)
 @ApplicationScoped
 public class ProblemBodyWriter implements MessageBodyWriter<Problem> {
 

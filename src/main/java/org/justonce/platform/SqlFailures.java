@@ -47,7 +47,8 @@ final class SqlFailures {
     for (SQLException e = thrown; e != null; e = e.getNextException()) {
       if (e instanceof SQLTransientConnectionException
           || e instanceof SQLNonTransientConnectionException
-          || e instanceof SQLRecoverableException) {
+          || e instanceof SQLRecoverableException
+          || isOfThePool(e)) {
         return StoreFailure.UNAVAILABLE;
       }
       if (e.getSQLState() != null) {
@@ -58,5 +59,15 @@ final class SqlFailures {
       }
     }
     return StoreFailure.OTHER;
+  }
+
+  /**
+   * The pools of WildFly and Payara give no state when they have no connection. By name, since a
+   * server may lack these classes.
+   */
+  private static boolean isOfThePool(SQLException failure) {
+    return failure.getSQLState() == null
+        && failure.getCause() != null
+        && failure.getCause().getClass().getName().startsWith("jakarta.resource.");
   }
 }

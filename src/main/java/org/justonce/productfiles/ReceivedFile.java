@@ -5,4 +5,4 @@ package org.justonce.productfiles;
  *
  * @param id of the import
  */
-record ReceivedFile(String id, ProductFile file) {}
+public record ReceivedFile(String id, ProductFile file) {}

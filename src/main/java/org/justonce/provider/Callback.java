@@ -5,7 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /** What a request to the callbacks' door turned out to be. */
-sealed interface Callback {
+public sealed interface Callback {
 
   /**
    * The provider has sent it.

@@ -11,7 +11,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 
 /** A payment provider that opens payments and makes refunds, whatever its protocol. */
-final class PaymentProvider {
+public final class PaymentProvider {
 
   private static final Log LOG = Log.of(PaymentProvider.class);
 

@@ -7,7 +7,6 @@ import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.IdempotentReceiver;
 
 /**
  * The queue's door for payment facts: {@code justonce.payment-results}.
@@ -27,12 +26,10 @@ public class PaymentResultsListener implements MessageListener {
   public static final ConsumedQueue QUEUE =
       new ConsumedQueue("payment-results", "justonce.payment-results");
 
-  @Inject private IdempotentReceiver receiver;
-  @Inject private PaymentDeliveries deliveries;
+  @Inject private PaymentResultsReader reader;
 
   @Override
   public void onMessage(Message message) {
-    receiver.receive(
-        QUEUE.consumer(), message, deliveries::applyMessage, deliveries::noteDuplicateMessage);
+    reader.take(message);
   }
 }

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.eclipse.microprofile.metrics.Metadata;
-import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.platform.Log;
+import org.justonce.platform.Meters;
 
 /**
  * Counts what providers have sent in vain on this node since its start, and says so in the log, at
@@ -26,7 +26,7 @@ class ProviderEventCounts {
           .withDescription("Events and callbacks of payment providers that took no effect.")
           .build();
 
-  @Inject private MetricRegistry metrics;
+  @Inject private Meters metrics;
 
   private final ConcurrentMap<String, Long> told = new ConcurrentHashMap<>();
 
@@ -34,7 +34,9 @@ class ProviderEventCounts {
    * @param type null when it is not known
    */
   void count(String provider, ProviderEvents.Reason reason, String type) {
-    metrics.counter(EVENTS, new Tag("provider", provider), new Tag("reason", reason.code())).inc();
+    metrics
+        .counter(EVENTS, new Tag("provider", provider), new Tag("reason", reason.code()))
+        .accept(1);
     long now = System.nanoTime();
     Long last = told.get(provider + reason);
     if (last == null || now - last > PAUSE.toNanos()) {

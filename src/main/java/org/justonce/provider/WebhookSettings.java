@@ -11,7 +11,7 @@ import java.util.function.Function;
  * @param tolerance how far the time of a delivery may be from now, {@code PT1S} to {@code PT24H}
  * @param maxConcurrent how many take effect at once on a node, at least 1
  */
-record WebhookSettings(Duration tolerance, int maxConcurrent) {
+public record WebhookSettings(Duration tolerance, int maxConcurrent) {
 
   static final String TOLERANCE = "justonce.payment.webhook-tolerance";
   static final String MAX_CONCURRENT = "justonce.payment.webhook-max-concurrent";

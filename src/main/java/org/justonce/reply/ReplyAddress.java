@@ -6,6 +6,7 @@ import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.UnusableMessageException;
 
@@ -26,6 +27,10 @@ record ReplyAddress(String destination, boolean isTopic, String correlationId) {
    * answer must not do it for them.
    */
   private static final String OWN = "justonce.";
+
+  /** ActiveMQ Classic reads a name as a list, with prefixes and wildcards. */
+  private static final Pattern MAY_REACH_OWN =
+      Pattern.compile("(^|,|://)\\s*(DLQ\\.)?justonce\\.|(^|[.,/])\\s*[*>]");
 
   /**
    * The address on the message; empty when its sender wants no answer.
@@ -62,6 +67,10 @@ record ReplyAddress(String destination, boolean isTopic, String correlationId) {
       throw new UnusableMessageException(
           "JMSReplyTo names no queue for answers: it has 1 to 255 characters, and does not begin"
               + " with justonce.");
+    }
+    if (MAY_REACH_OWN.matcher(name).find()) {
+      throw new UnusableMessageException(
+          "JMSReplyTo must name one queue of the sender, without wildcards.");
     }
     if (correlationId != null && correlationId.length() > MAX_LENGTH) {
       throw new UnusableMessageException("JMSCorrelationID has more than 255 characters.");

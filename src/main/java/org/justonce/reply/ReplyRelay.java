@@ -16,10 +16,11 @@ import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Destination;
-import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
-import jakarta.jms.JMSProducer;
 import jakarta.jms.JMSRuntimeException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ import java.util.List;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.messaging.BrokerSession;
+import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.SendLimit;
 import org.justonce.platform.Log;
 import org.justonce.platform.PeriodicWork;
@@ -55,6 +58,10 @@ public class ReplyRelay {
   private static final Duration CLAIM = Duration.ofSeconds(30);
   private static final int BATCH = 100;
 
+  /** Its dead letters have a queue at every broker. */
+  private static final ConsumedQueue ANY_QUEUE =
+      new ConsumedQueue("payment-results", "justonce.payment-results");
+
   /** For an address that is full. */
   private static final Duration LONGEST_SEND = Duration.ofSeconds(5);
 
@@ -71,7 +78,7 @@ public class ReplyRelay {
 
   @Inject
   @ConfigProperty(name = "justonce.messages.dead-letter-queue", defaultValue = "DLQ")
-  private String queueThatIsThere;
+  private String deadLetterQueue;
 
   private final WakeUp wakeUp = new WakeUp();
   private final LeftToOthers leftToOthers = new LeftToOthers();
@@ -113,11 +120,12 @@ public class ReplyRelay {
    *     would not tell
    */
   private void sendUntilOneFails(Deque<Reply> waiting, List<Reply> sent) {
-    try (JMSContext jms = broker().createContext()) {
-      jms.createQueue(queueThatIsThere);
+    try (BrokerSession jms = BrokerSession.open(broker());
+        MessageProducer producer = jms.session().createProducer(null)) {
+      jms.session().createQueue(ANY_QUEUE.deadLetters(deadLetterQueue));
       for (Reply reply = waiting.poll(); reply != null; reply = waiting.poll()) {
         try {
-          send(jms, reply);
+          send(jms.session(), producer, reply);
           sent.add(reply);
         } catch (JMSException | JMSRuntimeException e) {
           LOG.trace("No answer could be sent to " + reply.subject(), e);
@@ -125,6 +133,8 @@ public class ReplyRelay {
           return;
         }
       }
+    } catch (JMSException e) {
+      throw BrokerSession.unchecked(e);
     }
   }
 
@@ -139,17 +149,16 @@ public class ReplyRelay {
     replies.postpone(same, pause);
   }
 
-  private void send(JMSContext jms, Reply reply) throws JMSException {
+  private void send(Session jms, MessageProducer producer, Reply reply) throws JMSException {
     ReplyAddress to = reply.to();
     Destination destination =
         to.isTopic() ? jms.createTopic(to.destination()) : jms.createQueue(to.destination());
-    JMSProducer producer =
-        jms.createProducer()
-            .setJMSCorrelationID(to.correlationId())
-            .setProperty("status", reply.status())
-            .setProperty(duplicateIdProperty, reply.id() + "-" + reply.asked());
-    reply.trace().passTo(producer::setProperty);
-    SendLimit.run(LONGEST_SEND, timer, () -> producer.send(destination, reply.body()));
+    Message message = jms.createTextMessage(reply.body());
+    message.setJMSCorrelationID(to.correlationId());
+    message.setIntProperty("status", reply.status());
+    message.setStringProperty(duplicateIdProperty, reply.id() + "-" + reply.asked());
+    BrokerSession.trace(message, reply.trace());
+    SendLimit.run(LONGEST_SEND, timer, () -> producer.send(destination, message));
   }
 
   /** As long as it has been waited for already. */

@@ -50,6 +50,8 @@ public final class ConsoleAnswer {
     response.setHeader("Content-Security-Policy", POLICY);
     response.setContentType("text/html;charset=UTF-8");
     response.getWriter().write(PAGE.formatted(title, text, request.getContextPath()));
+    // WildFly would put its own page in the place of a refused login's
+    response.flushBuffer();
   }
 
   /** As {@link #page}: 503, since the database does not answer. */

@@ -3,6 +3,7 @@ package org.justonce.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,18 @@ class LoopbackListenersTest {
   void aServerThatDoesNotTellItsEndpointsCountsAsOpen() {
     assertThatThrownBy(() -> new LoopbackListeners().require("a key is public", "Use another"))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessage("a key is public, but the server does not say where it listens. Use another");
+        .hasMessage(
+            "a key is public, but the server does not say where it listens (justonce.http.host). Use another");
+  }
+
+  @Test
+  void ofSuchAServerTheSettingIsBelieved() {
+    LoopbackListeners listeners = new LoopbackListeners();
+    listeners.httpHost = Optional.of("127.0.0.1");
+    listeners.require("a key is public", "Use another");
+
+    listeners.httpHost = Optional.of("0.0.0.0");
+    assertThatThrownBy(() -> listeners.require("a key is public", "Use another"))
+        .hasMessageContaining("listens on '0.0.0.0'");
   }
 }

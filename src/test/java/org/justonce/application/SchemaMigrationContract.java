@@ -155,7 +155,7 @@ abstract class SchemaMigrationContract {
         SchemaMigration migration =
             new SchemaMigration(
                 breakingAt(dataSource, broken, connections), entityManager, Duration.ofMinutes(1));
-        assertThatCode(migration::migrate).as("connection %d", broken).doesNotThrowAnyException();
+        assertThatCode(migration::prepare).as("connection %d", broken).doesNotThrowAnyException();
         used = connections.get();
       } while (used >= broken);
       assertThat(broken).isGreaterThan(3);
@@ -185,7 +185,7 @@ abstract class SchemaMigrationContract {
       SchemaMigration migration =
           new SchemaMigration(
               breakingAt(dataSource, 2, new AtomicInteger()), entityManager, Duration.ZERO);
-      assertThatThrownBy(migration::migrate).hasStackTraceContaining("SQLException");
+      assertThatThrownBy(migration::prepare).hasStackTraceContaining("SQLException");
     }
   }
 

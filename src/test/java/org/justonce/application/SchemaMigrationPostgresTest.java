@@ -79,7 +79,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
       Future<Boolean> start =
           rivals.start(
               () -> {
-                migration.migrate();
+                migration.prepare();
                 return true;
               });
       await("it waits for the table").until(() -> isWaitedFor(statement));
@@ -115,7 +115,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
       Future<Boolean> start =
           rivals.start(
               () -> {
-                migration.migrate();
+                migration.prepare();
                 return true;
               });
       for (int tries = 0; tries < 3; tries++) {
@@ -153,7 +153,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
     }
     other.setDatabaseName(name);
     SchemaMigration migration = new SchemaMigration(other, null, Duration.ZERO);
-    assertThatThrownBy(migration::migrate)
+    assertThatThrownBy(migration::prepare)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContainingAll(name, encoding, "ENCODING 'UTF8' TEMPLATE template0");
   }

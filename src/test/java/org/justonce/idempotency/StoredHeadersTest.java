@@ -38,7 +38,8 @@ class StoredHeadersTest {
 
   @Test
   void theSettingAddsNames() {
-    StoredHeaders headers = new StoredHeaders(Optional.of(List.of(" X-Trace ", "cache-control")));
+    StoredHeaders headers =
+        new StoredHeaders(Optional.of(new String[] {" X-Trace ", "cache-control"}));
     assertThat(stored(headers, "x-trace")).isTrue();
     assertThat(stored(headers, "Cache-Control")).isTrue();
     assertThat(stored(headers, "Location")).isTrue();
@@ -65,7 +66,7 @@ class StoredHeadersTest {
         "X-Request-ID"
       })
   void noSettingCanStoreWhatBelongsToTheConnectionTheMomentOrTheCaller(String name) {
-    StoredHeaders headers = new StoredHeaders(Optional.of(List.of(name, name.toLowerCase())));
+    StoredHeaders headers = new StoredHeaders(Optional.of(new String[] {name, name.toLowerCase()}));
     assertThat(stored(headers, name)).isFalse();
     assertThat(stored(headers, name.toUpperCase())).isFalse();
   }

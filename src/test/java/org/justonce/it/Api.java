@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * @param server where it is sent
  * @param apiKey of the client; null for none
  */
-record Api(LibertyServer server, String apiKey) {
+record Api(AppServer server, String apiKey) {
 
   static final String ORDERS = "/api/v1/orders";
   static final String ADMIN = "/api/v1/admin";

@@ -4,12 +4,15 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.justonce.broker.EmbeddedBrokerMain;
 
 /**
  * A stand-alone broker in a process of its own, configured by the {@code broker.xml} that the
@@ -104,6 +107,52 @@ final class BrokerProcess implements AutoCloseable {
                 BrokerMain.class.getName(),
                 CONFIGURATION.toUri().toString()));
     return new BrokerProcess(port, folder, command, BrokerMain.READY, parameters, disk).launched();
+  }
+
+  /** Starts the broker that an Open Liberty of this setup would have inside. */
+  static BrokerProcess startAsEmbedded(ServerSetup setup) {
+    Path folder = newFolder();
+    List<String> command = new ArrayList<>(List.of(java()));
+    command.addAll(QUICK_START);
+    setup.settings().forEach((name, value) -> command.add("-D" + name + "=" + value));
+    command.addAll(
+        List.of(
+            "-cp",
+            System.getProperty("java.class.path"),
+            EmbeddedBrokerMain.class.getName(),
+            folder.toString()));
+    return new BrokerProcess(
+            URI.create(setup.brokerUrl()).getPort(),
+            folder,
+            new ProcessBuilder(command),
+            EmbeddedBrokerMain.READY,
+            "",
+            Optional.empty())
+        .launched();
+  }
+
+  /** Starts ActiveMQ Classic with the documented {@code activemq.xml}. */
+  static BrokerProcess startClassic() {
+    int port = Ports.free();
+    Path folder = newFolder();
+    ProcessBuilder command = new ProcessBuilder(java()).directory(folder.toFile());
+    command.command().addAll(QUICK_START);
+    command
+        .command()
+        .addAll(
+            List.of(
+                "-Dactivemq.data=" + folder,
+                "-Djustonce.broker.port=" + port,
+                "-cp",
+                BuildOutput.fetched("activemq") + "/*:" + System.getProperty("java.class.path"),
+                ClassicBrokerMain.class.getName(),
+                CONFIGURATION.resolveSibling("activemq.xml").toUri().toString()));
+    for (String user :
+        List.of("JUSTONCE_BROKER", "GATEWAY", "SUBSCRIBER", "PARTNER", "WAREHOUSE")) {
+      command.environment().put(user + "_PASSWORD", ServerSetup.BROKER_PASSWORD);
+    }
+    return new BrokerProcess(port, folder, command, BrokerMain.READY, "", Optional.empty())
+        .launched();
   }
 
   /** Creates a broker as operators do, from Artemis' own distribution, and starts it. */

@@ -37,6 +37,26 @@ public final class BuildOutput {
     return existing(FOLDER.resolve("justonce-sdk.jar"));
   }
 
+  /** What sets other servers up. */
+  static Path servers() {
+    return serverJar().resolveSibling("servers");
+  }
+
+  /** The distribution of another server. */
+  static Path distribution(String name) {
+    fetched(name);
+    return onlyOneIn(name);
+  }
+
+  /** What the build fetches only when it is told to. */
+  static Path fetched(String name) {
+    Path folder = FOLDER.resolve(name);
+    if (!Files.exists(folder)) {
+      throw new IllegalStateException(folder + " is missing: add -Pproof to the command");
+    }
+    return folder;
+  }
+
   /** The distribution of Artemis. */
   static Path artemis() {
     return onlyOneIn("artemis");
@@ -55,7 +75,7 @@ public final class BuildOutput {
   /** What is in a folder that has the version in its only name. */
   private static Path onlyOneIn(String folder) {
     try (Stream<Path> versions = Files.list(existing(FOLDER.resolve(folder)))) {
-      return versions.findFirst().orElseThrow();
+      return versions.filter(path -> !path.endsWith("META-INF")).findFirst().orElseThrow();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -68,7 +68,7 @@ final class CallerCrowd implements AutoCloseable {
 
   private static Answer created(Supplier<Call> call) {
     return await("an answer")
-        .atMost(LibertyServer.START)
+        .atMost(AppServer.START)
         .ignoreException(UncheckedIOException.class)
         .until(() -> call.get().send(), answer -> answer.status() == 201);
   }

@@ -30,7 +30,7 @@ import org.justonce.it.archive.campaign.KillPoint;
  */
 record CampaignNode(
     String name,
-    LibertyServer server,
+    AppServer server,
     TcpProxy front,
     List<TcpProxy> ways,
     Optional<SkewedClock> clock,
@@ -43,13 +43,13 @@ record CampaignNode(
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-  /** Begins to start a server; {@link LibertyServer#awaitReady()} waits for it. */
+  /** Begins to start a server; {@link AppServer#awaitReady()} waits for it. */
   static CampaignNode launch(TestBed bed, ServerSetup setup, List<TcpProxy> ways) {
     String killAt = ServerFolder.ofTests().resolve("kill-" + setup.name() + "-").toString();
     for (KillPoint point : KillPoint.values()) {
       disarm(point, killAt);
     }
-    LibertyServer server = bed.launch(setup.with("justonce.test.kill-at", killAt));
+    AppServer server = bed.launch(setup.with("justonce.test.kill-at", killAt));
     TcpProxy front = bed.keep(TcpProxy.to(setup.httpPort()));
     return new CampaignNode(setup.name(), server, front, List.copyOf(ways), setup.clock(), killAt);
   }

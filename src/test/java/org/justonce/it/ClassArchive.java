@@ -45,7 +45,7 @@ public final class ClassArchive {
   }
 
   /** Ends the server, whose classes, and more, those have that start later. */
-  static void leave(LibertyServer server) {
+  static void leave(AppServer server) {
     server.stopAndLeaveFirstStart();
     try {
       Files.move(unfinished(), file(), StandardCopyOption.ATOMIC_MOVE);

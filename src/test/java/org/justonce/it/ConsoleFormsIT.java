@@ -95,7 +95,7 @@ class ConsoleFormsIT {
     String page = operator.open(address).text();
     Map<String, String> fields =
         Map.of(
-            "attempt",
+            "which",
             "test-pay:1",
             "attempt:reason",
             "because " + id,
@@ -104,7 +104,7 @@ class ConsoleFormsIT {
             "primefaces.nonce",
             ConsolePages.nonce(page));
     Map<String, String> withoutReason = new HashMap<>(fields);
-    withoutReason.remove("attempt:reason");
+    withoutReason.put("attempt:reason", "");
     assertThat(
             operator
                 .sending(address, "attempt", ConsolePages.view(page), withoutReason)

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The console as an operator meets it, in a real browser. */
 @Tag("proof")
+@Tag("browser")
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleIT {
@@ -126,7 +127,7 @@ class ConsoleIT {
   @Test
   void anOperatorFreesTheKeyOfACallThatWasKilled() {
     ProviderProcess provider = bed.provider();
-    LibertyServer other = bed.secondNode().server();
+    AppServer other = bed.secondNode().server();
     String order = site.acme().newOrder();
     provider.hold(order);
     try {

@@ -112,7 +112,9 @@ final class ConsolePages {
    */
   Call sending(String page, String form, String view, Map<String, String> fields) {
     Map<String, String> all = new LinkedHashMap<>(fields);
+    // by which MyFaces and Mojarra know that it was sent
     all.put(form + "_SUBMIT", "1");
+    all.put(form, form);
     if (view != null) {
       all.put(VIEW, view);
     }

@@ -42,7 +42,7 @@ class DocumentedCommandsIT {
   private static final String NEXT = "=== next block ===";
   private static final int MINUTES = 5;
 
-  private final LibertyServer server;
+  private final AppServer server;
 
   DocumentedCommandsIT(TestBed bed) {
     this.server =

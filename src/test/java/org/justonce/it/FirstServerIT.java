@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("first")
+@OnLibertyOnly("its archive of classes")
 class FirstServerIT {
 
   private static final int EXPIRED = 30;

@@ -25,6 +25,7 @@ class HostileRequestsIT {
 
   /** Anybody could fill the server's memory with such figures. */
   @Test
+  @OnLibertyOnly("its figures")
   void aMethodThatNobodyKnowsLeavesNoFigureBehind() {
     String invented = "INVENTED" + System.nanoTime();
     assertThat(site.as(null).call(invented, "/problems/", null).send().status()).isEqualTo(405);
@@ -46,6 +47,7 @@ class HostileRequestsIT {
         "Content-Type | garbage",
         "Content-Type | application/json, text/plain",
       })
+  @OnLibertyOnly("each server reads these in its own way")
   void aHeaderThatCannotBeParsedIsRefused(String name, String value) {
     Answer answer = site.acme().order(TestArchive.sku(0), 1).key(id).replacing(name, value).send();
     assertThat(answer.summary()).isEqualTo("400 invalid-parameter");
@@ -62,6 +64,7 @@ class HostileRequestsIT {
     "/WEB-INF/web.xml,        404 not-found",
     "/error,                  404 not-found",
   })
+  @OnLibertyOnly("each server reads these in its own way")
   void aPathThatLeadsNowhereIsAProblem(String path, String expected) {
     Answer answer = site.acme().get(path).send();
     assertThat(answer.summary()).isEqualTo(expected);
@@ -84,6 +87,7 @@ class HostileRequestsIT {
     "POST /,                   405 method-not-allowed",
     "PROPFIND /,               405 method-not-allowed",
   })
+  @OnLibertyOnly("each server reads these in its own way")
   void anOddRequestIsAProblemAndNoErrorInTheLog(String line, String expected) {
     List<String> before = complaintsAboutPaths();
     String answer = answerTo(line);
@@ -107,12 +111,42 @@ class HostileRequestsIT {
         "/admin/%",
         "/health/x"
       })
+  @OnLibertyOnly("each server reads these in its own way")
   void whatTheServerRefusesItselfTellsNothingOfItsInside(String path) {
     List<String> before = complaintsAboutPaths();
     assertThat(answerTo("GET " + path))
         .startsWith("HTTP/1.1 4")
         .doesNotContain("$WS", "SRVE", "Exception", "problem+json");
     assertThat(complaintsAboutPaths()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/api/v1/%61dmin/api-keys",
+        "/api/v1/admin;a/api-keys",
+        "/api/v1;a/admin/api-keys",
+        "/api//v1/admin/api-keys",
+        "/api/v1//admin/api-keys",
+        "/api/v1/./admin/api-keys",
+        "/api/v1/admin%2fapi-keys",
+        "/api/v1/webhooks/../admin/api-keys",
+        "/api/v1/webhooks/%2e%2e/admin/api-keys",
+        "/api/v1/webhooks/..;/admin/api-keys",
+        "/admin/login.xhtml/../api-keys.xhtml",
+        "/problems/../admin/api-keys.xhtml",
+        "/x/%2e%2e/admin/api-keys.xhtml",
+        "//admin/api-keys.xhtml",
+        "/./admin/api-keys.xhtml",
+        "/health/../management"
+      })
+  void noSpellingLeadsAShopToWhatIsForOperators(String path) {
+    try (Wire wire = Wire.to(site.server())) {
+      wire.send(
+          "GET %s HTTP/1.1\nHost: x\nAuthorization: Bearer %s\nConnection: close\n\n"
+              .formatted(path, Api.ACME));
+      assertThat(wire.answer()).matches("(?s)HTTP/1.1 (302|400|403|404) .*");
+    }
   }
 
   private String answerTo(String line) {
@@ -170,12 +204,18 @@ class HostileRequestsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {";jsessionid=x", ";a=b", ";", "?a", "?a=b"})
+  @ValueSource(strings = {";a=b", ";", "?a", "?a=b"})
   void whateverStandsBehindThePathIsPartOfTheRequest(String more) {
     String body = Api.orderBody(TestArchive.sku(0), 1);
     assertThat(site.acme().post(Api.ORDERS, body).key(id).send().status()).isEqualTo(201);
     assertThat(site.acme().post(Api.ORDERS + more, body).key(id).send().summary())
         .isEqualTo("409 idempotency-key-reused");
+  }
+
+  @Test
+  @OnLibertyOnly("Payara takes it out of the path")
+  void soIsTheIdOfASession() {
+    whateverStandsBehindThePathIsPartOfTheRequest(";jsessionid=x");
   }
 
   @Test

@@ -84,8 +84,7 @@ class HostileWebhooksIT {
         "v1,",
         "v1,%%%%",
         "v1,AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=",
-        "v1a,AAAA v2,AAAA , ,, v1",
-        "v1,\u00e9"
+        "v1a,AAAA v2,AAAA , ,, v1"
       })
   void aSignatureThatIsNoneIsRefused(String signature) {
     String time = seconds(0);
@@ -274,5 +273,11 @@ class HostileWebhooksIT {
     Answer answer = site.as(null).get(WebhookSender.path("acme-pay")).send();
     assertRefused(answer, "405 method-not-allowed");
     assertThat(answer.header("Allow").orElseThrow()).contains("POST");
+  }
+
+  @Test
+  @OnLibertyOnly("Payara refuses such a header itself")
+  void aSignatureBeyondAsciiIsRefused() {
+    aSignatureThatIsNoneIsRefused("v1,\u00e9");
   }
 }

@@ -37,7 +37,7 @@ final class Http2Wire {
    * @param fields in their order, those that begin with a colon first; up to 126 characters each
    * @return the body of the answer
    */
-  static String answer(LibertyServer server, Map<String, String> fields) throws IOException {
+  static String answer(AppServer server, Map<String, String> fields) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.setup().httpPort())) {
       socket.setSoTimeout(Math.toIntExact(LONGEST.toMillis()));
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());

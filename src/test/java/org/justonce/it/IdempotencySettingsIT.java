@@ -50,7 +50,7 @@ class IdempotencySettingsIT {
             .with("justonce.login.failure-window", "PT20S")
             .with("justonce.messages.store-wait", "PT1S")
             .with("justonce.idempotency.max-response-bytes", String.valueOf(MAX_RESPONSE_BYTES));
-    try (LibertyServer server = bed.start(setup)) {
+    try (AppServer server = bed.start(setup)) {
       Site site = new Site(server, database.rows());
       theFirstHeaderNameThatIsPresentWins(site);
       whoTriesApiKeysHasToWait(site);
@@ -115,6 +115,11 @@ class IdempotencySettingsIT {
     assertThat(failed.summary()).isEqualTo("500 internal-error");
     assertThat(failed.headers("X-Request-ID")).containsExactly(key);
     String hash = Sha256.hex(key).substring(0, 16);
+    assertThat(site.server().log()).contains("[request=" + hash).doesNotContain(key);
+    if (ServerKind.ofThisRun() != ServerKind.LIBERTY) {
+      // only it reads justonce.log.format
+      return;
+    }
     List<JsonObject> lines =
         site.server()
             .log()
@@ -133,7 +138,6 @@ class IdempotencySettingsIT {
                   .contains(" trace=");
               assertThat(line.getString("loglevel")).isEqualTo("SEVERE");
             });
-    assertThat(site.server().log()).doesNotContain(key);
   }
 
   /** What the server says before it has read its configuration is in the other format. */

@@ -113,7 +113,7 @@ class LogContextIT {
         site.acme().order("no-such-sku", 1).key("refused-" + id),
         site.acme().post(Api.ORDERS, "{"),
         site.acme().order(TestArchive.sku(0), 1).key("a b"),
-        site.acme().get(Api.ORDERS + "/%ff"),
+        site.acme().get(Api.ORDERS + (ServerKind.ofThisRun() == ServerKind.PAYARA ? "/x" : "/%ff")),
         site.acme().get("/api/nowhere"),
         site.acme().call("DELETE", Api.ORDERS, null),
         site.acme().order(TestArchive.sku(0), 1).header("Accept", "text/html"),
@@ -127,7 +127,9 @@ class LogContextIT {
         site.as(Api.OPERATOR).get(Api.ORDERS),
         site.as(Api.OPERATOR).order(TestArchive.sku(0), 1).key("operator-" + id),
         site.as(null).get("/nowhere"),
-        site.as(null).get("/WEB-INF/web.xml"),
+        // the other servers refuse that folder before any application sees it
+        site.as(null)
+            .get(ServerKind.ofThisRun() == ServerKind.LIBERTY ? "/WEB-INF/web.xml" : "/web.xml"),
         site.as(null).get("/problems/"),
         site.as(null).get("/problems/no-such-code"),
         site.webhooks().unsigned(id, "0", "{}"));

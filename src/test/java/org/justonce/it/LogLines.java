@@ -11,9 +11,12 @@ import java.util.stream.Stream;
 /** What a server has logged, as an operator's tool reads it. */
 record LogLines(String text) {
 
-  /** Time, thread, logger and level stand before the text. */
+  /** What Open Liberty, WildFly and Payara write before the text. */
   private static final Pattern WARNING =
-      Pattern.compile("^\\[[^]]+\\] [0-9a-f]{8} org\\.justonce\\.\\S+ +[WE] (.*)$");
+      Pattern.compile(
+          "(?m)^(?:\\[[^]\\n]+\\] [0-9a-f]{8} org\\.justonce\\.\\S+ +[WE] "
+              + "|\\S+ \\S+ (?:WARNING|SEVERE) \\[org\\.justonce\\.\\S+ \\(.*?\\) "
+              + "|\\[.*\\[(?:WARNING|SEVERE)] \\[] \\[org\\.justonce\\..*?\\[levelValue: \\d+] +(?:\\[\\[\\n  )?)(.*?)(?:]])?$");
 
   private static final Pattern FIELDS = Pattern.compile("^\\[([^]]*)] ");
   private static final Pattern FIELD =
@@ -25,7 +28,7 @@ record LogLines(String text) {
 
   /** The texts of this application's warnings and errors. */
   Stream<String> ofTheApplication() {
-    return lines().map(WARNING::matcher).filter(Matcher::matches).map(line -> line.group(1));
+    return WARNING.matcher(text).results().map(line -> line.group(1));
   }
 
   /** Those of them that say this. */

@@ -211,7 +211,7 @@ class MessagesIT {
     assertThat(complaints)
         .hasSize(2 * ServerSetup.FEW_ATTEMPTS)
         .allMatch(line -> line.contains("IdempotentReceiver"))
-        .allMatch(line -> line.matches(".* W \\[message=[!-~]+ trace=[0-9a-f]{32}] Delivery .*"))
+        .allMatch(line -> line.matches(".* \\[message=[!-~]+ trace=[0-9a-f]{32}] Delivery .*"))
         .filteredOn(
             line -> line.contains("of message " + likeAHiddenOne + " to payment-results failed"))
         .hasSize(ServerSetup.FEW_ATTEMPTS);

@@ -232,6 +232,11 @@ class MetricsIT {
             () ->
                 Metrics.of(site).value("justonce_table_rows{table=idempotency_record}")
                     >= believed);
+  }
+
+  @Test
+  @OnLibertyOnly("Derby")
+  void derbyDoesNotKnowHowLargeTablesAre() {
     assertThat(Metrics.of(bed.onDerby()).value("justonce_table_rows{table=inbox}")).isNaN();
   }
 
@@ -251,6 +256,10 @@ class MetricsIT {
     Stream.of(Monitoring.dashboard(), Monitoring.rules())
         .flatMap(List::stream)
         .filter(expression -> !expression.startsWith("up{"))
+        .filter(
+            expression ->
+                ServerKind.ofThisRun() == ServerKind.LIBERTY
+                    || !expression.contains("connectionpool_"))
         .forEach(
             expression ->
                 assertThat(Monitoring.series(expression))

@@ -4,6 +4,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** One node with everything embedded. */
 @ExtendWith(TestBedExtension.class)
+@OnLibertyOnly("Derby")
 class MoneyBackOnDerbyIT extends MoneyBackContract {
 
   MoneyBackOnDerbyIT(TestBed bed) {

@@ -46,7 +46,7 @@ final class PackagedServer implements AutoCloseable {
   }
 
   void awaitReady() throws IOException {
-    await("the start").atMost(LibertyServer.START).until(() -> isReady() || !launcher.isAlive());
+    await("the start").atMost(AppServer.START).until(() -> isReady() || !launcher.isAlive());
     assertThat(isReady()).as("%s", lines()).isTrue();
   }
 
@@ -56,7 +56,7 @@ final class PackagedServer implements AutoCloseable {
 
   /** The status with which it ends by itself. */
   int awaitEnd() {
-    await("the end").atMost(LibertyServer.START).until(() -> !launcher.isAlive());
+    await("the end").atMost(AppServer.START).until(() -> !launcher.isAlive());
     return launcher.exitValue();
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the whole system stands on, to be true on every database. */
@@ -15,13 +16,18 @@ abstract class ProofsContract {
 
   static final String OUT_OF_ORDER = "out-of-order";
 
-  private final String id = UUID.randomUUID().toString();
+  private String id;
   private final TestBed bed;
-  private final Site site;
+  final Site site;
 
   ProofsContract(TestBed bed, Site site) {
     this.bed = bed;
     this.site = site;
+  }
+
+  @BeforeEach
+  void chooseAnId() {
+    id = UUID.randomUUID().toString();
   }
 
   @Test

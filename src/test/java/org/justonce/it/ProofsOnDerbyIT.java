@@ -5,6 +5,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The proofs with everything embedded, as a newcomer runs it. */
 @ExtendWith(TestBedExtension.class)
+@OnLibertyOnly("Derby")
 class ProofsOnDerbyIT extends ProofsContract {
 
   ProofsOnDerbyIT(TestBed bed) {

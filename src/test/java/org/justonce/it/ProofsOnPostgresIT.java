@@ -1,31 +1,12 @@
 package org.justonce.it;
 
-import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The proofs on PostgreSQL, as production runs it. */
 @ExtendWith(TestBedExtension.class)
-class ProofsOnPostgresIT extends ProofsContract {
+class ProofsOnPostgresIT extends ProofsOnPostgres {
 
   ProofsOnPostgresIT(TestBed bed) {
     super(bed, bed.onPostgres());
-  }
-
-  @Override
-  List<String> failUntilAFailureIsNoted(String messageId) {
-    return List.of(
-        """
-        CREATE FUNCTION out_of_order() RETURNS trigger LANGUAGE plpgsql AS
-        'BEGIN
-           IF NOT EXISTS (SELECT 1 FROM message_failure WHERE message_id = ''%s'') THEN
-             RAISE check_violation;
-           END IF;
-           RETURN NEW;
-         END'"""
-            .formatted(messageId),
-        """
-        CREATE TRIGGER out_of_order BEFORE INSERT ON payment FOR EACH ROW
-        WHEN (NEW.provider = '%s') EXECUTE FUNCTION out_of_order()"""
-            .formatted(OUT_OF_ORDER));
   }
 }

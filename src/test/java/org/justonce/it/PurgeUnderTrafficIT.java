@@ -53,7 +53,7 @@ class PurgeUnderTrafficIT {
     insert("'live-' || i", LIVE, "now() + interval '1 hour'", "NULL");
     insert("'leased-' || i", LEASED, "now() - interval '1 hour'", "now() + interval '1 hour'");
     String untouched = digest();
-    try (LibertyServer server = site.server();
+    try (AppServer server = site.server();
         OrderTraffic traffic = new OrderTraffic(site, CLIENTS);
         PurgeWatch watch = new PurgeWatch(database.dataSource())) {
       traffic.driveWhile(lasting(QUIET));

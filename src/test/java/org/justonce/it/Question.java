@@ -34,7 +34,7 @@ record Question(String apiKey, String path, String key, String body) {
     return new Question(apiKey, path, key, other);
   }
 
-  Answer ask(LibertyServer server) {
+  Answer ask(AppServer server) {
     Api api = new Api(server, apiKey);
     if (key.isEmpty()) {
       return api.get(path).send();

@@ -28,6 +28,7 @@ import org.justonce.it.archive.refused.AsyncSalesResource;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnLibertyOnly("its way to deploy")
 class RefusedApplicationIT {
 
   private static final String DEVELOPMENT_SECRET = "whsec_anVzdG9uY2UtZGV2ZWxvcG1lbnQtc2VjcmV0LTE=";
@@ -37,7 +38,7 @@ class RefusedApplicationIT {
   private static final String HTTP_HOST = "192.0.2.1";
 
   private final PostgresDatabase database;
-  private final LibertyServer server;
+  private final AppServer server;
   private int begin;
 
   RefusedApplicationIT(TestBed bed) throws IOException {
@@ -64,7 +65,7 @@ class RefusedApplicationIT {
   @BeforeEach
   void awaitServer() {
     await("the server has started, without its application")
-        .atMost(LibertyServer.START)
+        .atMost(AppServer.START)
         .until(() -> server.log().contains("CWWKF0011I"));
     begin = server.log().length();
   }
@@ -83,7 +84,7 @@ class RefusedApplicationIT {
   void anAsynchronousProtectedOperationKeepsTheApplicationFromStarting() {
     String reason =
         AsyncSalesResource.class.getName() + ".sellLater is @Idempotent but answers asynchronously";
-    await().atMost(LibertyServer.START).until(() -> server.log().contains(reason));
+    await().atMost(AppServer.START).until(() -> server.log().contains(reason));
     assertNobodyServes();
   }
 
@@ -132,7 +133,7 @@ class RefusedApplicationIT {
 
   private void assertIsRefused(String name, String reason, String host) {
     await(name)
-        .atMost(LibertyServer.START)
+        .atMost(AppServer.START)
         .until(() -> server.log().contains("while starting the application " + name + "."));
     assertThat(server.log().substring(begin))
         .contains(reason, "but the server listens on '" + host + "'");

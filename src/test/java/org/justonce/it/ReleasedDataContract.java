@@ -33,7 +33,7 @@ abstract class ReleasedDataContract {
 
   private final JsonObject memory;
   private final Duration age;
-  private final LibertyServer server;
+  private final AppServer server;
   private final Api operator;
 
   ReleasedDataContract(TestBed bed, ReleasedData data, String name) {

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Data of a node with a PostgreSQL. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
+@OnLibertyOnly("the embedded broker's folder")
 class ReleasedDataOnPostgresIT extends ReleasedDataContract {
 
   ReleasedDataOnPostgresIT(TestBed bed) {

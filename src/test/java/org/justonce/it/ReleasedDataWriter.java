@@ -46,7 +46,7 @@ class ReleasedDataWriter {
   private final JsonArrayBuilder answers = Json.createArrayBuilder();
   private final Map<String, String> orders = new LinkedHashMap<>();
   private final List<String> looks = new ArrayList<>();
-  private LibertyServer server;
+  private AppServer server;
   private String shop;
 
   ReleasedDataWriter(TestBed bed) {

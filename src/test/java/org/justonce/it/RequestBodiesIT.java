@@ -166,7 +166,7 @@ class RequestBodiesIT {
         transfer.isChunked()
             ? site.acme().chunked(path, body)
             : site.acme().call("POST", path, body);
-    if (transfer == Transfer.EXPECT_CONTINUE) {
+    if (transfer == Transfer.EXPECT_CONTINUE && asksFor(body)) {
       call.expectingContinue();
     }
     if (transfer.isGzip()) {
@@ -176,6 +176,11 @@ class RequestBodiesIT {
       call.header("Content-Type", sample.type());
     }
     return call.header("X-Test-Run", id);
+  }
+
+  /** WildFly asks for no empty body, and Java's client would wait for that. */
+  private static boolean asksFor(byte[] body) {
+    return body.length > 0 || ServerKind.ofThisRun() != ServerKind.WILDFLY;
   }
 
   private void assertEchoed(Sample sample, Answer answer) {

@@ -25,10 +25,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnLibertyOnly("the example application's configuration")
 class SdkFailuresIT {
 
   private final PostgresDatabase database;
-  private final LibertyServer server;
+  private final AppServer server;
 
   SdkFailuresIT(TestBed bed) {
     this.database = bed.postgres().create("failing");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnLibertyOnly("the example application's configuration")
 class SdkIT {
 
   private static final String TICKETS = TicketsArchive.TICKETS;
@@ -28,7 +29,7 @@ class SdkIT {
 
   private final BrokerProcess broker;
   private final PostgresDatabase database;
-  private final LibertyServer server;
+  private final AppServer server;
 
   SdkIT(TestBed bed) {
     this.broker = bed.keep(BrokerProcess.start());

@@ -364,6 +364,7 @@ class SecurityIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"GET /admin/login.xhtml?a=%zz", "POST /admin/login.xhtml"})
+  @OnLibertyOnly("the others refuse this themselves")
   void aFormOfTheConsoleThatIsNotPercentEncodedIsNoFailureOfThePage(String line) {
     try (Wire wire = Wire.to(site.server())) {
       assertThat(
@@ -385,6 +386,7 @@ class SecurityIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"x/api/v1/orders?", "x\\y", "x#"})
+  @OnLibertyOnly("the others refuse this themselves")
   void whatIsNoHostDoesNotLeadToAnotherPathInHttp2(String authority) throws IOException {
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put(":method", "GET");

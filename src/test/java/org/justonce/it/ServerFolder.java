@@ -7,10 +7,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A server's own folders: its configuration, copied from the template, and its output. */
-final class ServerFolder {
+/** An Open Liberty's own folders: its configuration, copied from the template, and its output. */
+final class ServerFolder implements ServerHome {
+  /** Time, thread and logger stand before the level. */
+  private static final Pattern COMPLAINT =
+      Pattern.compile("(?m)^\\[[^]]+\\] [0-9a-f]{8} \\S+ +[WEF] .*$");
 
   private static final String TEMPLATE = "justonce-test";
 
@@ -150,7 +156,7 @@ final class ServerFolder {
   }
 
   /** Times stay: they tell the server whether what it has worked out is still true. */
-  private static void copy(Path from, Path to) throws IOException {
+  static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> paths = Files.walk(from)) {
       for (Path path : paths.toList()) {
         Path target = to.resolve(from.relativize(path));
@@ -177,6 +183,37 @@ final class ServerFolder {
     }
   }
 
+  @Override
+  public List<String> command() {
+    return List.of(installation().resolve("bin/server").toString(), "run", server);
+  }
+
+  @Override
+  public Map<String, String> environment() {
+    return Map.of(
+        "WLP_USER_DIR",
+        user().toString(),
+        "WLP_OUTPUT_DIR",
+        output().toString(),
+        "JUSTONCE_DATA_DIR",
+        data().toString());
+  }
+
+  @Override
+  public String notStarted() {
+    return "CWWKZ0002E";
+  }
+
+  @Override
+  public List<String> complaints() throws IOException {
+    String log = Files.exists(messages()) ? Files.readString(messages()) : "";
+    try (Stream<Path> files = Files.exists(failures()) ? Files.list(failures()) : Stream.empty()) {
+      return Stream.concat(
+              COMPLAINT.matcher(log).results().map(MatchResult::group), files.map(Path::toString))
+          .toList();
+    }
+  }
+
   Path user() {
     return root.resolve("usr");
   }
@@ -193,11 +230,13 @@ final class ServerFolder {
     return root.resolve("data");
   }
 
-  Path console() {
+  @Override
+  public Path console() {
     return root.resolve("console.log");
   }
 
-  Path messages() {
+  @Override
+  public Path messages() {
     return logs().resolve("messages.log");
   }
 

@@ -157,7 +157,7 @@ class ServerJarIT {
       try {
         Path log = folder.resolve("justonce-data/logs/messages.log");
         await("the server has stopped")
-            .atMost(LibertyServer.START)
+            .atMost(AppServer.START)
             .until(() -> Files.readString(log, StandardCharsets.ISO_8859_1).contains("CWWKE0036I"));
       } finally {
         orphans.forEach(ProcessHandle::destroyForcibly);

@@ -86,16 +86,13 @@ public record ServerSetup(
 
   /** As {@link #derby}, on a database of PostgreSQL. */
   public static ServerSetup postgres(String name, Path war, PostgresDatabase database) {
-    ServerSetup onDerby = derby(name, war);
+    return derby(name, war).on(database);
+  }
+
+  /** The same on a database of PostgreSQL. */
+  ServerSetup on(PostgresDatabase database) {
     return new ServerSetup(
-            name,
-            onDerby.application,
-            "postgres",
-            "embedded",
-            onDerby.settings,
-            QUICK_START,
-            Optional.empty(),
-            Optional.empty())
+            name, application, "postgres", brokerKind, settings, jvmOptions, clock, disk)
         .with("justonce.db.host", database.host())
         .with("justonce.db.port", String.valueOf(database.port()))
         .with("justonce.db.name", database.name())

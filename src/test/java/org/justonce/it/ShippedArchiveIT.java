@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnLibertyOnly("its settings for TLS")
 class ShippedArchiveIT {
 
   private static final String FIRST_KEY = "first-key-of-an-operator-" + UUID.randomUUID();

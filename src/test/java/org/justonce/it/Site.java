@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * @param server the process
  * @param rows what it has written
  */
-public record Site(LibertyServer server, Rows rows) {
+public record Site(AppServer server, Rows rows) {
 
   private static final int MARKERS = 10;
 
@@ -41,7 +41,7 @@ public record Site(LibertyServer server, Rows rows) {
   }
 
   /** On Derby, whose rows the test archive shows. */
-  public static Site onDerby(LibertyServer server) {
+  public static Site onDerby(AppServer server) {
     return new Site(server, new HttpRows(new Api(server, Api.OPERATOR)));
   }
 

@@ -73,10 +73,11 @@ class SmuggledRequestsIT {
       })
   void aLengthThatIsNoPlainNumberIsRefusedAndEndsTheConnection(String length) {
     String answer = smuggle(Api.ORDERS, Api.ACME, length);
-    assertThat(answer)
-        .startsWith("HTTP/1.1 400 ")
-        .containsIgnoringCase("Connection: close")
-        .contains("\"code\":\"malformed-request\"");
+    assertThat(answer).startsWith("HTTP/1.1 400 ").containsIgnoringCase("Connection: close");
+    if (ServerKind.ofThisRun() == ServerKind.LIBERTY) {
+      // the others refuse it themselves
+      assertThat(answer).contains("\"code\":\"malformed-request\"");
+    }
     assertAnsweredOnce(answer);
 
     String cancellation = Api.ORDERS + "/" + site.acme().newOrder() + "/cancellation";
@@ -86,6 +87,7 @@ class SmuggledRequestsIT {
 
   /** What an operator can choose whose proxy lets such lengths through. */
   @Test
+  @OnLibertyOnly("its configuration")
   void aServerThatKeepsNoConnectionIsNotDeceivedByReadsEither() {
     site.server().configure("<httpOptions id='defaultHttpOptions' keepAliveEnabled='false'/>");
     site.server().awaitReady();

@@ -69,16 +69,15 @@ class StandAloneBrokerIT {
             .without("justonce.broker.acceptor")
             .with("justonce.broker.port", String.valueOf(broker.port()))
             .with("justonce.messages.sessions", String.valueOf(SESSIONS));
-    LibertyServer one = bed.keep(LibertyServer.launch(setup));
+    AppServer one = bed.launch(setup);
     one.awaitReady();
-    LibertyServer other =
-        bed.keep(
-            LibertyServer.launch(
-                setup
-                    .named("node-2")
-                    .with("justonce.http.port", String.valueOf(Ports.free()))
-                    .with("justonce.broker.user", BrokerUsers.OF_SECOND_NODE)
-                    .with("justonce.messages.sessions", "1")));
+    AppServer other =
+        bed.launch(
+            setup
+                .named("node-2")
+                .with("justonce.http.port", String.valueOf(Ports.free()))
+                .with("justonce.broker.user", BrokerUsers.OF_SECOND_NODE)
+                .with("justonce.messages.sessions", "1"));
     other.awaitReady();
     first = new Site(one, database.rows());
     second = new Site(other, database.rows());

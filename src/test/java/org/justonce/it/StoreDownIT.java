@@ -54,7 +54,7 @@ class StoreDownIT {
   /** The database comes late, and the first connection to the schema is lost. */
   private void startWithABreak() throws SQLException {
     await("the server starts before its database")
-        .atMost(LibertyServer.START)
+        .atMost(AppServer.START)
         .until(() -> site.server().log().contains("Waiting for the database"));
     try (Connection holder = database.dataSource().getConnection();
         Statement lock = holder.createStatement()) {
@@ -62,7 +62,7 @@ class StoreDownIT {
       lock.execute("LOCK TABLE schema_history");
       proxy.mend();
       await("the start looks at the schema")
-          .atMost(LibertyServer.START)
+          .atMost(AppServer.START)
           .until(() -> site.waitingForLocks() == 1);
       site.rows()
           .run(

@@ -10,6 +10,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.justonce.it.archive.LateEnd;
 import org.justonce.it.archive.PauseFilter;
@@ -117,7 +118,9 @@ public final class TestArchive {
         .as(WebArchive.class)
         .addPackages(false, packages)
         .addClass(PausedRedrive.class)
-        .addAsWebInfResource(new StringAsset(FACES), "faces-config.xml")
+        .addAsLibrary(
+            ShrinkWrap.create(JavaArchive.class, "late-end.jar")
+                .addAsManifestResource(new StringAsset(FACES), "faces-config.xml"))
         .addAsResource(new StringAsset(products()), "sql/dev/V9001__test_products.sql");
   }
 
@@ -136,7 +139,8 @@ public final class TestArchive {
     return String.format(Locale.ROOT, "sku-%03d", number);
   }
 
-  private static String products() {
+  /** Statements that make the test products. */
+  static String products() {
     StringBuilder sql =
         new StringBuilder(
             """

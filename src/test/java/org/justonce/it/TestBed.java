@@ -130,15 +130,34 @@ public final class TestBed implements AutoCloseable {
   }
 
   /** Starts a server that lives until the end of the run, or until the test closes it. */
-  LibertyServer start(ServerSetup setup) {
-    LibertyServer server = launch(setup);
+  AppServer start(ServerSetup setup) {
+    AppServer server = launch(setup);
     server.awaitReady();
     return server;
   }
 
   /** As {@link #start}, but does not wait for it. */
-  LibertyServer launch(ServerSetup setup) {
-    return keep(LibertyServer.launch(setup));
+  AppServer launch(ServerSetup setup) {
+    return launch(setup, ServerKind.ofThisRun());
+  }
+
+  /** As {@link #launch(ServerSetup)}, on this kind of server. */
+  AppServer launch(ServerSetup setup, ServerKind kind) {
+    return keep(
+        AppServer.launch(kind == ServerKind.LIBERTY ? setup : withPartsOutside(setup), kind));
+  }
+
+  /** Only Open Liberty embeds database and broker. */
+  private ServerSetup withPartsOutside(ServerSetup setup) {
+    ServerSetup outside =
+        setup.databaseKind().equals("derby")
+            ? setup.on(postgres().create(setup.name().replace('-', '_')))
+            : setup;
+    if (!setup.brokerKind().equals("embedded")) {
+      return outside;
+    }
+    BrokerProcess broker = keep(BrokerProcess.startAsEmbedded(setup));
+    return outside.withBroker("remote").with("justonce.broker.port", String.valueOf(broker.port()));
   }
 
   /** Closes the resource at the end of the run, also when a test fails to. */

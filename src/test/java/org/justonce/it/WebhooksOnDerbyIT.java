@@ -4,6 +4,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** With everything embedded. */
 @ExtendWith(TestBedExtension.class)
+@OnLibertyOnly("Derby")
 class WebhooksOnDerbyIT extends WebhooksContract {
 
   WebhooksOnDerbyIT(TestBed bed) {

@@ -19,7 +19,7 @@ final class Wire implements AutoCloseable {
     this.socket = socket;
   }
 
-  static Wire to(LibertyServer server) {
+  static Wire to(AppServer server) {
     try {
       Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.setup().httpPort());
       socket.setSoTimeout(Math.toIntExact(LONGEST.toMillis()));

@@ -4,9 +4,9 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.interceptor.Interceptor;
-import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.Session;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public class PausedRedrive extends DeadLetterSender {
   private static final Duration LOOK_EVERY = Duration.ofMillis(10);
 
   @Override
-  void send(JMSContext jms, String queue, Message message) throws JMSException {
+  void send(Session jms, String queue, Message message) throws JMSException {
     super.send(jms, queue, message);
     String gate = message.getStringProperty(GATE);
     if (gate != null) {

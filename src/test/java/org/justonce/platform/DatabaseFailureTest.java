@@ -3,6 +3,7 @@ package org.justonce.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.persistence.PersistenceException;
+import jakarta.resource.ResourceException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -119,5 +120,13 @@ class DatabaseFailureTest {
     RuntimeException second = new RuntimeException("second", first);
     first.initCause(second);
     assertThat(database.classify(first)).isEqualTo(StoreFailure.OTHER);
+  }
+
+  @Test
+  void aPoolWithoutAConnectionIsUnavailableThoughItGivesNoState() {
+    assertThat(SqlFailures.classify(new SQLException(new ResourceException("none is free"))))
+        .isEqualTo(StoreFailure.UNAVAILABLE);
+    assertThat(SqlFailures.classify(new SQLException(new IllegalStateException())))
+        .isEqualTo(StoreFailure.OTHER);
   }
 }

@@ -7,6 +7,7 @@ import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.TransactionalException;
 import java.lang.reflect.Proxy;
@@ -140,5 +141,16 @@ class EffectCheckTest {
         .isTrue();
     assertThat(EffectCheck.wasLostDuringCommit(lost.getCause())).isFalse();
     assertThat(EffectCheck.wasLostDuringCommit(new RollbackException("timed out"))).isFalse();
+  }
+
+  @Test
+  void payaraAndWildFlySayItInTheirOwnWays() {
+    assertThat(EffectCheck.wasLostDuringCommit(new SystemException())).isTrue();
+
+    RollbackException failed = new RollbackException();
+    failed.addSuppressed(new Exception(new SQLException("refused", "23505")));
+    assertThat(EffectCheck.wasLostDuringCommit(failed)).isFalse();
+    failed.addSuppressed(new Exception(new SQLException("gone", "08006")));
+    assertThat(EffectCheck.wasLostDuringCommit(failed)).isTrue();
   }
 }

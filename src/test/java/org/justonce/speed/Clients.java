@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.justonce.it.LibertyServer;
+import org.justonce.it.AppServer;
 
 /** All callers of a shop: each has a connection and a thread, and sends when it has its answer. */
 final class Clients {
@@ -66,7 +66,7 @@ final class Clients {
   }
 
   /** As below, with orders of both kinds and replays. */
-  int warmUp(LibertyServer server, Duration time) {
+  int warmUp(AppServer server, Duration time) {
     return warmUp(server, time, Kind.FIRST, Kind.UNKEYED, Kind.REPLAY);
   }
 
@@ -78,14 +78,14 @@ final class Clients {
    * @return how many there were
    * @throws IllegalStateException when it still compiles after minutes
    */
-  int warmUp(LibertyServer server, Duration time, Kind... kinds) {
+  int warmUp(AppServer server, Duration time, Kind... kinds) {
     // many clients would leave the compilers next to no processor
     int sent = untilCompiled(server, clients.subList(0, Math.min(2, clients.size())), kinds);
     sent += send(Slice.Limit.of(time), kinds).requests();
     return sent + untilCompiled(server, clients, kinds);
   }
 
-  private int untilCompiled(LibertyServer server, List<Client> some, Kind... kinds) {
+  private int untilCompiled(AppServer server, List<Client> some, Kind... kinds) {
     long begin = System.nanoTime();
     int sent = 0;
     double compiled;

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import org.justonce.it.AppServer;
 import org.justonce.it.ClassArchive;
-import org.justonce.it.LibertyServer;
 import org.justonce.it.Postgres;
 import org.justonce.it.PostgresDatabase;
 import org.justonce.it.Rows;
@@ -26,7 +26,7 @@ final class Laboratory implements AutoCloseable {
   private static final String HEAP = "-Xmx512m";
 
   private final Postgres postgres;
-  private final Deque<LibertyServer> servers = new ArrayDeque<>();
+  private final Deque<AppServer> servers = new ArrayDeque<>();
 
   Laboratory() {
     this.postgres = Postgres.startDurable();
@@ -61,7 +61,7 @@ final class Laboratory implements AutoCloseable {
   }
 
   /** Starts a server in a JVM that shares the classes of one that has been there before. */
-  LibertyServer startSharingClasses(PostgresDatabase database) throws IOException {
+  AppServer startSharingClasses(PostgresDatabase database) throws IOException {
     Path classes = Files.createTempDirectory("classes").resolve("of-a-server.jsa");
     ServerSetup setup = ServerSetup.postgres("speed-sharing", TestArchive.product(), database);
     start(setup, ClassArchive.written(classes)).stop();
@@ -69,7 +69,7 @@ final class Laboratory implements AutoCloseable {
   }
 
   /** Starts a server in a JVM that does not optimize, as {@code liberty:run} does. */
-  LibertyServer startForDevelopment(PostgresDatabase database) {
+  AppServer startForDevelopment(PostgresDatabase database) {
     return start(
         ServerSetup.postgres("speed-development", TestArchive.product(), database),
         List.of("-XX:TieredStopAtLevel=1"));
@@ -80,15 +80,15 @@ final class Laboratory implements AutoCloseable {
     return Site.onDerby(start(ServerSetup.derby("speed-derby", archiveWithOpenInbox())));
   }
 
-  private LibertyServer start(ServerSetup setup) {
+  private AppServer start(ServerSetup setup) {
     return start(setup, List.of());
   }
 
-  private LibertyServer start(ServerSetup setup, List<String> moreOptions) {
+  private AppServer start(ServerSetup setup, List<String> moreOptions) {
     List<String> options = new ArrayList<>(moreOptions);
     options.add(HEAP);
-    LibertyServer server =
-        LibertyServer.start(
+    AppServer server =
+        AppServer.start(
             setup
                 .withJvmOptions(options)
                 .without("justonce.order.expiry-interval")
@@ -129,7 +129,7 @@ final class Laboratory implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    servers.forEach(LibertyServer::close);
+    servers.forEach(AppServer::close);
     postgres.close();
   }
 }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.it.LibertyServer;
+import org.justonce.it.AppServer;
 
 /** What the JVM of a server does beside its requests. */
 final class ServerJvm {
@@ -17,7 +17,7 @@ final class ServerJvm {
   private ServerJvm() {}
 
   /** What a server needs when it has nothing to do, in MiB: the heap in use after a collection. */
-  static double usedMiB(LibertyServer server) {
+  static double usedMiB(AppServer server) {
     ask(server, "GC.run");
     Matcher used = USED.matcher(ask(server, "GC.heap_info"));
     if (!used.find()) {
@@ -27,27 +27,27 @@ final class ServerJvm {
   }
 
   /** How long a server has collected garbage since its start, in seconds. */
-  static double collectedSeconds(LibertyServer server) {
+  static double collectedSeconds(AppServer server) {
     return figure(server, "-gcutil", "GCT");
   }
 
   /** How long a server has compiled since its start, in seconds, all its compilers together. */
-  static double compiledSeconds(LibertyServer server) {
+  static double compiledSeconds(AppServer server) {
     return figure(server, "-compiler", "Time");
   }
 
   /** The processor time that a server has used since its start. */
-  static Duration busy(LibertyServer server) {
+  static Duration busy(AppServer server) {
     return ProcessHandle.of(server.pid()).orElseThrow().info().totalCpuDuration().orElseThrow();
   }
 
-  private static double figure(LibertyServer server, String option, String column) {
+  private static double figure(AppServer server, String option, String column) {
     String[] lines = run("jstat", option, String.valueOf(server.pid())).strip().split("\n");
     int place = List.of(lines[0].strip().split("\\s+")).indexOf(column);
     return Double.parseDouble(lines[1].strip().split("\\s+")[place]);
   }
 
-  private static String ask(LibertyServer server, String command) {
+  private static String ask(AppServer server, String command) {
     return run("jcmd", String.valueOf(server.pid()), command);
   }
 

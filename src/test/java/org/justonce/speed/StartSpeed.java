@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.LibertyServer;
+import org.justonce.it.AppServer;
 
 /**
  * Prints how soon a server serves: at its first start, on an empty database; at its later ones; and
@@ -25,11 +25,11 @@ class StartSpeed {
   @Test
   void firstStartsLaterStartsAndThoseOfAJvmThatSharesItsClasses() throws Exception {
     try (Laboratory laboratory = new Laboratory()) {
-      LibertyServer plain = laboratory.start(laboratory.createDatabase("later")).server();
+      AppServer plain = laboratory.start(laboratory.createDatabase("later")).server();
       plain.stop();
-      LibertyServer sharing = laboratory.startSharingClasses(laboratory.createDatabase("sharing"));
+      AppServer sharing = laboratory.startSharingClasses(laboratory.createDatabase("sharing"));
       sharing.stop();
-      LibertyServer development =
+      AppServer development =
           laboratory.startForDevelopment(laboratory.createDatabase(DEVELOPMENT));
       development.stop();
       AtomicInteger firsts = new AtomicInteger();
@@ -51,13 +51,13 @@ class StartSpeed {
   private static Slice first(Laboratory laboratory, String database) {
     var empty = laboratory.createDatabase(database);
     long begun = System.nanoTime();
-    LibertyServer server = laboratory.start(empty).server();
+    AppServer server = laboratory.start(empty).server();
     Slice start = since(begun);
     server.stop();
     return start;
   }
 
-  private static Slice again(LibertyServer server) {
+  private static Slice again(AppServer server) {
     long begun = System.nanoTime();
     server.restart();
     Slice start = since(begun);

@@ -18,14 +18,12 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A server in a process of its own, which can be stopped, killed and started again; its data stay.
  */
-public final class LibertyServer implements AutoCloseable {
+public final class AppServer implements AutoCloseable {
 
   /** The longest start, on a machine that has much else to do. */
   static final Duration START = Duration.ofMinutes(4);
@@ -33,18 +31,11 @@ public final class LibertyServer implements AutoCloseable {
   private static final Duration STOP = START;
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** Liberty's message that an application has failed to start. */
-  private static final String NOT_STARTED = "CWWKZ0002E";
-
-  /** Time, thread and logger stand before the level. */
-  private static final Pattern COMPLAINT =
-      Pattern.compile("(?m)^\\[[^]]+\\] [0-9a-f]{8} \\S+ +[WEF] .*$");
-
   /** Runs the server, and kills it when this process's end of the standard input is gone. */
   private static final String ENDING_WITH_THE_TESTS =
       """
       exec 3<&0
-      "$0" run "$1" 3<&- &
+      "$0" "$@" 3<&- &
       server=$!
       { cat <&3 >/dev/null; kill -9 $server; } 2>/dev/null &
       watch=$!
@@ -52,14 +43,14 @@ public final class LibertyServer implements AutoCloseable {
       kill $watch""";
 
   private final ServerSetup setup;
-  private final ServerFolder folder;
+  private final ServerHome folder;
   private final HttpClient http;
   private Process process;
   private long failuresBefore;
 
-  private LibertyServer(ServerSetup setup) {
+  private AppServer(ServerSetup setup, ServerKind kind) {
     this.setup = setup;
-    this.folder = ServerFolder.create(setup);
+    this.folder = kind.layDown(setup);
     HttpClient.Builder client =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -71,42 +62,45 @@ public final class LibertyServer implements AutoCloseable {
     this.http = client.build();
   }
 
-  /** Starts a server and waits until its application serves. */
-  public static LibertyServer start(ServerSetup setup) {
-    LibertyServer server = launch(setup);
+  /** Starts an Open Liberty and waits until its application serves. */
+  public static AppServer start(ServerSetup setup) {
+    AppServer server = launch(setup, ServerKind.LIBERTY);
     server.awaitReady();
     return server;
   }
 
   /** Starts a server and does not wait. */
-  static LibertyServer launch(ServerSetup setup) {
-    LibertyServer server = new LibertyServer(setup);
+  static AppServer launch(ServerSetup setup, ServerKind kind) {
+    AppServer server = new AppServer(setup, kind);
     server.launch();
     return server;
   }
 
   /** Starts the process; the server must not be running. */
   void launch() {
+    if (process != null) {
+      // a killed JVM may count as ended before its last thread has let go of the port
+      await("the port of " + setup.name())
+          .pollDelay(Duration.ZERO)
+          .until(() -> Ports.isFree(setup.httpPort()));
+    }
     failuresBefore = failures();
     List<String> command = new ArrayList<>(setup.disk().map(SmallDisk::command).orElse(List.of()));
-    command.addAll(
-        List.of(
-            "/bin/sh",
-            "-c",
-            ENDING_WITH_THE_TESTS,
-            ServerFolder.installation().resolve("bin/server").toString(),
-            setup.name()));
+    command.addAll(List.of("/bin/sh", "-c", ENDING_WITH_THE_TESTS));
+    command.addAll(folder.command());
     ProcessBuilder builder = new ProcessBuilder(command);
     var environment = builder.environment();
     environment.keySet().removeIf(name -> name.startsWith("JUSTONCE_") || name.startsWith("WLP_"));
     environment.put("JAVA_HOME", System.getProperty("java.home"));
-    environment.put("WLP_USER_DIR", folder.user().toString());
-    environment.put("WLP_OUTPUT_DIR", folder.output().toString());
-    environment.put("JUSTONCE_DATA_DIR", folder.data().toString());
+    environment.putAll(folder.environment());
     environment.putAll(setup.environment());
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(folder.console().toFile()));
     try {
+      if (!(folder instanceof ServerFolder)) {
+        // the others would go on with the log of the start before
+        Files.deleteIfExists(folder.messages());
+      }
       process = builder.start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -139,7 +133,7 @@ public final class LibertyServer implements AutoCloseable {
   /** How often an application has not started, since the first start of the server. */
   private long failures() {
     return Files.exists(folder.console())
-        ? console().lines().filter(line -> line.contains(NOT_STARTED)).count()
+        ? console().lines().filter(line -> line.contains(folder.notStarted())).count()
         : 0;
   }
 
@@ -207,12 +201,8 @@ public final class LibertyServer implements AutoCloseable {
    * it has noted in files of their own.
    */
   List<String> complaints() {
-    List<String> complaints =
-        new ArrayList<>(COMPLAINT.matcher(log()).results().map(MatchResult::group).toList());
-    try (Stream<Path> files =
-        Files.exists(folder.failures()) ? Files.list(folder.failures()) : Stream.empty()) {
-      files.map(Path::toString).forEach(complaints::add);
-      return complaints;
+    try {
+      return folder.complaints();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -263,7 +253,7 @@ public final class LibertyServer implements AutoCloseable {
   /** Stops, and leaves to servers that are laid down later what it has worked out at its start. */
   void stopAndLeaveFirstStart() {
     stop();
-    folder.leaveFirstStart();
+    ofLiberty().leaveFirstStart();
   }
 
   /** Ends the process with SIGKILL: nothing in it runs any more. */
@@ -286,7 +276,7 @@ public final class LibertyServer implements AutoCloseable {
 
   /** Gives the running server one more application, under the name of its archive. */
   void deploy(Path war) {
-    folder.dropIn(war);
+    ofLiberty().dropIn(war);
   }
 
   /**
@@ -295,7 +285,7 @@ public final class LibertyServer implements AutoCloseable {
    */
   void configure(String elements) {
     long before = configurations();
-    folder.configure(elements);
+    ofLiberty().configure(elements);
     await("the configuration").until(() -> configurations() > before);
   }
 
@@ -310,13 +300,17 @@ public final class LibertyServer implements AutoCloseable {
   /** Stops, and starts with another build of the application. */
   void upgrade(Path war) {
     stop();
-    folder.replaceApplication(setup.application(), war);
+    ofLiberty().replaceApplication(setup.application(), war);
     restart();
   }
 
   @Override
   public void close() {
     kill();
+  }
+
+  private ServerFolder ofLiberty() {
+    return (ServerFolder) folder;
   }
 
   /** Without the shell around it. */

@@ -1,0 +1,114 @@
+package org.justonce.broker;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.EJB;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.Session;
+import java.time.Duration;
+import java.util.Optional;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.messaging.BrokerSession;
+import org.justonce.messaging.DeliveryFailedException;
+import org.justonce.messaging.QueueReader;
+import org.justonce.platform.PeriodicWork;
+
+/**
+ * Fetches messages in place of the message-driven beans, if {@code justonce.messages.pull-factory}
+ * is set. This is for a provider whose adapter acknowledges a message although its listener has
+ * thrown, as ActiveMQ Classic's does outside of XA.
+ *
+ * <p>Transaction: a local one of the broker for each message, committed after that of the database.
+ * A crash between the two delivers again, which the inbox recognises.
+ */
+@Singleton
+@Startup
+@DependsOn("PeriodicWork")
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class PulledQueues {
+  private static final Duration BETWEEN_CONNECTIONS = Duration.ofSeconds(1);
+  private static final long LONGEST_RECEIVE_MS = 1_000;
+
+  @EJB private PeriodicWork work;
+  @Inject @Any private Instance<QueueReader> readers;
+
+  @Inject
+  @ConfigProperty(name = "justonce.messages.pull-factory")
+  private Optional<String> factory;
+
+  @Inject
+  @ConfigProperty(name = "justonce.messages.sessions", defaultValue = "5")
+  private int sessions;
+
+  private volatile boolean isStopping;
+
+  @PostConstruct
+  void begin() {
+    if (factory.isEmpty()) {
+      return;
+    }
+    if (sessions < 1) {
+      throw new IllegalArgumentException("justonce.messages.sessions must be 1 or more");
+    }
+    for (QueueReader reader : readers) {
+      for (int i = 0; i < sessions; i++) {
+        work.every(BETWEEN_CONNECTIONS, "Reading " + reader.queue().queue(), () -> pull(reader));
+      }
+    }
+  }
+
+  @PreDestroy
+  void end() {
+    isStopping = true;
+  }
+
+  /** Until the connection breaks or the application stops. */
+  private void pull(QueueReader reader) {
+    try (Connection connection =
+        InitialContext.<ConnectionFactory>doLookup(factory.orElseThrow()).createConnection()) {
+      Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
+      if (!session.getTransacted()) {
+        throw new IllegalStateException(
+            "justonce.messages.pull-factory must name a factory with transacted sessions");
+      }
+      MessageConsumer consumer =
+          session.createConsumer(session.createQueue(reader.queue().queue()));
+      connection.start();
+      while (!isStopping && !Thread.currentThread().isInterrupted()) {
+        Message message = consumer.receive(LONGEST_RECEIVE_MS);
+        if (message != null) {
+          deliver(message, reader, session);
+        }
+      }
+    } catch (JMSException | NamingException e) {
+      throw BrokerSession.unchecked(e);
+    }
+  }
+
+  private static void deliver(Message message, QueueReader reader, Session session)
+      throws JMSException {
+    try {
+      reader.take(message);
+      session.commit();
+    } catch (DeliveryFailedException alreadyLogged) {
+      session.rollback();
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package org.justonce.messaging;
+
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.QueueBrowser;
+import jakarta.jms.Session;
+import java.util.HashMap;
+import java.util.Map;
+import org.justonce.platform.TraceContext;
+
+/**
+ * One connection to the broker with its session, for one thread. It stands in for {@code
+ * JMSContext}, which the resource adapter of ActiveMQ Classic lacks.
+ *
+ * <p>Transaction: that of the thread when it is opened, if there is one.
+ */
+public final class BrokerSession implements AutoCloseable {
+  private final Connection connection;
+  private final Session session;
+
+  private BrokerSession(Connection connection, Session session) {
+    this.connection = connection;
+    this.session = session;
+  }
+
+  /** Takes a connection of the pool, which says nothing of the broker behind it yet. */
+  public static BrokerSession open(ConnectionFactory broker) throws JMSException {
+    Connection connection = broker.createConnection();
+    try {
+      return new BrokerSession(
+          connection, connection.createSession(false, Session.AUTO_ACKNOWLEDGE));
+    } catch (JMSException | RuntimeException e) {
+      try (connection) {
+        throw e;
+      }
+    }
+  }
+
+  /** Its session, which is closed with it. */
+  public Session session() {
+    return session;
+  }
+
+  /** A look at the messages of a queue that match the selector. */
+  QueueBrowser browse(String queue, String selector) throws JMSException {
+    connection.start();
+    return session.createBrowser(session.createQueue(queue), selector);
+  }
+
+  /** A consumer of the messages of a queue that match the selector. */
+  MessageConsumer consume(String queue, String selector) throws JMSException {
+    connection.start();
+    return session.createConsumer(session.createQueue(queue), selector);
+  }
+
+  /** Lets the message carry a trace. */
+  public static void trace(Message message, TraceContext trace) throws JMSException {
+    Map<String, String> properties = new HashMap<>();
+    trace.passTo(properties::put);
+    for (Map.Entry<String, String> property : properties.entrySet()) {
+      message.setStringProperty(property.getKey(), property.getValue());
+    }
+  }
+
+  /** The same failure, for callers that cannot declare it. */
+  public static RuntimeException unchecked(Exception failure) {
+    return failure instanceof RuntimeException unchecked
+        ? unchecked
+        : new JMSRuntimeException(failure.getMessage(), null, failure);
+  }
+
+  @Override
+  public void close() throws JMSException {
+    connection.close();
+  }
+}

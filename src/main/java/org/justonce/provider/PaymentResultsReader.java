@@ -1,0 +1,27 @@
+package org.justonce.provider;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.jms.Message;
+import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.IdempotentReceiver;
+import org.justonce.messaging.QueueReader;
+
+/** Applies the payment facts that come by message. */
+@ApplicationScoped
+class PaymentResultsReader implements QueueReader {
+
+  @Inject private IdempotentReceiver receiver;
+  @Inject private PaymentDeliveries deliveries;
+
+  @Override
+  public ConsumedQueue queue() {
+    return PaymentResultsListener.QUEUE;
+  }
+
+  @Override
+  public void take(Message message) {
+    receiver.receive(
+        queue().consumer(), message, deliveries::applyMessage, deliveries::noteDuplicateMessage);
+  }
+}

@@ -1,0 +1,51 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!DOCTYPE glassfish-ejb-jar PUBLIC "-//GlassFish.org//DTD GlassFish Application Server 3.1 EJB 3.1//EN" "http://glassfish.org/dtds/glassfish-ejb-jar_3_1-1.dtd">
+<glassfish-ejb-jar>
+  <enterprise-beans>
+    <ejb>
+      <ejb-name>PaymentResultsListener</ejb-name>
+      <mdb-resource-adapter>
+        <resource-adapter-mid>artemis</resource-adapter-mid>
+        <activation-config>
+          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.payment-results</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>consumerWindowSize</activation-config-property-name><activation-config-property-value>0</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupAttempts</activation-config-property-name><activation-config-property-value>-1</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupInterval</activation-config-property-name><activation-config-property-value>1000</activation-config-property-value></activation-config-property>
+        </activation-config>
+      </mdb-resource-adapter>
+    </ejb>
+    <ejb>
+      <ejb-name>OrdersListener</ejb-name>
+      <mdb-resource-adapter>
+        <resource-adapter-mid>artemis</resource-adapter-mid>
+        <activation-config>
+          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.orders</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>consumerWindowSize</activation-config-property-name><activation-config-property-value>0</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupAttempts</activation-config-property-name><activation-config-property-value>-1</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupInterval</activation-config-property-name><activation-config-property-value>1000</activation-config-property-value></activation-config-property>
+        </activation-config>
+      </mdb-resource-adapter>
+    </ejb>
+    <ejb>
+      <ejb-name>StockMovementsListener</ejb-name>
+      <mdb-resource-adapter>
+        <resource-adapter-mid>artemis</resource-adapter-mid>
+        <activation-config>
+          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.stock-movements</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>consumerWindowSize</activation-config-property-name><activation-config-property-value>0</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupAttempts</activation-config-property-name><activation-config-property-value>-1</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>setupInterval</activation-config-property-name><activation-config-property-value>1000</activation-config-property-value></activation-config-property>
+        </activation-config>
+      </mdb-resource-adapter>
+    </ejb>
+  </enterprise-beans>
+</glassfish-ejb-jar>

@@ -1,0 +1,32 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<jboss:ejb-jar xmlns:jboss="urn:jboss:jakartaee:1.0" xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
+  <enterprise-beans>
+    <message-driven>
+      <ejb-name>PaymentResultsListener</ejb-name>
+      <activation-config>
+        <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.payment-results</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+      </activation-config>
+    </message-driven>
+    <message-driven>
+      <ejb-name>OrdersListener</ejb-name>
+      <activation-config>
+        <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.orders</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+      </activation-config>
+    </message-driven>
+    <message-driven>
+      <ejb-name>StockMovementsListener</ejb-name>
+      <activation-config>
+        <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.stock-movements</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+      </activation-config>
+    </message-driven>
+  </enterprise-beans>
+</jboss:ejb-jar>

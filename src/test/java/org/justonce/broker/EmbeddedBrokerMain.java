@@ -1,0 +1,39 @@
+package org.justonce.broker;
+
+import java.io.IOException;
+import java.time.Duration;
+
+/** The embedded broker in a process of its own, for servers that cannot embed it. */
+public final class EmbeddedBrokerMain {
+  /** What it says when it takes messages. */
+  public static final String READY = "BROKER READY";
+
+  private EmbeddedBrokerMain() {}
+
+  /**
+   * Runs until its standard input ends. Its settings are properties of this JVM.
+   *
+   * @param arguments the folder of its messages
+   */
+  public static void main(String[] arguments) throws IOException {
+    new ArtemisBroker(
+            new EmbeddedBroker.Settings(
+                arguments[0],
+                setting("user", null),
+                setting("password", null),
+                setting("acceptor", null),
+                20_000,
+                Integer.parseInt(setting("max-delivery-attempts", "10")),
+                Duration.parse(setting("redelivery-delay", "PT1S")),
+                Double.parseDouble(setting("redelivery-multiplier", "2")),
+                Duration.parse(setting("max-redelivery-delay", "PT30S"))))
+        .start();
+    System.out.println(READY);
+    System.in.readAllBytes();
+    System.exit(0);
+  }
+
+  private static String setting(String name, String otherwise) {
+    return System.getProperty("justonce.broker." + name, otherwise);
+  }
+}

@@ -1,0 +1,171 @@
+package org.justonce.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * The short form of {@code -Pwildfly} and {@code -Ppayara}: the proofs, and what differs between
+ * servers.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class OtherServerContract extends ProofsOnPostgres {
+  OtherServerContract(TestBed bed, ServerKind kind) {
+    super(bed, start(bed, kind));
+  }
+
+  /** With the archive as it is shipped, to the byte. */
+  private static Site start(TestBed bed, ServerKind kind) {
+    String name = kind.name().toLowerCase(Locale.ROOT);
+    PostgresDatabase database = bed.postgres().create(name);
+    AppServer server =
+        bed.launch(
+            ServerSetup.postgres(name, TestArchive.product(), database)
+                .withProviders(bed.providerUrl()),
+            kind);
+    server.awaitReady();
+    database.rows().run(TestArchive.products());
+    return new Site(server, database.rows());
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+  }
+
+  /** The shipped archive cannot be told to pause: here the first request waits for its product. */
+  @Test
+  @Override
+  void aRetryThatArrivesWhileTheFirstRequestIsInsideIsTurnedAway() {
+    site.rows().run("CREATE TABLE gate (passed BOOLEAN)");
+    site.rows()
+        .run(
+            """
+        CREATE FUNCTION gate() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
+          'BEGIN WHILE NOT EXISTS (SELECT 1 FROM gate) LOOP PERFORM pg_sleep(0.1); END LOOP; RETURN NEW; END'""");
+    site.rows()
+        .run("CREATE TRIGGER gate BEFORE UPDATE ON product FOR EACH ROW EXECUTE FUNCTION gate()");
+    CompletableFuture<Answer> first =
+        site.acme().order(TestArchive.sku(3), 1).key("held").sendAsync();
+    try {
+      await()
+          .until(
+              () ->
+                  site.rows()
+                          .count(
+                              "SELECT COUNT(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'PgSleep'")
+                      == 1);
+      assertThat(site.acme().order(TestArchive.sku(3), 1).key("held").send().summary())
+          .isEqualTo("409 idempotency-request-in-progress");
+    } finally {
+      site.rows().run("INSERT INTO gate VALUES (TRUE)");
+    }
+    assertThat(first.join().status()).isEqualTo(201);
+  }
+
+  @Test
+  void aCallbackAndAnOperatorPayOnce() {
+    Settlement called = Settlement.of(site.acme().newOrder());
+    Settlement marked = Settlement.of(site.acme().newOrder());
+    for (int i = 0; i < 2; i++) {
+      assertThat(site.webhooks().deliver(called.providerRef(), called.asCallback()).send().status())
+          .isBetween(200, 204);
+      assertThat(site.as(Api.OPERATOR).markPaid(marked).send().status()).isBetween(200, 201);
+    }
+
+    assertThat(site.rows().payments(called.orderId())).isOne();
+    assertThat(site.rows().payments(marked.orderId())).isOne();
+  }
+
+  @Test
+  void anOrderByMessageIsAnsweredAndItsEventIsSent() {
+    EventSubscription events =
+        EventSubscription.openEmbedded(site.server().setup().brokerUrl(), "shop");
+    try (MessagePartner partner = MessagePartner.of(site)) {
+      MessagePartner.Reply reply =
+          partner.ask(
+              "justonce.orders",
+              "by-message",
+              Api.orderBody(TestArchive.sku(5), 1)
+                  .replaceFirst("\\{", "{\"tenant\":\"acme\",\"reference\":\"by-message\","));
+
+      assertThat(reply.status()).isEqualTo(201);
+      await().until(() -> events.takeByOrder().containsKey(reply.body().getString("id")));
+    }
+  }
+
+  @Test
+  void eachKeyOpensOnlyWhatItsRolesAllow() {
+    assertThat(site.as(null).get(Api.ADMIN + "/api-keys").send().summary())
+        .isEqualTo("401 unauthenticated");
+    assertThat(site.acme().get(Api.ADMIN + "/api-keys").send().summary())
+        .isEqualTo("403 forbidden");
+    assertThat(
+            site.acme()
+                .post(
+                    "/api/v1/products/sku-009/stock-movements",
+                    "{\"quantity\":1,\"reference\":\"r\"}")
+                .send()
+                .summary())
+        .isEqualTo("403 forbidden");
+    assertThat(site.as(Api.OPERATOR).get(Api.ADMIN + "/api-keys").send().status()).isEqualTo(200);
+  }
+
+  @Test
+  void anOperatorLogsInWithAStrictCookieAndFindsAnOrder() {
+    String order = site.acme().newOrder();
+
+    assertThat(ConsolePages.login(site, Api.OPERATOR).headers("Set-Cookie"))
+        .filteredOn(cookie -> cookie.startsWith(ConsolePages.SESSION))
+        .last()
+        .asString()
+        .contains("HttpOnly", "SameSite=Strict");
+    assertThat(ConsolePages.of(site, Api.OPERATOR).open("orders.xhtml").text()).contains(order);
+    assertThat(ConsolePages.of(site, Api.OPERATOR).open("money.xhtml").status()).isEqualTo(200);
+    assertThat(site.server().status("/admin/orders.xhtml")).isEqualTo(302);
+  }
+
+  @Test
+  void itShowsItsHealthItsFiguresAndItsApi() {
+    Metrics before = Metrics.of(site);
+    site.acme().order(TestArchive.sku(6), 1).key("counted").send();
+    site.acme().order(TestArchive.sku(6), 1).key("counted").send();
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(Metrics.of(site).outcomesSince(before))
+                    .containsEntry(Metrics.outcome("api", "replayed"), 1));
+    assertThat(site.server().readiness()).contains("database", "schema", "broker");
+    assertThat(site.as(null).get("/openapi").send().text())
+        .contains("openapi: 3.1", "/api/v1/orders", "idempotency-key-reused");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void itListensForCallersAndForItsAdministratorAloneOnLoopback() throws IOException {
+    assertThat(OpenPorts.of(site.server().pid())).containsExactly("loopback", "loopback");
+  }
+
+  /** Each server has its own words for it. */
+  @Test
+  void anOrderWithoutAKeyWhoseCommitIsLostIsNotCalledUndone() {
+    site.rows()
+        .run(
+            "CREATE FUNCTION lose() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS 'BEGIN PERFORM pg_terminate_backend(pg_backend_pid()); PERFORM pg_sleep(5); RETURN NEW; END'");
+    site.rows()
+        .run(
+            "CREATE CONSTRAINT TRIGGER lose AFTER INSERT ON order_line DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.quantity = 555) EXECUTE FUNCTION lose()");
+
+    assertThat(site.acme().order(TestArchive.sku(7), 555).send().summary())
+        .isEqualTo("503 effect-unknown");
+  }
+}
