@@ -21,6 +21,11 @@ edit() {
   mv "$domain/config/edited.xml" "$domain/config/domain.xml"
 }
 
+# half a domain may still be open to all
+running=no
+trap '[ $running = no ] || asadmin stop-domain justonce || true; rm -rf "$domain"; echo "Payara is not set up; nothing of the domain is left" >&2' EXIT
+trap 'exit 130' INT TERM
+
 asadmin create-domain --nopassword --checkports=false --adminport "$port" justonce
 cp "$here/../postgresql.jar" "$domain/lib"
 # no report to Payara's makers and no broker of its own: no command can say this before the first start
@@ -28,12 +33,14 @@ edit -e 's|<config name="server-config"[^>]*>|&<phone-home-runtime-configuration
   -e 's|<config name="server-config"[^>]*>|&<jms-service type="DISABLED" default-jms-host="none"><jms-host name="none" host="127.0.0.1" lazy-init="false"/></jms-service>|'
 
 asadmin start-domain --prebootcommandfile "$here/closed.asadmin" justonce
-status=0
-cd "$here/.." && asadmin multimode --file "$here/justonce.asadmin" || status=$?
+running=yes
+cd "$here/.."
+asadmin multimode --file "$here/justonce.asadmin"
 asadmin stop-domain justonce
-[ "$status" -eq 0 ] || exit "$status"
+running=no
 
 # asadmin would have stored the values of now in place of the variables
 edit -e 's/@{\([A-Z_]*\)|/${ENV=\1:/g' -e 's/@{/${ENV=/g' \
   -e 's/<network-listener [^>]*name="http-listener-1"[^>/]*/<network-listener name="http-listener-1" protocol="http-listener-1" transport="tcp" thread-pool="http-thread-pool" address="${ENV=JUSTONCE_HTTP_HOST:127.0.0.1}" port="${ENV=JUSTONCE_HTTP_PORT:9080}"/'
+trap - EXIT
 echo "Payara is set up. Start it with bin/asadmin start-domain justonce"

@@ -42,6 +42,8 @@ public class LoopbackListeners {
     List<String> hosts = httpHosts();
     if (hosts.isEmpty()) {
       httpHost.ifPresent(hosts::add);
+      // WildFly and Payara heed the variable, also where another source comes before it
+      Optional.ofNullable(System.getenv("JUSTONCE_HTTP_HOST")).ifPresent(hosts::add);
     }
     if (hosts.isEmpty()) {
       throw new IllegalStateException(

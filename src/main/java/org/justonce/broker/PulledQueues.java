@@ -21,6 +21,7 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -69,7 +70,11 @@ public class PulledQueues {
     }
     for (QueueReader reader : readers) {
       for (int i = 0; i < sessions; i++) {
-        work.every(BETWEEN_CONNECTIONS, "Reading " + reader.queue().queue(), () -> pull(reader));
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        work.every(
+            BETWEEN_CONNECTIONS,
+            "Reading " + reader.queue().queue(),
+            () -> pull(reader, hasFailed));
       }
     }
   }
@@ -79,8 +84,11 @@ public class PulledQueues {
     isStopping = true;
   }
 
-  /** Until the connection breaks or the application stops. */
-  private void pull(QueueReader reader) {
+  /**
+   * Until the connection breaks or the application stops. The first run that connects after a
+   * failure ends at once: the log then says that it works again, and tells of the next failure.
+   */
+  private void pull(QueueReader reader, AtomicBoolean hasFailed) {
     try (Connection connection =
         InitialContext.<ConnectionFactory>doLookup(factory.orElseThrow()).createConnection()) {
       Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
@@ -90,6 +98,9 @@ public class PulledQueues {
       }
       MessageConsumer consumer =
           session.createConsumer(session.createQueue(reader.queue().queue()));
+      if (hasFailed.getAndSet(false)) {
+        return;
+      }
       connection.start();
       while (!isStopping && !Thread.currentThread().isInterrupted()) {
         Message message = consumer.receive(LONGEST_RECEIVE_MS);
@@ -97,7 +108,8 @@ public class PulledQueues {
           deliver(message, reader, session);
         }
       }
-    } catch (JMSException | NamingException e) {
+    } catch (JMSException | NamingException | RuntimeException e) {
+      hasFailed.set(true);
       throw BrokerSession.unchecked(e);
     }
   }

@@ -38,6 +38,9 @@ final class FormRequest extends HttpServletRequestWrapper {
   /** The decoder takes signs and the digits of other scripts for digits. */
   private static final Pattern NO_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
+  /** Jersey asks for the stream again before each read, and would never reach its end. */
+  private static final boolean IS_ASKED_FOR_EACH_READ = hasJersey();
+
   private final boolean form;
   private final int maxBytes;
   private byte[] received;
@@ -54,6 +57,18 @@ final class FormRequest extends HttpServletRequestWrapper {
     this.form = isForm(request.getContentType());
     this.maxBytes = maxBytes;
     request.setAttribute(ATTRIBUTE, this);
+  }
+
+  private static boolean hasJersey() {
+    try {
+      Class.forName(
+          "org.glassfish.jersey.servlet.ServletContainer",
+          false,
+          FormRequest.class.getClassLoader());
+      return true;
+    } catch (ClassNotFoundException e) {
+      return false;
+    }
   }
 
   private static boolean isForm(String type) {
@@ -100,8 +115,8 @@ final class FormRequest extends HttpServletRequestWrapper {
     if (!form) {
       return super.getInputStream();
     }
-    // Jersey asks again for each read
-    if (body == null || body.hasEnded) {
+
+    if (!IS_ASKED_FOR_EACH_READ || body == null || body.hasEnded) {
       body = new Body();
     }
     return body;
@@ -178,7 +193,7 @@ final class FormRequest extends HttpServletRequestWrapper {
     }
   }
 
-  /** The bytes as received, from the start again after a reader has reached their end. */
+  /** The bytes as received, from the start for each reader. */
   private final class Body extends ServletInputStream {
     private ByteArrayInputStream bytes;
     private boolean hasEnded;

@@ -140,7 +140,7 @@ public class PeriodicWork {
           LOG.info(name + " works again");
         }
         failing = false;
-      } catch (RuntimeException | Error e) {
+      } catch (Exception | Error e) {
         if (threads.isShutdown()) {
           return;
         }

@@ -15,7 +15,7 @@ import java.lang.reflect.Type;
 
 /** Writes a {@link Problem} as {@code application/problem+json}. */
 @Provider
-@Produces(Problem.MEDIA_TYPE)
+@Produces({Problem.MEDIA_TYPE, MediaType.WILDCARD})
 @ApplicationScoped
 public class ProblemBodyWriter implements MessageBodyWriter<Problem> {
 

@@ -27,6 +27,13 @@ public class TransactionalBeans implements Extension {
         .forEach(method -> method.add(EndsTransactions.Literal.INSTANCE));
   }
 
+  /** Open Liberty does the same by itself, and each call would pay for it. */
+  void spare(@Observes ProcessAnnotatedType<FailedCommitInterceptor> event) {
+    if (System.getProperty("wlp.install.dir") != null) {
+      event.veto();
+    }
+  }
+
   private static boolean isTransactional(AnnotatedType<?> type) {
     return type.isAnnotationPresent(Transactional.class)
         || type.isAnnotationPresent(Stateless.class)

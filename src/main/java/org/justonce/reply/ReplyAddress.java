@@ -30,7 +30,7 @@ record ReplyAddress(String destination, boolean isTopic, String correlationId) {
 
   /** ActiveMQ Classic reads a name as a list, with prefixes and wildcards. */
   private static final Pattern MAY_REACH_OWN =
-      Pattern.compile("(^|,|://)\\s*(DLQ\\.)?justonce\\.|(^|[.,/])\\s*[*>]");
+      Pattern.compile("(^|,|://)[\\x00-\\x20]*(DLQ|justonce)\\.|(^|[.,/])[\\x00-\\x20]*[*>]");
 
   /**
    * The address on the message; empty when its sender wants no answer.

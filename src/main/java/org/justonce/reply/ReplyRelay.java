@@ -127,7 +127,7 @@ public class ReplyRelay {
         try {
           send(jms.session(), producer, reply);
           sent.add(reply);
-        } catch (JMSException | JMSRuntimeException e) {
+        } catch (JMSException | RuntimeException e) {
           LOG.trace("No answer could be sent to " + reply.subject(), e);
           postpone(reply, waiting);
           return;

@@ -11,7 +11,9 @@ import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -38,6 +40,7 @@ class ActiveMqClassicIT {
   private final BrokerProcess broker;
   private final ConnectionFactory client;
   private final Site site;
+  private final Set<String> seen = new HashSet<>();
 
   ActiveMqClassicIT(TestBed bed) throws IOException, ReflectiveOperationException {
     broker = bed.keep(BrokerProcess.startClassic());
@@ -101,7 +104,12 @@ class ActiveMqClassicIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"answers.partner,justonce.payment-results", "DLQ.justonce.orders", "*.orders"})
+      strings = {
+        "answers.partner,justonce.payment-results",
+        "answers.partner,\1justonce.orders",
+        "DLQ.mine",
+        "*.orders"
+      })
   void anAnswerGoesToNoQueueOfTheApplication(String name) {
     try (JMSContext jms = as("partner")) {
       String id = order(jms, jms.createQueue(name));
@@ -181,6 +189,7 @@ class ActiveMqClassicIT {
       assertThat(next(events, order)).contains("\"order.placed\"");
       assertThat(next(events, order)).contains("\"order.paid\"");
     }
+    assertThat(site.server().log()).contains("Reading justonce.payment-results works again");
   }
 
   @Test
@@ -234,13 +243,14 @@ class ActiveMqClassicIT {
     return jms.createDurableConsumer(jms.createTopic("justonce.order-events"), "events");
   }
 
-  private static String next(JMSConsumer events, String order) {
+  /** Classic does not drop an event that is sent again: its subscribers do. */
+  private String next(JMSConsumer events, String order) {
     while (true) {
       Message event = events.receive(PATIENCE_MS);
       assertThat(event).as("an event of " + order).isNotNull();
       try {
         String text = event.getBody(String.class);
-        if (text.contains(order)) {
+        if (text.contains(order) && seen.add(event.getStringProperty("id"))) {
           return text;
         }
       } catch (JMSException e) {

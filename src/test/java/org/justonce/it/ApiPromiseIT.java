@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -48,7 +47,7 @@ class ApiPromiseIT {
     assertThat(answer.json().getString("status")).isEqualTo("UP");
     assertThat(answer.json().getJsonArray("checks").getValuesAs(JsonObject.class))
         .extracting(check -> check.getString("name"))
-        .filteredOn(List.of("database", "broker", "schema")::contains)
+        .filteredOn(name -> !name.equals("empty-liveness-checks"))
         .contains(checks.isEmpty() ? new String[0] : checks.split(" "));
   }
 

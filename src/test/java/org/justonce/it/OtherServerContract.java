@@ -168,4 +168,44 @@ abstract class OtherServerContract extends ProofsOnPostgres {
     assertThat(site.acme().order(TestArchive.sku(7), 555).send().summary())
         .isEqualTo("503 effect-unknown");
   }
+
+  @Test
+  void sessionsThatTheDatabaseHasEndedOrMadeReadOnlyAreReplaced() {
+    String database = site.server().setup().settings().get("justonce.db.name");
+    site.rows()
+        .run(
+            "CREATE FUNCTION spoil() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN SET default_transaction_read_only = on; RETURN NEW; END'");
+    site.rows()
+        .run(
+            "CREATE TRIGGER spoil AFTER INSERT ON order_line FOR EACH ROW WHEN (NEW.quantity = 444) EXECUTE FUNCTION spoil()");
+    site.rows()
+        .run(
+            "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE datname = ? AND application_name = 'justonce'",
+            database);
+
+    // more than the pool has
+    for (int i = 0; i < 50; i++) {
+      assertThat(site.acme().order(TestArchive.sku(8), 444).send().status()).isEqualTo(201);
+    }
+  }
+
+  @Test
+  void aMessageWhoseCommitIsLostHasItsFailureTold() {
+    String order = site.acme().newOrder();
+    site.rows()
+        .run(
+            "CREATE FUNCTION lose_payment() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS 'BEGIN PERFORM pg_terminate_backend(pg_backend_pid()); PERFORM pg_sleep(5); RETURN NEW; END'");
+    site.rows()
+        .run(
+            "CREATE CONSTRAINT TRIGGER lose AFTER INSERT ON payment DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.provider = 'lost') EXECUTE FUNCTION lose_payment()");
+
+    try (PaymentQueue queue = site.queue()) {
+      queue.send(order, Settlement.of(order).withProvider("lost").asEvent());
+      await().until(() -> queue.deadMessages().contains(order));
+    }
+
+    assertThat(
+            site.rows().count("SELECT COUNT(*) FROM message_failure WHERE message_id = ?", order))
+        .isOne();
+  }
 }

@@ -153,7 +153,13 @@ class RequestBodiesIT {
   }
 
   static Stream<Arguments> samplesAndTransfers() {
+    // Jersey takes the query for a form that is empty
     return samples().stream()
+        .filter(
+            sample ->
+                ServerKind.ofThisRun() != ServerKind.PAYARA
+                    || !sample.operation().equals("form")
+                    || sample.body().length > 0)
         .flatMap(
             sample ->
                 Arrays.stream(Transfer.values()).map(transfer -> Arguments.of(sample, transfer)));

@@ -1,0 +1,37 @@
+package org.justonce.platform;
+
+import jakarta.annotation.Priority;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InvocationContext;
+import jakarta.transaction.HeuristicMixedException;
+import jakarta.transaction.HeuristicRollbackException;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.TransactionalException;
+import java.util.stream.Stream;
+
+/**
+ * Makes a commit that has failed a {@link TransactionalException}. WildFly and Payara throw its
+ * checked exception from methods that do not declare it, past every handler of the caller.
+ */
+@Interceptor
+@EndsTransactions
+@Priority(Interceptor.Priority.PLATFORM_BEFORE)
+class FailedCommitInterceptor {
+  @AroundInvoke
+  Object unchecked(InvocationContext call) throws Exception {
+    try {
+      return call.proceed();
+    } catch (RollbackException
+        | HeuristicMixedException
+        | HeuristicRollbackException
+        | SystemException e) {
+      if (Stream.of(call.getMethod().getExceptionTypes())
+          .anyMatch(declared -> declared.isInstance(e))) {
+        throw e;
+      }
+      throw new TransactionalException("The commit failed", e);
+    }
+  }
+}
