@@ -113,7 +113,7 @@ public final class AppServer implements AutoCloseable {
         .atMost(START)
         .pollInterval(POLL)
         .failFast(this::requireAlive)
-        .until(() -> status("/health/ready") == 200 && isServing());
+        .until(() -> status("/health/ready") == 200 && isServing() && folder.hasDeployed());
   }
 
   /** Whether the application itself answers, for one: to a caller that does not log in. */

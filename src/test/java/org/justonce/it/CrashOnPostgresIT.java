@@ -13,7 +13,10 @@ class CrashOnPostgresIT extends CrashContract {
 
   private static Site site(TestBed bed) {
     PostgresDatabase database = bed.postgres().create("crash");
-    ServerSetup setup = ServerSetup.postgres("crash-postgres", bed.testArchive(), database);
+    // a broker that outlives the server offers the message to each of its dying consumers
+    ServerSetup setup =
+        ServerSetup.postgres("crash-postgres", bed.testArchive(), database)
+            .without("justonce.broker.max-delivery-attempts");
     return new Site(bed.start(setup), database.rows());
   }
 }

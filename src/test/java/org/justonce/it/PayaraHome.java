@@ -83,4 +83,9 @@ final class PayaraHome implements ServerHome {
         .filter(line -> line.contains("] [WARNING] [") || line.contains("] [SEVERE] ["))
         .toList();
   }
+
+  @Override
+  public boolean hasDeployed() {
+    return Files.exists(root.resolve("justonce/autodeploy/justonce.war_deployed"));
+  }
 }

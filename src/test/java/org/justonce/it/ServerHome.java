@@ -25,6 +25,11 @@ interface ServerHome {
   /** In the line of the console which says that an application has failed to start. */
   String notStarted();
 
+  /** Whether the server has finished deploying, so that a restart finds the application. */
+  default boolean hasDeployed() {
+    return true;
+  }
+
   /** The warnings and errors since its last start. */
   List<String> complaints() throws IOException;
 }

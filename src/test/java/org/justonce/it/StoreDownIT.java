@@ -46,9 +46,21 @@ class StoreDownIT {
             .withProviders(bed.providerUrl())
             .with("justonce.db.start.wait", "PT4M");
     database.migrate(false);
-    proxy.cut();
-    this.site = new Site(bed.launch(setup), database.rows());
+    this.site = new Site(launchWithoutDatabase(setup), database.rows());
     startWithABreak();
+  }
+
+  /** Payara needs the database to deploy an archive, but not to start with it again. */
+  private AppServer launchWithoutDatabase(ServerSetup setup) {
+    if (ServerKind.ofThisRun() != ServerKind.PAYARA) {
+      proxy.cut();
+      return bed.launch(setup);
+    }
+    AppServer server = bed.start(setup);
+    server.stop();
+    proxy.cut();
+    server.launch();
+    return server;
   }
 
   /** The database comes late, and the first connection to the schema is lost. */
