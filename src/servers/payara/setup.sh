@@ -23,7 +23,7 @@ edit() {
 
 # half a domain may still be open to all
 running=no
-trap '[ $running = no ] || asadmin stop-domain justonce || true; rm -rf "$domain"; echo "Payara is not set up; nothing of the domain is left" >&2' EXIT
+trap '[ $running = no ] || asadmin stop-domain justonce || true; rm -rf "$domain"; echo "Payara is not set up; nothing of the domain is left. If port $port is taken, name another after the folder" >&2' EXIT
 trap 'exit 130' INT TERM
 
 asadmin create-domain --nopassword --checkports=false --adminport "$port" justonce

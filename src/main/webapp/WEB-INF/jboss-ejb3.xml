@@ -8,6 +8,7 @@
         <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>reconnectAttempts</activation-config-property-name><activation-config-property-value>-1</activation-config-property-value></activation-config-property>
       </activation-config>
     </message-driven>
     <message-driven>
@@ -17,6 +18,7 @@
         <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>reconnectAttempts</activation-config-property-name><activation-config-property-value>-1</activation-config-property-value></activation-config-property>
       </activation-config>
     </message-driven>
     <message-driven>
@@ -26,6 +28,7 @@
         <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>reconnectAttempts</activation-config-property-name><activation-config-property-value>-1</activation-config-property-value></activation-config-property>
       </activation-config>
     </message-driven>
   </enterprise-beans>

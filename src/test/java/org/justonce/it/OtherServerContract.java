@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -18,27 +19,40 @@ import org.junit.jupiter.api.condition.OS;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OtherServerContract extends ProofsOnPostgres {
+  private final BrokerProcess broker;
+
   OtherServerContract(TestBed bed, ServerKind kind) {
-    super(bed, start(bed, kind));
+    this(bed, start(bed, kind));
   }
 
+  private OtherServerContract(TestBed bed, Parts parts) {
+    super(bed, parts.site());
+    broker = parts.broker();
+  }
+
+  private record Parts(Site site, BrokerProcess broker) {}
+
   /** With the archive as it is shipped, to the byte. */
-  private static Site start(TestBed bed, ServerKind kind) {
+  private static Parts start(TestBed bed, ServerKind kind) {
     String name = kind.name().toLowerCase(Locale.ROOT);
     PostgresDatabase database = bed.postgres().create(name);
+    ServerSetup setup =
+        ServerSetup.postgres(name, TestArchive.product(), database)
+            .withProviders(bed.providerUrl());
+    BrokerProcess broker = bed.keep(BrokerProcess.startAsEmbedded(setup));
     AppServer server =
         bed.launch(
-            ServerSetup.postgres(name, TestArchive.product(), database)
-                .withProviders(bed.providerUrl()),
+            setup.withBroker("remote").with("justonce.broker.port", String.valueOf(broker.port())),
             kind);
     server.awaitReady();
     database.rows().run(TestArchive.products());
-    return new Site(server, database.rows());
+    return new Parts(new Site(server, database.rows()), broker);
   }
 
   @AfterAll
   void end() {
     site.server().close();
+    broker.close();
   }
 
   /** The shipped archive cannot be told to pause: here the first request waits for its product. */
@@ -207,5 +221,25 @@ abstract class OtherServerContract extends ProofsOnPostgres {
     assertThat(
             site.rows().count("SELECT COUNT(*) FROM message_failure WHERE message_id = ?", order))
         .isOne();
+  }
+
+  @Test
+  void afterAKilledBrokerMessagesAreTakenAndEventsAreSentAgain() {
+    EventSubscription events = EventSubscription.openEmbedded(broker.url(), "patient");
+    broker.kill();
+    String order;
+    try {
+      order = site.acme().newOrder();
+      await().until(() -> site.server().readiness().replace("\"", "").contains("degraded:true"));
+    } finally {
+      broker.restart();
+    }
+    try (PaymentQueue queue = site.queue()) {
+      queue.send(order, Settlement.of(order).asEvent());
+    }
+
+    await("the payment").until(() -> site.acme().statusOf(order).equals("PAID"));
+    await("its event")
+        .until(() -> events.takeByOrder().getOrDefault(order, List.of()).contains("2 order.paid"));
   }
 }
