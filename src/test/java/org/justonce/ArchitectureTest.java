@@ -43,6 +43,7 @@ class ArchitectureTest {
       Map.ofEntries(
           entry("platform", Set.of()),
           entry("launcher", Set.of()),
+          entry("client", Set.of()),
           entry("application", Set.of("platform")),
           entry("security", Set.of("application", "platform")),
           entry("idempotency", Set.of("platform")),

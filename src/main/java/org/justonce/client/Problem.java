@@ -1,0 +1,66 @@
+package org.justonce.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.http.HttpHeaders;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An error answer of Justonce (RFC 9457). A proxy's error page is not one.
+ *
+ * @param code what went wrong, for example {@code order-not-found}
+ * @param detail a sentence for people; empty if the answer has none
+ * @param retryable whether the same request may succeed later
+ * @param keyAction what to do with the key; empty if the answer does not say
+ */
+public record Problem(
+    String code, String detail, boolean retryable, Optional<KeyAction> keyAction) {
+
+  /** What to do with the key after a problem. */
+  public enum KeyAction {
+    /** Send the same request with the same key again. */
+    REUSE,
+    /** The key is used up. Another request needs a new key. The client never sends it for you. */
+    ROTATE,
+    /** Correct the request. This try did not use up the key. */
+    FIX
+  }
+
+  /**
+   * Reads a problem.
+   *
+   * @param json the body of an error answer
+   * @return empty unless it is a JSON object with {@code code} and {@code retryable}
+   */
+  public static Optional<Problem> parse(String json) {
+    Map<String, Object> members = JsonMembers.of(json);
+    if (members.get("code") instanceof String code
+        && members.get("retryable") instanceof Boolean retryable) {
+      String detail = members.get("detail") instanceof String text ? text : "";
+      return Optional.of(new Problem(code, detail, retryable, action(members.get("keyAction"))));
+    }
+    return Optional.empty();
+  }
+
+  static Optional<Problem> of(HttpHeaders headers, byte[] body) {
+    String type = headers.firstValue("Content-Type").orElse("").toLowerCase(Locale.ROOT);
+    return type.startsWith("application/problem+json")
+        ? parse(new String(body, UTF_8))
+        : Optional.empty();
+  }
+
+  boolean usesUpKey() {
+    return keyAction.equals(Optional.of(KeyAction.ROTATE));
+  }
+
+  private static Optional<KeyAction> action(Object wireName) {
+    for (KeyAction action : KeyAction.values()) {
+      if (action.name().toLowerCase(Locale.ROOT).equals(wireName)) {
+        return Optional.of(action);
+      }
+    }
+    return Optional.empty();
+  }
+}
