@@ -1,0 +1,61 @@
+package org.justonce.client;
+
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.justonce.client.ScriptedServer.Step;
+
+/** A scripted server, and clients whose clock moves only when they pause. */
+final class Bench implements AutoCloseable {
+
+  static final String BODY = "{\"name\":\"Grüner Tee\"}";
+
+  /** Long, since each try really waits for a tenth of it at least. */
+  static final Duration DEADLINE = Duration.ofSeconds(100);
+
+  final ScriptedServer server = new ScriptedServer();
+  final List<Duration> pauses = new CopyOnWriteArrayList<>();
+  volatile Instant now = Instant.parse("2030-01-01T00:00:00Z");
+  volatile double random = 1;
+  volatile Schedule.Sleeper duringPause = pause -> {};
+
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  /** Makes four tries at most: at 0, 30, 60 and 90 s. */
+  JustonceClient.Builder client() {
+    return JustonceClient.builder()
+        .http(http)
+        .deadline(DEADLINE)
+        .backoff(Duration.ofSeconds(30), Duration.ofSeconds(30))
+        .time(() -> now, this::sleep, () -> random);
+  }
+
+  private synchronized void sleep(Duration pause) throws InterruptedException {
+    pauses.add(pause);
+    now = now.plus(pause);
+    duringPause.sleep(pause);
+  }
+
+  HttpRequest.Builder post() {
+    return HttpRequest.newBuilder(server.uri().resolve("/orders?a=%20b"))
+        .POST(HttpRequest.BodyPublishers.ofString(BODY));
+  }
+
+  Outcome send(Step... script) {
+    server.play(script);
+    return client().build().send(post().build());
+  }
+
+  List<String> keys() {
+    return server.seen().stream().map(ScriptedServer.Seen::key).toList();
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

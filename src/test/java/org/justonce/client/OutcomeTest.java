@@ -1,0 +1,242 @@
+package org.justonce.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.client.Outcome.Kind.DONE;
+import static org.justonce.client.Outcome.Kind.NOT_DONE;
+import static org.justonce.client.Outcome.Kind.REFUSED;
+import static org.justonce.client.Outcome.Kind.UNKNOWN;
+import static org.justonce.client.ScriptedServer.answer;
+import static org.justonce.client.ScriptedServer.created;
+import static org.justonce.client.ScriptedServer.halfAnAnswer;
+import static org.justonce.client.ScriptedServer.hangUp;
+import static org.justonce.client.ScriptedServer.overloaded;
+import static org.justonce.client.ScriptedServer.page;
+import static org.justonce.client.ScriptedServer.problem;
+
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpTimeoutException;
+import java.util.Arrays;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.client.Outcome.Kind;
+import org.justonce.client.ScriptedServer.Step;
+
+/** What the client says after a series of answers, and how often it tries. */
+class OutcomeTest {
+
+  private static final Map<String, Step> STEPS =
+      Map.ofEntries(
+          Map.entry("created", created()),
+          Map.entry("lost", hangUp()),
+          Map.entry("torn", halfAnAnswer(hangUp())),
+          Map.entry("overloaded", overloaded()),
+          Map.entry("busy", problem(503, "busy", true, "reuse")),
+          Map.entry("switched-off", problem(503, "idempotency-unavailable", true, "reuse")),
+          Map.entry("internal-error", problem(500, "internal-error", true, "reuse")),
+          Map.entry("outcome-unknown", problem(503, "outcome-unknown", true, "reuse")),
+          Map.entry("effect-unknown", problem(503, "effect-unknown", false, "reuse")),
+          Map.entry("too-large", problem(500, "response-too-large", false, "reuse")),
+          Map.entry("new-code", problem(503, "of-a-later-release", true, "something-new")),
+          Map.entry("running", problem(409, "idempotency-request-in-progress", true, "reuse")),
+          Map.entry("no-stock", problem(409, "insufficient-inventory", false, "rotate")),
+          Map.entry("retry-rotate", problem(409, "try-later", true, "rotate")),
+          Map.entry("reused", problem(409, "idempotency-key-reused", false, "rotate")),
+          Map.entry("reused-422", problem(422, "idempotency-key-reused", false, "rotate")),
+          Map.entry("expired", problem(410, "idempotency-key-expired", false, "rotate")),
+          Map.entry("401", problem(401, "unauthenticated", false, "fix")),
+          Map.entry("408", problem(408, "request-timeout", true, "fix")),
+          Map.entry("429", problem(429, "too-many-failed-logins", true, "reuse")),
+          Map.entry("service-failed", problem(502, "service-failed", true, "reuse")),
+          Map.entry("service-timeout", problem(504, "service-timeout", true, "reuse")),
+          Map.entry("service-422", answer(422, "application/json", "{}")),
+          Map.entry("replayed-422", answer(422, "application/json", "{}").replayed()),
+          Map.entry("replayed-303", page(303).replayed()),
+          Map.entry("replayed-404", page(404).replayed()),
+          Map.entry("replayed-later", problem(409, "try-later", true, "reuse").replayed()),
+          Map.entry("page-301", page(301)),
+          Map.entry("page-303", page(303)),
+          Map.entry("page-404", page(404)),
+          Map.entry("page-409-later", page(409).with("Retry-After", "0")),
+          Map.entry("page-413", page(413)),
+          Map.entry("page-429", page(429)),
+          Map.entry("page-502", page(502)),
+          Map.entry("cut-problem", answer(503, "application/problem+json", "{\"code\":\"busy\"")));
+
+  @AutoClose private final Bench bench = new Bench();
+
+  private static Step[] script(String names) {
+    return Arrays.stream(names.split(" ", -1)).map(STEPS::get).toArray(Step[]::new);
+  }
+
+  private void assertEnds(String answers, Kind kind, int tries) {
+    Outcome outcome = bench.send(script(answers));
+    assertThat(outcome.kind()).isEqualTo(kind);
+    assertThat(outcome.tries()).isEqualTo(tries);
+    assertThat(bench.keys()).hasSize(tries).containsOnly(outcome.key().orElseThrow());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "created, 1",
+    "lost torn page-502 created, 4",
+    "running outcome-unknown 408 created, 4",
+    "service-timeout created, 2",
+    "page-404 page-429 created, 3",
+    "page-303 replayed-303, 2"
+  })
+  void aSuccessSettlesEverything(String answers, int tries) {
+    assertEnds(answers, DONE, tries);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "no-stock, 1",
+    "retry-rotate, 1",
+    "reused, 1",
+    "401, 1",
+    "overloaded 401, 2",
+    "page-413, 1",
+    "page-301, 1",
+    "service-422, 1",
+    "page-404 replayed-404, 2",
+    "replayed-later, 1"
+  })
+  void aRefusalEndsTheCallAndNoNewKeyIsSent(String answers, int tries) {
+    assertEnds(answers, REFUSED, tries);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lost no-stock", "outcome-unknown no-stock", "running no-stock", "lost replayed-422"})
+  void aStoredRefusalSettlesEarlierTries(String answers) {
+    assertEnds(answers, REFUSED, 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"overloaded", "busy", "switched-off", "408", "429", "page-429", "page-404"})
+  void itIsNotDoneIfNoTryCanHaveHadAnEffect(String answer) {
+    assertEnds(answer, NOT_DONE, 4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lost",
+    "torn",
+    "running",
+    "internal-error",
+    "outcome-unknown",
+    "new-code",
+    "page-502",
+    "page-303",
+    "page-409-later",
+    "cut-problem",
+    "service-failed",
+    "service-timeout"
+  })
+  void oneTryThatMayHaveArrivedOutweighsLaterOnesThatDidNothing(String answer) {
+    assertEnds(answer + " overloaded 429 page-404", UNKNOWN, 4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"401", "page-413", "reused", "reused-422", "service-422"})
+  void aRefusalThatIsNotTheAnswerOfTheKeySettlesNothing(String answer) {
+    assertEnds("lost " + answer, UNKNOWN, 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"service-timeout replayed-422", "service-failed no-stock"})
+  void aRefusalDoesNotDisproveThatAServiceActedBefore(String answers) {
+    assertEnds(answers, UNKNOWN, 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"effect-unknown", "expired", "too-large"})
+  void someAnswersLeaveItUnknownAndForbidARetry(String answer) {
+    assertEnds(answer, UNKNOWN, 1);
+  }
+
+  @Test
+  void itIsNotDoneIfNoConnectionWasMade() {
+    HttpRequest request = bench.post().build();
+    bench.server.close();
+    Outcome outcome = bench.client().build().send(request);
+    assertThat(outcome.kind()).isEqualTo(NOT_DONE);
+    assertThat(outcome.tries()).isEqualTo(4);
+    assertThat(outcome.failure()).containsInstanceOf(ConnectException.class);
+    assertThat(outcome.response()).isEmpty();
+  }
+
+  @Test
+  void itIsUnknownIfTheServerDiesAfterATryHasArrived() {
+    bench.duringPause = pause -> bench.server.close();
+    Outcome outcome = bench.send(hangUp());
+    assertThat(outcome.kind()).isEqualTo(UNKNOWN);
+    assertThat(outcome.failure()).containsInstanceOf(ConnectException.class);
+  }
+
+  @Test
+  void onlyATimeoutOfTheConnectionProvesThatNothingWasSent() {
+    assertThat(Verdict.ofFailure(new HttpConnectTimeoutException("")).evidence())
+        .isEqualTo(Verdict.Evidence.NO_EFFECT);
+    assertThat(Verdict.ofFailure(new HttpTimeoutException("")).evidence())
+        .isEqualTo(Verdict.Evidence.DOUBT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "overloaded, UNKNOWN, NOT_DONE",
+    "401, UNKNOWN, REFUSED",
+    "reused, UNKNOWN, REFUSED",
+    "no-stock, REFUSED, REFUSED",
+    "created, DONE, DONE"
+  })
+  void aCallersKeyMayHaveBeenSentBefore(String answer, Kind again, Kind first) {
+    bench.server.play(script(answer));
+    JustonceClient client = bench.client().build();
+    assertThat(client.send(bench.post().build(), "mine").kind()).isEqualTo(again);
+    assertThat(client.send(bench.post().header("idempotency-key", "mine").build()).kind())
+        .isEqualTo(again);
+    assertThat(client.sendFirst(bench.post().build(), "mine").kind()).isEqualTo(first);
+    assertThat(bench.keys()).containsOnly("mine");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GET, page-502 created, DONE, 2",
+    "GET, torn page-502, NOT_DONE, 4",
+    "OPTIONS, internal-error 401, REFUSED, 2",
+    "GET, effect-unknown, NOT_DONE, 1",
+    "GET, page-404, REFUSED, 1"
+  })
+  void aSafeMethodHasNoKeyAndIsNeverUnknown(String method, String answers, Kind kind, int tries) {
+    bench.server.play(script(answers));
+    Outcome outcome =
+        bench
+            .client()
+            .build()
+            .send(bench.post().method(method, HttpRequest.BodyPublishers.noBody()).build());
+    assertThat(outcome.kind()).isEqualTo(kind);
+    assertThat(outcome.key()).isEmpty();
+    assertThat(bench.keys()).hasSize(tries).containsOnlyNulls();
+  }
+
+  @Test
+  void itShowsTheLastAnswerAndWhetherItIsAReplay() {
+    Outcome first = bench.send(created());
+    assertThat(first.replayed()).isFalse();
+    assertThat(first.text()).isEqualTo("{\"id\":\"o-1\"}");
+    assertThat(first.problem()).isEmpty();
+    Outcome replay = bench.send(hangUp(), STEPS.get("no-stock").replayed());
+    assertThat(replay.replayed()).isTrue();
+    assertThat(replay.failure()).isEmpty();
+    assertThat(replay.problem().flatMap(Problem::keyAction)).contains(Problem.KeyAction.ROTATE);
+    assertThat(replay)
+        .hasToString(
+            "REFUSED under key %s after 2 tries: 409 insufficient-inventory",
+            replay.key().orElseThrow());
+  }
+}

@@ -1,0 +1,60 @@
+package org.justonce.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProblemTest {
+
+  private static final String WHOLE =
+      """
+       { "errors" : [{"code":"inner","retryable":true,"text":"}],\\""}, [1, null]],
+         "status":422, "code" : "validation-failed", "retryable" : false ,
+         "detail":"a \\"b\\" \\\\ \\/ \\n \\u00e4", "keyAction":"rotate",
+         "more":{"keyAction":"reuse"}}""";
+
+  @Test
+  void onlyTheMembersAtTheTopCount() {
+    assertThat(Problem.parse(WHOLE))
+        .contains(
+            new Problem(
+                "validation-failed",
+                "a \"b\" \\ / \n ä",
+                false,
+                Optional.of(Problem.KeyAction.ROTATE)));
+  }
+
+  @Test
+  void aProblemThatIsCutAnywhereIsNone() {
+    for (int length = 0; length < WHOLE.length(); length++) {
+      assertThat(Problem.parse(WHOLE.substring(0, length))).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "<html>",
+        "[]",
+        "{}",
+        "{\"code\":\"busy\"}",
+        "{\"code\":7,\"retryable\":true}",
+        "{\"code\":\"busy\",\"retryable\":\"true\"}",
+        "{\"code\":\"\\x\",\"retryable\":true}",
+        "{\"code\":\"\\u00zz\",\"retryable\":true}",
+        "{\"code\":\"busy\",\"retryable\":true} more"
+      })
+  void otherTextIsNoProblem(String text) {
+    assertThat(Problem.parse(text)).isEmpty();
+  }
+
+  @Test
+  void deepNestingDoesNotOverflowTheStack() {
+    String deep = "[".repeat(200_000) + "]".repeat(200_000);
+    assertThat(Problem.parse("{\"a\":" + deep + ",\"code\":\"busy\",\"retryable\":true}"))
+        .contains(new Problem("busy", "", true, Optional.empty()));
+  }
+}

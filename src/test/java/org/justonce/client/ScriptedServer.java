@@ -1,0 +1,156 @@
+package org.justonce.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** A server on loopback that answers each request by the next step. The last step repeats. */
+public final class ScriptedServer implements AutoCloseable {
+
+  /** A request as it arrived. */
+  public record Seen(String method, URI uri, Headers headers, String body) {
+    public String key() {
+      return headers.getFirst("Idempotency-Key");
+    }
+  }
+
+  /** What to do with one request. */
+  public interface Step {
+    void answer(Seen request, HttpExchange exchange) throws IOException, InterruptedException;
+
+    default Step with(String header, String value) {
+      return (request, exchange) -> {
+        exchange.getResponseHeaders().set(header, value);
+        answer(request, exchange);
+      };
+    }
+
+    default Step replayed() {
+      return with("Idempotent-Replayed", "true");
+    }
+  }
+
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final List<Seen> seen = new ArrayList<>();
+  private final HttpServer server;
+  private List<Step> steps;
+
+  public ScriptedServer() {
+    this(0, hangUp());
+  }
+
+  public ScriptedServer(int port, Step... script) {
+    steps = List.of(script);
+    try {
+      server =
+          HttpServer.create(
+              new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    server.createContext("/", this::handle);
+    server.setExecutor(threads);
+    server.start();
+  }
+
+  /** Forgets what it has seen, and begins with the first of these steps. */
+  public synchronized void play(Step... script) {
+    steps = List.of(script);
+    seen.clear();
+  }
+
+  public synchronized List<Seen> seen() {
+    return List.copyOf(seen);
+  }
+
+  public URI uri() {
+    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      Seen request =
+          new Seen(
+              exchange.getRequestMethod(),
+              exchange.getRequestURI(),
+              exchange.getRequestHeaders(),
+              new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+      stepFor(request).answer(request, exchange);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized Step stepFor(Seen request) {
+    seen.add(request);
+    return steps.get(Math.min(seen.size(), steps.size()) - 1);
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    threads.shutdownNow();
+  }
+
+  public static Step answer(int status, String type, String body) {
+    return (request, exchange) -> {
+      byte[] bytes = body.getBytes(UTF_8);
+      exchange.getResponseHeaders().set("Content-Type", type);
+      exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+      exchange.getResponseBody().write(bytes);
+    };
+  }
+
+  public static Step created() {
+    return answer(201, "application/json", "{\"id\":\"o-1\"}");
+  }
+
+  public static Step problem(int status, String code, boolean retryable, String keyAction) {
+    return answer(
+        status,
+        "application/problem+json",
+        "{\"code\":\"%s\",\"retryable\":%b,\"keyAction\":\"%s\"}"
+            .formatted(code, retryable, keyAction));
+  }
+
+  public static Step overloaded() {
+    return problem(503, "overloaded", true, "reuse");
+  }
+
+  /** A proxy's error page. */
+  public static Step page(int status) {
+    return answer(status, "text/html", "<html><h1>Sorry</h1></html>");
+  }
+
+  /** Closes the connection without an answer. */
+  public static Step hangUp() {
+    return (request, exchange) -> exchange.close();
+  }
+
+  /** Says nothing until the server is closed. */
+  public static Step silence() {
+    return (request, exchange) -> new CountDownLatch(1).await();
+  }
+
+  /** Sends the headers and a part of the body, then goes on with the other step. */
+  public static Step halfAnAnswer(Step then) {
+    return (request, exchange) -> {
+      exchange.sendResponseHeaders(201, 100);
+      exchange.getResponseBody().write('{');
+      exchange.getResponseBody().flush();
+      then.answer(request, exchange);
+    };
+  }
+}
