@@ -1932,7 +1932,7 @@ components:
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log}
     Role:
       type: string
-      enum: [orders, payments, catalogue, ops]
+      enum: [orders, payments, catalogue, gateway, ops]
     PaymentStatus:
       type: string
       enum: [APPLIED, UNAPPLIED, REFUNDED, DISMISSED]

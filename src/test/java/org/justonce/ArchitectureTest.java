@@ -47,6 +47,7 @@ class ArchitectureTest {
           entry("application", Set.of("platform")),
           entry("security", Set.of("application", "platform")),
           entry("idempotency", Set.of("platform")),
+          entry("gateway", Set.of("idempotency", "security", "platform")),
           entry("messaging", Set.of("platform")),
           entry("broker", Set.of("messaging", "platform")),
           entry("portability", Set.of("platform")),
@@ -110,10 +111,13 @@ class ArchitectureTest {
                   "application",
                   "platform")));
 
-  /** Of this package others may use the annotation only, but for those who operate it. */
+  /**
+   * Of this package others may use the annotation only, but for those who operate it, and the
+   * gateway.
+   */
   private static final String ANNOTATION_ONLY = "idempotency";
 
-  private static final Set<String> OPERATORS = Set.of("admin", "console");
+  private static final Set<String> OPERATORS = Set.of("admin", "console", "gateway");
 
   private static final String JSON = "jakarta.json.Json";
 
@@ -329,6 +333,9 @@ class ArchitectureTest {
             "org.mozilla.universalchardet.",
             "org.primefaces.",
             "com.stripe.",
+            "org.apache.hc.",
+            "org.apache.commons.pool2.",
+            "redis.clients.jedis.",
             "io.micrometer.",
             "io.smallrye.openapi.",
             "com.fasterxml.uuid.")

@@ -47,6 +47,7 @@ public class ApiKeysPage {
   private boolean forOrders;
   private boolean forPayments;
   private boolean forCatalogue;
+  private boolean forGateway;
   private boolean forOperators;
   private String reason;
 
@@ -139,6 +140,9 @@ public class ApiKeysPage {
     if (forCatalogue) {
       roles.add(Roles.CATALOGUE);
     }
+    if (forGateway) {
+      roles.add(Roles.GATEWAY);
+    }
     if (forOperators) {
       roles.add(Roles.OPS);
     }
@@ -223,6 +227,14 @@ public class ApiKeysPage {
 
   public void setForCatalogue(boolean forCatalogue) {
     this.forCatalogue = forCatalogue;
+  }
+
+  public boolean isForGateway() {
+    return forGateway;
+  }
+
+  public void setForGateway(boolean forGateway) {
+    this.forGateway = forGateway;
   }
 
   public boolean isForOperators() {

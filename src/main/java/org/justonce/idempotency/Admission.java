@@ -39,8 +39,8 @@ class Admission {
    * that runs is waited for as long as the caller prefers.
    *
    * @throws ProblemException 409 {@code idempotency-key-reused} or {@code
-   *     idempotency-request-in-progress}; 503 {@code overloaded}, {@code busy} or {@code
-   *     idempotency-unavailable}
+   *     idempotency-request-in-progress}; 410 {@code idempotency-key-expired}; 503 {@code
+   *     overloaded}, {@code busy} or {@code idempotency-unavailable}
    */
   Optional<StoredAnswer> admit(
       HttpServletRequest request, ProtectedOperation operation, KeyClaim claim) {
@@ -64,6 +64,9 @@ class Admission {
         if (result instanceof ClaimResult.Completed completed) {
           requireSame(completed.fingerprint(), fingerprint);
           return Optional.of(completed.answer());
+        }
+        if (result instanceof ClaimResult.Expired) {
+          throw IdempotencyProblem.keyExpired();
         }
         if (((ClaimResult.Running) result).otherRequest()) {
           throw reused();
@@ -93,7 +96,7 @@ class Admission {
     }
   }
 
-  private void requireSame(Fingerprint known, Fingerprint request) {
+  void requireSame(Fingerprint known, Fingerprint request) {
     if (!known.isComparableTo(request)) {
       throw new ProblemException(
           CommonProblem.IDEMPOTENCY_UNAVAILABLE,
@@ -112,7 +115,7 @@ class Admission {
             .withRetryAfter(times.secondsLeft(operation, elapsed)));
   }
 
-  private ProblemException reused() {
+  ProblemException reused() {
     return new ProblemException(
         Problem.of(
                 IdempotencyProblem.KEY_REUSED,

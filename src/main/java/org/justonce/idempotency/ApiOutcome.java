@@ -23,6 +23,8 @@ enum ApiOutcome implements Outcome {
   IN_PROGRESS(IdempotencyProblem.REQUEST_IN_PROGRESS),
   /** Its key was used for another request. */
   REUSED(IdempotencyProblem.KEY_REUSED),
+  /** Its key was answered, and only its tombstone is left. */
+  EXPIRED(IdempotencyProblem.KEY_EXPIRED),
   /** The store is not there, or the fail-fast switch is closed. */
   UNAVAILABLE(CommonProblem.IDEMPOTENCY_UNAVAILABLE),
   /** The connection was lost during commit. */

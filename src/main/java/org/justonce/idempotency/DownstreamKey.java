@@ -21,8 +21,9 @@ public final class DownstreamKey {
     return call == null || !call.isKeyed() ? Optional.empty() : Optional.of(of(call.key()));
   }
 
-  /** The length in front keeps tenant and key apart. */
-  private static String of(RecordId key) {
+  /** The same for any key. */
+  public static String of(RecordId key) {
+    // the length in front keeps tenant and key apart
     return Sha256.hex(key.tenant().length() + ":" + key.tenant() + key.key());
   }
 }

@@ -22,7 +22,8 @@ public enum FailFastCause {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  String detail() {
+  /** What a refused caller is told. */
+  public String detail() {
     return detail;
   }
 }

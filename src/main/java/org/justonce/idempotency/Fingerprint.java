@@ -17,12 +17,12 @@ import org.justonce.platform.Sha256;
  * @param values as this release reckons it, and as others do whose records it understands; each
  *     {@code v1:}, where 1 is the version, and 64 hexadecimal digits. The first is stored
  */
-record Fingerprint(List<String> values) {
+public record Fingerprint(List<String> values) {
 
   private static final String VERSION = "v1:";
 
   /** As it is stored. */
-  Fingerprint(String value) {
+  public Fingerprint(String value) {
     this(List.of(value));
   }
 
@@ -40,7 +40,7 @@ record Fingerprint(List<String> values) {
   }
 
   /** What is stored. */
-  String value() {
+  public String value() {
     return values.get(0);
   }
 

@@ -65,7 +65,8 @@ public class IdempotencyFilter implements ContainerRequestFilter {
       admitWithoutKey(operation);
       return;
     }
-    RecordId key = new RecordId(CallerTenant.keyScope(request), parse(fields).value());
+    RecordId key =
+        new RecordId(CallerTenant.keyScope(request), IdempotencyKey.require(fields).value());
     CallContext.current().tenant(key.tenant()).key(key.key());
     Fingerprint fingerprint =
         fingerprints.of(
@@ -90,19 +91,8 @@ public class IdempotencyFilter implements ContainerRequestFilter {
   }
 
   private void admitWithoutKey(ProtectedOperation operation) {
-    if (operations.demandsKey(operation)) {
-      throw new ProblemException(
-          IdempotencyProblem.KEY_MISSING, "Send an Idempotency-Key header with this request.");
-    }
+    operations.requireKeyOptional(operation);
     calls.begin(request, operation);
     outcomes.count(ApiOutcome.UNKEYED);
-  }
-
-  private static IdempotencyKey parse(List<String> fields) {
-    try {
-      return IdempotencyKey.parse(fields);
-    } catch (IdempotencyKey.Invalid e) {
-      throw new ProblemException(IdempotencyProblem.KEY_INVALID, e.getMessage());
-    }
   }
 }

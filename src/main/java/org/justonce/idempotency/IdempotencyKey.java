@@ -2,6 +2,7 @@ package org.justonce.idempotency;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.justonce.platform.ProblemException;
 
 /**
  * An idempotency key as its header carries it.
@@ -72,6 +73,19 @@ record IdempotencyKey(String value) {
       throw new Invalid("A key must have 1 to " + MAX_LENGTH + " characters.");
     }
     return new IdempotencyKey(value);
+  }
+
+  /**
+   * As {@link #parse}.
+   *
+   * @throws ProblemException 400 {@code idempotency-key-invalid}
+   */
+  static IdempotencyKey require(List<String> fields) {
+    try {
+      return parse(fields);
+    } catch (Invalid e) {
+      throw new ProblemException(IdempotencyProblem.KEY_INVALID, e.getMessage());
+    }
   }
 
   private static String bare(String field) throws Invalid {

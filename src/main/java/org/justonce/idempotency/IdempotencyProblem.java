@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import org.justonce.platform.KeyAction;
 import org.justonce.platform.ProblemCatalog;
+import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
 
 /** Problems of the API layer. */
@@ -60,7 +61,15 @@ public enum IdempotencyProblem implements ProblemType {
       "The server is overloaded",
       "Too many requests are running. This one did not run.",
       "Send the same request with the same key again after the time in Retry-After.",
-      KeyAction.REUSE);
+      KeyAction.REUSE),
+  KEY_EXPIRED(
+      "idempotency-key-expired",
+      410,
+      "The idempotency key has expired",
+      "A request with this key was answered long ago, and the answer is no longer stored. This"
+          + " request did not run.",
+      "If this is a retry, check what the first request did. Use a new key only for a new request.",
+      KeyAction.ROTATE);
 
   private final Description description;
   private final KeyAction keyAction;
@@ -74,6 +83,12 @@ public enum IdempotencyProblem implements ProblemType {
       KeyAction keyAction) {
     this.description = new Description(code, status, title, explanation, remedy);
     this.keyAction = keyAction;
+  }
+
+  /** Refuses a late retry. */
+  public static ProblemException keyExpired() {
+    return new ProblemException(
+        KEY_EXPIRED, "A request with this key was answered, but its answer is no longer stored.");
   }
 
   @Override

@@ -41,6 +41,7 @@ public class IdempotencyRecords {
 
   @Inject private Database database;
   @Inject private RunningKeys running;
+  @Inject private Tombstones tombstones;
 
   /** For the container. */
   IdempotencyRecords() {}
@@ -49,6 +50,7 @@ public class IdempotencyRecords {
   IdempotencyRecords(EntityManager entityManager) {
     this.entityManager = entityManager;
     this.database = new Database(entityManager);
+    this.tombstones = new Tombstones(database, Optional.empty());
   }
 
   /** What has become of a release. */
@@ -254,8 +256,9 @@ public class IdempotencyRecords {
   }
 
   /**
-   * Ends a record before its time: the key is new for any request, which will have its effect
-   * again. Other nodes repeat an answer that they remember for up to two seconds more.
+   * Ends a record and its tombstone before their time: the key is new for any request, which will
+   * have its effect again. Other nodes repeat an answer that they remember for up to two seconds
+   * more.
    *
    * <p>Transaction: mandatory. A record whose key a run holds is left alone.
    *
@@ -274,6 +277,7 @@ public class IdempotencyRecords {
             id.tenant(),
             id.key());
     if (expired == Claim.WON) {
+      tombstones.remove(id);
       return Expiry.EXPIRED;
     }
     if (expired == Claim.HELD) {

@@ -19,8 +19,10 @@ import java.util.Optional;
  * A claim in the transaction is never seen as PROCESSING by others; a leased one is. The claim is
  * the insert itself: nothing that was read before it is trusted, and the loser reads what the
  * winner committed. Every change names the owner of the claim. Only the database's clock judges.
+ *
+ * <p>Public for the gateway. No part of what the library promises to other applications.
  */
-interface IdempotencyStore {
+public interface IdempotencyStore {
 
   /** How a claim ended. */
   sealed interface ClaimResult {
@@ -44,12 +46,24 @@ interface IdempotencyStore {
      *     another request holds the key until its retention is over, also without an owner.
      */
     record Running(boolean otherRequest) implements ClaimResult {}
+
+    /**
+     * The key was answered, its record is over, and its tombstone is not. This transaction must be
+     * rolled back.
+     */
+    record Expired() implements ClaimResult {}
+
+    /**
+     * The lease of the same request has ended without an answer, and this claim {@link
+     * KeyClaim#takesOver takes nothing over}.
+     */
+    record Abandoned() implements ClaimResult {}
   }
 
   /**
-   * Takes the key for the request. An expired record counts as absent. Of several rivals exactly
-   * one gets {@code Claimed}; the others get {@code Completed} once it has committed, {@code
-   * Running} before.
+   * Takes the key for the request. An expired record counts as absent, unless it has a tombstone.
+   * Of several rivals exactly one gets {@code Claimed}; the others get {@code Completed} once it
+   * has committed, {@code Running} before.
    *
    * <p>Transaction: mandatory. A claim in the transaction lives and dies with it; a leased one
    * holds once it is committed.

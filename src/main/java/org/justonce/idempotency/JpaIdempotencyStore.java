@@ -43,14 +43,21 @@ class JpaIdempotencyStore implements IdempotencyStore {
   private EntityManager entityManager;
 
   @Inject private Database database;
+  @Inject private Tombstones tombstones;
 
   /** For the container. */
   JpaIdempotencyStore() {}
 
   /** On the given entity manager. */
   JpaIdempotencyStore(EntityManager entityManager) {
+    this(entityManager, Optional.empty());
+  }
+
+  /** The same with tombstones of this lifetime. */
+  JpaIdempotencyStore(EntityManager entityManager, Optional<Duration> tombstones) {
     this.entityManager = entityManager;
     this.database = new Database(entityManager);
+    this.tombstones = new Tombstones(database, tombstones);
   }
 
   @Override
@@ -66,10 +73,13 @@ class JpaIdempotencyStore implements IdempotencyStore {
         if (standing.isPresent()) {
           return standing.get();
         }
+        if (!claim.takesOver() && !found.get().isExpired()) {
+          return new ClaimResult.Abandoned();
+        }
         outcome = takeOver(claim, found.get().fingerprint(), wait);
       }
       if (outcome == Claim.WON) {
-        return new ClaimResult.Claimed();
+        return tombstones.has(claim.id()) ? new ClaimResult.Expired() : new ClaimResult.Claimed();
       }
       if (outcome == Claim.HELD) {
         return new ClaimResult.Running(false);
@@ -136,22 +146,27 @@ class JpaIdempotencyStore implements IdempotencyStore {
         claim.owner(),
         claim.id().tenant(),
         claim.id().key(),
-        claim.fingerprint().inVersionOf(found.value()).orElse(NONE));
+        claim.takesOver() ? claim.fingerprint().inVersionOf(found.value()).orElse(NONE) : NONE);
   }
 
   /** What the operation has left to JPA is written first, so that it fails before the commit. */
   @Override
   public boolean complete(KeyClaim claim, StoredAnswer answer) {
     entityManager.flush();
-    return database.execute(
-            COMPLETE + database.now() + expiryAnew(claim) + OF_OWNER,
-            answer.status(),
-            answer.headersAsText(),
-            answer.body(),
-            claim.id().tenant(),
-            claim.id().key(),
-            claim.owner())
-        == 1;
+    boolean held =
+        database.execute(
+                COMPLETE + database.now() + expiryAnew(claim) + OF_OWNER,
+                answer.status(),
+                answer.headersAsText(),
+                answer.body(),
+                claim.id().tenant(),
+                claim.id().key(),
+                claim.owner())
+            == 1;
+    if (held) {
+      tombstones.set(claim);
+    }
+    return held;
   }
 
   /** A leased operation may run long; for the others the index on the expiry is left in peace. */

@@ -14,13 +14,36 @@ import org.justonce.platform.Identifiers;
  *     with its transaction
  * @param retention how long the record counts: from its claim on, a leased one's from its answer
  *     on; whole seconds
+ * @param takesOver whether it gets a key whose lease has ended without an answer, so that the
+ *     request runs again
  */
-record KeyClaim(
-    RecordId id, Fingerprint fingerprint, String owner, Duration lease, Duration retention) {
+public record KeyClaim(
+    RecordId id,
+    Fingerprint fingerprint,
+    String owner,
+    Duration lease,
+    Duration retention,
+    boolean takesOver) {
+
+  /** One that takes over. */
+  public KeyClaim(
+      RecordId id, Fingerprint fingerprint, String owner, Duration lease, Duration retention) {
+    this(id, fingerprint, owner, lease, retention, true);
+  }
 
   /** A claim with a new owner. */
   static KeyClaim of(RecordId id, Fingerprint fingerprint, Duration lease, Duration retention) {
     return new KeyClaim(id, fingerprint, Identifiers.next(), lease, retention);
+  }
+
+  /** The same, for a request that must not run again. */
+  public KeyClaim takingNothingOver() {
+    return new KeyClaim(id, fingerprint, owner, lease, retention, false);
+  }
+
+  /** The same with a lease of no length: renewing it ends the lease. */
+  public KeyClaim ending() {
+    return new KeyClaim(id, fingerprint, owner, Duration.ZERO, retention, takesOver);
   }
 
   boolean isLeased() {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * How long one caller still waits for a running twin. Takes a place among the waiting when it first
  * waits, and keeps it until it is closed. Used by the request's thread alone.
  */
-final class Patience implements AutoCloseable {
+public final class Patience implements AutoCloseable {
 
   private static final String WAITED = "org.justonce.waited-seconds";
 
@@ -32,7 +32,7 @@ final class Patience implements AutoCloseable {
   }
 
   /** For how many seconds the request has been made to wait at most, if it has waited at all. */
-  static OptionalInt waitedSeconds(HttpServletRequest request) {
+  public static OptionalInt waitedSeconds(HttpServletRequest request) {
     return request.getAttribute(WAITED) instanceof Integer waited
         ? OptionalInt.of(waited)
         : OptionalInt.empty();
@@ -55,7 +55,7 @@ final class Patience implements AutoCloseable {
    * Waits a moment before the store is asked again about a call on another node; false when the
    * patience is over.
    */
-  boolean pause() {
+  public boolean pause() {
     if (!beginToWait()) {
       return false;
     }

@@ -34,6 +34,7 @@ public class PolicyPage extends HttpServlet {
   @Inject private transient KeyHeader keyHeader;
   @Inject private transient WaitingCallers waiting;
   @Inject private transient AnswerRecorder recorder;
+  @Inject private transient Tombstones tombstones;
   @Inject private transient RequestBody requestBody;
 
   @Override
@@ -126,6 +127,13 @@ public class PolicyPage extends HttpServlet {
             + ", for up to "
             + waiting.maxWaiting()
             + " callers per node)");
+    rows.put(
+        "Same key after its answer has expired",
+        tombstones
+            .lifetime()
+            .map(
+                lifetime -> "410 idempotency-key-expired for " + lifetime + ", then the key is new")
+            .orElse("the key is new, and the request runs again"));
     rows.put("The server cannot check keys", "503 idempotency-unavailable");
     rows.put(
         "The database connection was lost during the commit",

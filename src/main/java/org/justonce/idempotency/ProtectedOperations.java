@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.ProblemException;
 
 /** The protected operations of this application, and the settings where they leave a choice. */
 @NodeSingleton
@@ -36,6 +37,18 @@ class ProtectedOperations {
 
   boolean demandsKey(ProtectedOperation operation) {
     return keyRequired || operation.keyRequired();
+  }
+
+  /**
+   * Returns if a request without a key may run.
+   *
+   * @throws ProblemException 400 {@code idempotency-key-missing}
+   */
+  void requireKeyOptional(ProtectedOperation operation) {
+    if (demandsKey(operation)) {
+      throw new ProblemException(
+          IdempotencyProblem.KEY_MISSING, "Send an Idempotency-Key header with this request.");
+    }
   }
 
   Duration lease(ProtectedOperation operation) {

@@ -18,7 +18,8 @@ import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.PurgeRule;
 
 /**
- * Deletes expired records, on every node. Nothing depends on it: an expired record is no record.
+ * Deletes expired records and tombstones, on every node. Nothing depends on it: an expired record
+ * is no record.
  */
 @Singleton
 @Startup
@@ -39,6 +40,7 @@ public class RecordPurge {
   @EJB private PeriodicWork work;
 
   @Inject private MeasuredPurge purge;
+  @Inject private Tombstones tombstones;
 
   @Inject
   @ConfigProperty(name = "justonce.idempotency.purge-interval", defaultValue = "PT1M")
@@ -55,5 +57,9 @@ public class RecordPurge {
   @PostConstruct
   void begin() {
     work.every(interval, "Purge of expired keys", () -> purge.run(EXPIRED, batch, pause));
+    if (tombstones.lifetime().isPresent()) {
+      work.every(
+          interval, "Purge of tombstones", () -> purge.run(Tombstones.EXPIRED, batch, pause));
+    }
   }
 }

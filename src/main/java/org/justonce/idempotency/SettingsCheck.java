@@ -50,6 +50,7 @@ public class SettingsCheck {
     require("key-required", List.of("true", "false")::contains, "true or false");
     require("reused-status", List.of("409", "422")::contains, "409 or 422");
     seconds("retention", ProtectedOperation.SHORTEST_RETENTION, LONGEST_RETENTION);
+    seconds("tombstones", ProtectedOperation.SHORTEST_RETENTION, LONGEST_RETENTION);
     seconds("lease", ProtectedOperation.SHORTEST_LEASE, LONGEST_LEASE);
     duration("claim-wait", Duration.ofMillis(1), LONGEST_CLAIM_WAIT);
     duration("admission-wait", Duration.ZERO, LONGEST_WAIT);

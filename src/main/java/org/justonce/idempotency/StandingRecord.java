@@ -36,9 +36,14 @@ record StandingRecord(
         ((Timestamp) row[7]).toInstant());
   }
 
+  /** Whether its retention is over. */
+  boolean isExpired() {
+    return !expiresAt.isAfter(now);
+  }
+
   /** Whether it holds an answer that still counts. */
   boolean isAnswered() {
-    return state == IdempotencyRecord.State.COMPLETED && expiresAt.isAfter(now);
+    return state == IdempotencyRecord.State.COMPLETED && !isExpired();
   }
 
   /** The answer, which must be there. */
@@ -56,7 +61,7 @@ record StandingRecord(
     if (leaseUntil != null && leaseUntil.isAfter(now)) {
       return Optional.of(new ClaimResult.Running(otherRequest));
     }
-    if (!expiresAt.isAfter(now)) {
+    if (isExpired()) {
       return Optional.empty();
     }
     if (isAnswered()) {

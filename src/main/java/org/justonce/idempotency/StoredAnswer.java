@@ -14,19 +14,20 @@ import java.util.List;
 /**
  * An answer as a record keeps it.
  *
- * @param status below 500
+ * @param status below 500, unless the gateway has lost the body of such an answer
  * @param headers in the order of the first answer
  * @param body the bytes before any content coding; empty when the answer had no body
  */
-record StoredAnswer(int status, List<Header> headers, byte[] body) {
+public record StoredAnswer(int status, List<Header> headers, byte[] body) {
 
-  static final String REPLAYED = "Idempotent-Replayed";
+  /** The header that marks a replay. */
+  public static final String REPLAYED = "Idempotent-Replayed";
 
   /** One header field. */
-  record Header(String name, String value) {}
+  public record Header(String name, String value) {}
 
   /** The headers as the record's column holds them: a JSON array of names and values in turn. */
-  String headersAsText() {
+  public String headersAsText() {
     StringWriter text = new StringWriter();
     try (JsonGenerator array = JSON.createGenerator(text)) {
       array.writeStartArray();
@@ -38,7 +39,8 @@ record StoredAnswer(int status, List<Header> headers, byte[] body) {
     return text.toString();
   }
 
-  static List<Header> headersFromText(String text) {
+  /** Reads what {@link #headersAsText} wrote. */
+  public static List<Header> headersFromText(String text) {
     try (JsonReader reader = JSON.createReader(new StringReader(text))) {
       List<JsonString> strings = reader.readArray().getValuesAs(JsonString.class);
       List<Header> headers = new ArrayList<>();

@@ -25,6 +25,13 @@ final class SettingRules {
   private static final Rule TEXT = matching("(?s).*", "a text");
   private static final Rule TRUTH = oneOf("true", "false");
   private static final Rule PORT = number(1, 65535);
+  private static final Rule URL =
+      matching(
+              "https?://[^\\s/@?#]+(/[^\\s?#]*)?",
+              "an http or https URL without user, query and fragment")
+          .secret();
+  private static final Rule TOKEN = matching("[!-~]+", "visible ASCII characters").secret();
+  private static final String HEADER = " *[!#$%&'*+.^_`|~0-9A-Za-z-]+ *";
 
   private static final Map<String, Rule> RULES = new TreeMap<>();
 
@@ -34,12 +41,9 @@ final class SettingRules {
           "TYPE",
           TEXT,
           "URL",
-          matching(
-                  "https?://[^\\s/@?#]+[^\\s?#]*",
-                  "an http or https URL without user, query and fragment")
-              .secret(),
+          URL,
           "API_KEY",
-          matching("[!-~]+", "visible ASCII characters").secret(),
+          TOKEN,
           "TIMEOUT",
           duration(MILLISECOND, "PT20S"),
           "KEY_LENGTH",
@@ -55,12 +59,28 @@ final class SettingRules {
       Pattern.compile(
           "JUSTONCE_PAYMENT_PROVIDERS_\\w{1,32}_(" + String.join("|", OF_PROVIDERS.keySet()) + ")");
 
+  /** The same for the routes of the gateway. */
+  private static final Map<String, Rule> OF_ROUTES =
+      Map.of(
+          "URL", URL,
+          "AUTH_HEADER", matching(HEADER, "a header's name"),
+          "SECRET", TOKEN,
+          "TIMEOUT", duration(MILLISECOND, "PT10M"),
+          "DELIVERY", oneOf("at-least-once", "at-most-once"),
+          "KEY_REQUIRED", TRUTH,
+          "MAX_CONCURRENT", atLeast(1));
+
+  private static final Pattern OF_A_ROUTE =
+      Pattern.compile(
+          "JUSTONCE_GATEWAY_ROUTES_\\w+_(" + String.join("|", OF_ROUTES.keySet()) + ")");
+
   static {
     httpAndLogins();
     database();
     brokerAndMessages();
     idempotency();
     ordersAndPayments();
+    gateway();
   }
 
   private SettingRules() {}
@@ -120,14 +140,16 @@ final class SettingRules {
   }
 
   private static void idempotency() {
-    String header = " *[!#$%&'*+.^_`|~0-9A-Za-z-]+ *";
     add(
-        matching(header + "(," + header + ")*", "header names, separated by commas"),
+        matching(HEADER + "(," + HEADER + ")*", "header names, separated by commas"),
         "idempotency.header-names",
         "idempotency.stored-headers");
     add(TRUTH, "idempotency.key-required", "idempotency.effects-in-transactions");
     add(oneOf("409", "422"), "idempotency.reused-status");
-    add(duration("PT1S", TEN_YEARS).inWholeSeconds(), "idempotency.retention");
+    add(
+        duration("PT1S", TEN_YEARS).inWholeSeconds(),
+        "idempotency.retention",
+        "idempotency.tombstones");
     add(duration("PT3S", "P1D").inWholeSeconds(), "idempotency.lease");
     add(duration(MILLISECOND, "PT10S"), "idempotency.claim-wait");
     add(atLeast(1), "idempotency.max-concurrent", "idempotency.max-concurrent-leased");
@@ -148,6 +170,16 @@ final class SettingRules {
     add(atLeast(1), "payment.webhook-max-concurrent");
   }
 
+  private static void gateway() {
+    add(oneOf("database", "redis"), "gateway.store");
+    add(
+        matching("rediss?(-sentinel|-cluster)?://\\S+", "a URL such as redis://127.0.0.1:6379")
+            .secret(),
+        "gateway.redis.url");
+    add(atLeast(0), "gateway.redis.replicas");
+    add(TEXT, "gateway.redis.sentinel-password");
+  }
+
   private static void add(Rule rule, String... names) {
     for (String name : names) {
       RULES.put(Settings.variable(name), rule);
@@ -155,6 +187,10 @@ final class SettingRules {
   }
 
   private static Optional<Rule> of(String variable) {
+    Matcher route = OF_A_ROUTE.matcher(variable);
+    if (route.matches()) {
+      return Optional.of(OF_ROUTES.get(route.group(1)));
+    }
     Matcher provider = OF_A_PROVIDER.matcher(variable);
     return Optional.ofNullable(
         provider.matches() ? OF_PROVIDERS.get(provider.group(1)) : RULES.get(variable));

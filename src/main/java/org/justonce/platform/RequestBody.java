@@ -64,6 +64,19 @@ public class RequestBody {
   }
 
   /**
+   * The body of a request that reaches no resource method, in whatever coding it was sent.
+   *
+   * @throws ProblemException 413 {@code payload-too-large}, 400 {@code unreadable-body}, 415 for a
+   *     transfer coding other than chunked
+   */
+  public byte[] asSent(HttpServletRequest request) throws IOException {
+    byte[] received = read(request.getInputStream());
+    requireWhole(
+        request.getContentLengthLong(), request.getHeader("Transfer-Encoding"), received.length);
+    return received;
+  }
+
+  /**
    * Writes the body to a file. For the fingerprint its SHA-256 stands for it, and the operation
    * gets no other body.
    *
@@ -101,12 +114,15 @@ public class RequestBody {
     }
   }
 
-  /** Also when the server, or a filter that read the body before, does not tell. */
   private static void requireWhole(ContainerRequestContext request, long received) {
-    if (request.getLength() >= 0 && request.getLength() != received) {
+    requireWhole(request.getLength(), request.getHeaderString("Transfer-Encoding"), received);
+  }
+
+  /** Also when the server, or a filter that read the body before, does not tell. */
+  private static void requireWhole(long announced, String transfer, long received) {
+    if (announced >= 0 && announced != received) {
       throw unreadable("The body's length differs from its Content-Length.");
     }
-    String transfer = request.getHeaderString("Transfer-Encoding");
     if (transfer != null && !transfer.strip().equalsIgnoreCase("chunked")) {
       throw new ProblemException(
           CommonProblem.UNSUPPORTED_MEDIA_TYPE, "The only supported Transfer-Encoding is chunked.");

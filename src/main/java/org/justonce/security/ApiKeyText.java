@@ -17,6 +17,7 @@ public final class ApiKeyText {
   private static final int LEAST = 32;
   private static final int MOST = 255;
   private static final Pattern FORM = Pattern.compile(REGEX);
+  private static final Pattern ISSUED = Pattern.compile("\\b" + PREFIX + "[A-Za-z0-9_-]{43}");
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private ApiKeyText() {}
@@ -26,6 +27,11 @@ public final class ApiKeyText {
     byte[] bytes = new byte[RANDOM_BYTES];
     RANDOM.nextBytes(bytes);
     return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+
+  /** Whether the text holds what looks like a key that Justonce has made. */
+  public static boolean standsIn(String text) {
+    return ISSUED.matcher(text).find();
   }
 
   /** Whether a text that somebody has thought of can be a key: 32 to 255 characters of a token. */

@@ -29,7 +29,7 @@ import org.justonce.platform.StoreFailure;
  * <p>Source: RFC 6750, section 2.1 (the header) and section 3 (the challenge).
  */
 @NodeSingleton
-class ApiLogin {
+public class ApiLogin {
 
   private static final Log LOG = Log.of(ApiLogin.class);
 
@@ -49,7 +49,7 @@ class ApiLogin {
    *
    * @return empty when the request is answered
    */
-  Optional<ApiClient> admit(HttpServletRequest request, HttpServletResponse response) {
+  public Optional<ApiClient> admit(HttpServletRequest request, HttpServletResponse response) {
     String token = bearerToken(Collections.list(request.getHeaders("Authorization")));
     if (token == null) {
       return refuse(

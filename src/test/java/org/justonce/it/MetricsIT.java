@@ -37,6 +37,7 @@ class MetricsIT {
             "not_stored",
             "in_progress",
             "reused",
+            "expired",
             "unavailable",
             "outcome_unknown",
             "busy",

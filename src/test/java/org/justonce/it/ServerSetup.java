@@ -128,7 +128,7 @@ public record ServerSetup(
   }
 
   /** The same with another value of a setting. */
-  ServerSetup with(String setting, String value) {
+  public ServerSetup with(String setting, String value) {
     Map<String, String> changed = new TreeMap<>(settings);
     changed.put(setting, value);
     return new ServerSetup(

@@ -35,6 +35,7 @@ public final class TestBed implements AutoCloseable {
   private final Lazy<Site> derby =
       new Lazy<>(
           () -> Site.onDerby(start(shared(ServerSetup.derby("shared-derby", testArchive())))));
+  private final Lazy<GatewayGrounds> gateway = new Lazy<>(() -> GatewayGrounds.start(this));
 
   TestBed() {
     Runtime.getRuntime().addShutdownHook(lastResort);
@@ -127,6 +128,11 @@ public final class TestBed implements AutoCloseable {
   /** The shared server with everything embedded. */
   Site onDerby() {
     return derby.get();
+  }
+
+  /** The shared server with routes and tombstones. */
+  GatewayGrounds gateway() {
+    return gateway.get();
   }
 
   /** Starts a server that lives until the end of the run, or until the test closes it. */

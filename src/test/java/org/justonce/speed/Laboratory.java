@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.justonce.it.AppServer;
 import org.justonce.it.ClassArchive;
 import org.justonce.it.Postgres;
@@ -39,6 +40,16 @@ final class Laboratory implements AutoCloseable {
   /** Starts a server on the database. */
   Site start(PostgresDatabase database) {
     return start(database, TestArchive.product());
+  }
+
+  /** The same with more settings. */
+  Site start(PostgresDatabase database, Map<String, String> settings) {
+    ServerSetup setup =
+        ServerSetup.postgres("speed-" + database.name(), TestArchive.product(), database);
+    for (Map.Entry<String, String> setting : settings.entrySet()) {
+      setup = setup.with(setting.getKey(), setting.getValue());
+    }
+    return new Site(start(setup), database.rows());
   }
 
   /** Starts a server whose inbox lets some messages pass. */

@@ -1,0 +1,9 @@
+package org.justonce.gateway;
+
+/**
+ * Who calls through the gateway.
+ *
+ * @param tenant null when it has none
+ * @param scope of its keys, 1 to 64 characters
+ */
+record Caller(String name, String tenant, String scope) {}

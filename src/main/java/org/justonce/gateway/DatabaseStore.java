@@ -1,0 +1,68 @@
+package org.justonce.gateway;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.justonce.idempotency.IdempotencyStore;
+import org.justonce.idempotency.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.KeyClaim;
+import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.StoredAnswer;
+
+/** The gateway's records beside those of the API, where operators find them in the console. */
+final class DatabaseStore implements GatewayStore {
+
+  /** Rivals hold a key in a transaction only while they claim or complete it. */
+  private static final Duration CLAIM_WAIT = Duration.ofMillis(500);
+
+  /** Gives each step a transaction of its own. */
+  interface Transactions {
+
+    /**
+     * Runs the step, and commits if its result is one to keep.
+     *
+     * @throws StoreDownException when the database fails
+     */
+    <T> T run(Function<IdempotencyStore, T> step, Predicate<T> isKept);
+  }
+
+  private final Transactions transactions;
+
+  DatabaseStore(Transactions transactions) {
+    this.transactions = transactions;
+  }
+
+  @Override
+  public ClaimResult claim(KeyClaim claim) {
+    return transactions.run(
+        store -> store.claim(claim, CLAIM_WAIT), ClaimResult.Claimed.class::isInstance);
+  }
+
+  @Override
+  public Optional<ClaimResult.Completed> find(RecordId key) {
+    return transactions.run(store -> store.find(key), found -> false);
+  }
+
+  @Override
+  public boolean complete(KeyClaim claim, StoredAnswer answer) {
+    return transactions.run(store -> store.complete(claim, answer), held -> held);
+  }
+
+  @Override
+  public void release(KeyClaim claim) {
+    transactions.run(store -> store.release(claim), held -> held);
+  }
+
+  @Override
+  public List<KeyClaim> renew(Collection<KeyClaim> claims) {
+    return transactions.run(store -> store.renew(claims), lost -> true);
+  }
+
+  @Override
+  public void close() {
+    // the pool is the server's
+  }
+}

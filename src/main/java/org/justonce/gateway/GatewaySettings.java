@@ -1,0 +1,159 @@
+package org.justonce.gateway;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the operator has set for the gateway.
+ *
+ * @param redis empty when the records are in the database
+ */
+record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis) {
+
+  private static final String PREFIX = "justonce.gateway.";
+  private static final String ROUTES = "JUSTONCE_GATEWAY_ROUTES_";
+
+  /** The shortest name that fits: {@code SHOP_AUTH_URL} belongs to {@code shop}. */
+  private static final Pattern OF_A_ROUTE =
+      Pattern.compile(
+          ROUTES
+              + "([A-Z0-9_]{1,32}?)_(?:AUTH_URL|URL|AUTH_HEADER|SECRET|TIMEOUT|DELIVERY"
+              + "|KEY_REQUIRED|MAX_CONCURRENT)");
+
+  private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
+
+  /**
+   * Reads them.
+   *
+   * @param names of all settings that there are, as properties or as environment variables
+   * @throws IllegalArgumentException that names each wrong setting, and shows no value
+   */
+  static GatewaySettings read(Iterable<String> names, Function<String, Optional<String>> values) {
+    Reading reading = new Reading(values, new TreeSet<>());
+    List<Route> routes = reading.routeNames(names).stream().map(reading::route).toList();
+    Optional<RedisSettings> redis = reading.redis();
+    if (!reading.faults().isEmpty()) {
+      throw new IllegalArgumentException(String.join("; ", reading.faults()));
+    }
+    return new GatewaySettings(routes, redis);
+  }
+
+  /** Notes what is wrong, and goes on with null. */
+  private record Reading(Function<String, Optional<String>> values, Set<String> faults) {
+
+    /** A misspelt setting is refused: without it, a route could send requests twice. */
+    Set<String> routeNames(Iterable<String> settings) {
+      Set<String> names = new TreeSet<>();
+      for (String setting : settings) {
+        String variable = setting.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
+        Matcher known = OF_A_ROUTE.matcher(variable);
+        if (variable.startsWith(ROUTES) && setting.endsWith("-auth.url")) {
+          faults.add(setting + ": the name of a route must not end in -auth");
+        } else if (known.matches()) {
+          names.add(known.group(1).toLowerCase(Locale.ROOT).replace('_', '-'));
+        } else if (variable.startsWith(ROUTES)) {
+          faults.add(variable + " is no setting of a route");
+        }
+      }
+      return names;
+    }
+
+    Route route(String name) {
+      String of = "routes." + name + ".";
+      String address = "an http or https URL without user, query and fragment";
+      requireSet(of + "url");
+      return new Route(
+          name,
+          get(of + "url", address, text -> url(text.replaceAll("/+$", ""))).orElse(null),
+          get(of + "auth-url", address, Reading::url),
+          get(of + "auth-header", "a header's name", matching("[!#$%&'*+.^_`|~0-9A-Za-z-]+"))
+              .orElse(Forwarding.CLIENT),
+          get(of + "secret", "visible ASCII characters", matching("[!-~]+")),
+          get(of + "timeout", "an ISO 8601 duration from PT0.001S to PT10M", Reading::timeout)
+              .orElse(Duration.ofSeconds(30)),
+          isSecond(of + "delivery", "at-least-once", "at-most-once"),
+          isSecond(of + "key-required", "false", "true"),
+          number(of + "max-concurrent", 1).orElse(32));
+    }
+
+    Optional<RedisSettings> redis() {
+      boolean hasUrl = text("redis.url").isPresent();
+      if (!isSecond("store", "database", "redis")) {
+        if (hasUrl && text("store").isEmpty()) {
+          faults.add(PREFIX + "store must be set to redis or database, since redis.url is set");
+        }
+        return Optional.empty();
+      }
+      requireSet("redis.url");
+      int replicas = number("redis.replicas", 0).orElse(0);
+      Optional<String> sentinelPassword = text("redis.sentinel-password");
+      return get(
+          "redis.url",
+          RedisSettings.FORM,
+          url -> RedisSettings.of(url, sentinelPassword, replicas));
+    }
+
+    private Optional<String> text(String name) {
+      return values.apply(PREFIX + name).map(String::strip).filter(text -> !text.isEmpty());
+    }
+
+    private void requireSet(String name) {
+      if (text(name).isEmpty()) {
+        faults.add(PREFIX + name + " must be set");
+      }
+    }
+
+    /** The parser throws, or gives null, for what it does not take. */
+    private <T> Optional<T> get(String name, String demand, Function<String, T> parser) {
+      Optional<String> text = text(name);
+      Optional<T> value;
+      try {
+        value = text.map(parser);
+      } catch (RuntimeException e) {
+        value = Optional.empty();
+      }
+      if (text.isPresent() && value.isEmpty()) {
+        faults.add(PREFIX + name + " must be " + demand);
+      }
+      return value;
+    }
+
+    private boolean isSecond(String name, String first, String second) {
+      return get(name, first + " or " + second, matching(first + "|" + second))
+          .filter(second::equals)
+          .isPresent();
+    }
+
+    private Optional<Integer> number(String name, int least) {
+      return get(
+          name,
+          "a whole number, " + least + " or more",
+          text -> Integer.parseInt(text) >= least ? Integer.valueOf(text) : null);
+    }
+
+    private static Function<String, String> matching(String pattern) {
+      return text -> text.matches(pattern) ? text : null;
+    }
+
+    private static Duration timeout(String text) {
+      Duration timeout = Duration.parse(text);
+      return timeout.toMillis() >= 1 && timeout.compareTo(LONGEST_TIMEOUT) <= 0 ? timeout : null;
+    }
+
+    /** Names of containers may have an underscore, for which {@link URI} knows no host. */
+    private static URI url(String text) {
+      return text.matches("https?://([\\w.-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?(/[!-~&&[^?#]]*)?")
+              && URI.create(text.replace('_', '-')).getPort() <= RedisSettings.HIGHEST_PORT
+          ? URI.create(text)
+          : null;
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package org.justonce.gateway;
+
+import jakarta.annotation.Resource;
+import jakarta.inject.Inject;
+import jakarta.persistence.PersistenceException;
+import jakarta.transaction.HeuristicMixedException;
+import jakarta.transaction.HeuristicRollbackException;
+import jakarta.transaction.NotSupportedException;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.UserTransaction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.justonce.idempotency.IdempotencyStore;
+import org.justonce.platform.Log;
+import org.justonce.platform.NodeSingleton;
+
+/** The server's transactions for the steps of a {@link DatabaseStore}. The thread has none. */
+@NodeSingleton
+class JtaTransactions implements DatabaseStore.Transactions {
+
+  private static final Log LOG = Log.of(JtaTransactions.class);
+
+  @Resource private UserTransaction transaction;
+  @Inject private IdempotencyStore store;
+
+  @Override
+  public <T> T run(Function<IdempotencyStore, T> step, Predicate<T> isKept) {
+    try {
+      transaction.begin();
+      T result = step.apply(store);
+      if (isKept.test(result)) {
+        transaction.commit();
+      }
+      return result;
+    } catch (PersistenceException
+        | SystemException
+        | NotSupportedException
+        | RollbackException
+        | HeuristicMixedException
+        | HeuristicRollbackException e) {
+      throw new StoreDownException(e);
+    } finally {
+      rollBackWhatIsOpen();
+    }
+  }
+
+  private void rollBackWhatIsOpen() {
+    try {
+      if (transaction.getStatus() != Status.STATUS_NO_TRANSACTION) {
+        transaction.rollback();
+      }
+    } catch (SystemException | IllegalStateException e) {
+      LOG.warn("Cannot roll back a transaction", e);
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package org.justonce.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.justonce.idempotency.DownstreamKey;
+import org.justonce.idempotency.Fingerprint;
+import org.justonce.idempotency.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.KeyClaim;
+import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.StoredAnswer;
+
+/**
+ * The gateway's records in Redis. An idempotency key has up to three keys there, which expire by
+ * themselves: its record (fingerprint, and owner or answer), its lease, and its tombstone. Each
+ * step is one script, and so atomic; running it twice does no harm.
+ *
+ * <p>A full Redis refuses a script only at its first write, and only if that needs memory. So a
+ * claim begins with SET and is refused, while the other scripts begin with DEL or PEXPIRE: what the
+ * service has answered is still stored.
+ */
+final class RedisStore implements GatewayStore {
+
+  /** Owner, fingerprint, lease, retention, whether it takes over, whether tombstones count. */
+  private static final byte[] CLAIM =
+      bytes(
+          """
+          local r = redis.call('HMGET', KEYS[1], 'fingerprint', 'owner', 'status', 'headers', 'body')
+          if r[3] then return {'completed', r[1], r[3], r[4], r[5], redis.call('PTTL', KEYS[1])} end
+          if r[2] == ARGV[1] then
+            redis.call('PEXPIRE', KEYS[2], ARGV[3])
+            return {'claimed'}
+          end
+          if r[1] then
+            if r[1] ~= ARGV[2] or redis.call('EXISTS', KEYS[2]) == 1 then return {'running', r[1]} end
+            if ARGV[5] == 'false' then return {'abandoned'} end
+          elseif ARGV[6] == 'true' and redis.call('EXISTS', KEYS[3]) == 1 then
+            return {'expired'}
+          end
+          local memory = redis.call('INFO', 'memory')
+          if not (memory:find('\\nmaxmemory:0\\r', 1, true) or memory:find(':noeviction', 1, true)) then
+            return redis.error_reply('ERR Redis could forget keys: set its maxmemory-policy to noeviction')
+          end
+          if not redis.call('SET', KEYS[2], ARGV[1], 'NX', 'PX', ARGV[3]) then return {'running', ARGV[2]} end
+          redis.call('HSET', KEYS[1], 'fingerprint', ARGV[2], 'owner', ARGV[1])
+          redis.call('PEXPIRE', KEYS[1], ARGV[4])
+          return {'claimed'}""");
+
+  private static final byte[] FIND =
+      bytes(
+          """
+          local r = redis.call('HMGET', KEYS[1], 'fingerprint', 'status', 'headers', 'body')
+          if r[2] then return {'completed', r[1], r[2], r[3], r[4], redis.call('PTTL', KEYS[1])} end
+          return {'absent'}""");
+
+  /**
+   * Owner, fingerprint, retention, the tombstone's life or 0, status, headers, body. A record that
+   * Redis has lost is written anew. The owner stays with the answer, so that it can write it again
+   * when no replica has confirmed it.
+   */
+  private static final byte[] COMPLETE =
+      bytes(
+          """
+          local owner = redis.call('HGET', KEYS[1], 'owner')
+          if owner and owner ~= ARGV[1] then return {'lost'} end
+          redis.call('DEL', KEYS[2])
+          redis.call('HSET', KEYS[1], 'owner', ARGV[1], 'fingerprint', ARGV[2],
+            'status', ARGV[5], 'headers', ARGV[6], 'body', ARGV[7])
+          redis.call('PEXPIRE', KEYS[1], ARGV[3])
+          if ARGV[4] ~= '0' then redis.call('SET', KEYS[3], '', 'PX', ARGV[4]) end
+          return {'stored'}""");
+
+  /** Owner. */
+  private static final byte[] RELEASE =
+      bytes(
+          """
+          local r = redis.call('HMGET', KEYS[1], 'owner', 'status')
+          if r[1] == ARGV[1] and not r[2] then redis.call('DEL', KEYS[1], KEYS[2]) end
+          return {'released'}""");
+
+  /** Owner, fingerprint, lease, retention. A record that Redis has lost is written anew. */
+  private static final byte[] RENEW =
+      bytes(
+          """
+          local r = redis.call('HMGET', KEYS[1], 'owner', 'status')
+          if r[2] or r[1] and r[1] ~= ARGV[1] then return {'lost'} end
+          redis.call('DEL', KEYS[2])
+          if ARGV[3] ~= '0' then redis.call('SET', KEYS[2], ARGV[1], 'PX', ARGV[3]) end
+          redis.call('HSET', KEYS[1], 'fingerprint', ARGV[2], 'owner', ARGV[1])
+          redis.call('PEXPIRE', KEYS[1], ARGV[4])
+          return {'held'}""");
+
+  private final Redis redis;
+  private final Optional<Duration> tombstones;
+
+  /** With tombstones of this lifetime, or none. */
+  RedisStore(RedisSettings settings, Optional<Duration> tombstones) {
+    this.redis = new Redis(settings);
+    this.tombstones = tombstones;
+  }
+
+  @Override
+  public ClaimResult claim(KeyClaim claim) {
+    List<?> result =
+        run(
+            CLAIM,
+            claim.id(),
+            claim.owner(),
+            claim.fingerprint().value(),
+            claim.lease().toMillis(),
+            unansweredLife(claim),
+            claim.takesOver(),
+            tombstones.isPresent());
+    return switch (text(result, 0)) {
+      case "claimed" -> new ClaimResult.Claimed();
+      case "completed" -> completed(result);
+      case "abandoned" -> new ClaimResult.Abandoned();
+      case "expired" -> new ClaimResult.Expired();
+      default -> new ClaimResult.Running(!claim.fingerprint().values().contains(text(result, 1)));
+    };
+  }
+
+  /** In milliseconds. A record outlives its lease, also where the retention is shorter. */
+  private static long unansweredLife(KeyClaim claim) {
+    return Math.max(claim.retention().toMillis(), claim.lease().toMillis());
+  }
+
+  @Override
+  public Optional<ClaimResult.Completed> find(RecordId key) {
+    return Optional.of(run(FIND, key))
+        .filter(result -> text(result, 0).equals("completed"))
+        .map(RedisStore::completed);
+  }
+
+  @Override
+  public boolean complete(KeyClaim claim, StoredAnswer answer) {
+    List<?> result =
+        run(
+            COMPLETE,
+            claim.id(),
+            claim.owner(),
+            claim.fingerprint().value(),
+            claim.retention().toMillis(),
+            tombstones.map(claim.retention()::plus).orElse(Duration.ZERO).toMillis(),
+            answer.status(),
+            answer.headersAsText(),
+            answer.body());
+    return text(result, 0).equals("stored");
+  }
+
+  @Override
+  public void release(KeyClaim claim) {
+    run(RELEASE, claim.id(), claim.owner());
+  }
+
+  /** One server of a cluster that is down must not cost the others their leases. */
+  @Override
+  public List<KeyClaim> renew(Collection<KeyClaim> claims) {
+    List<KeyClaim> lost = new ArrayList<>();
+    StoreDownException failure = null;
+    for (KeyClaim claim : claims) {
+      try {
+        if (!renew(claim)) {
+          lost.add(claim);
+        }
+      } catch (StoreDownException e) {
+        failure = e;
+        if (!redis.isCluster()) {
+          break;
+        }
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+    return lost;
+  }
+
+  private boolean renew(KeyClaim claim) {
+    List<?> result =
+        run(
+            RENEW,
+            claim.id(),
+            claim.owner(),
+            claim.fingerprint().value(),
+            claim.lease().toMillis(),
+            unansweredLife(claim));
+    return text(result, 0).equals("held");
+  }
+
+  private static ClaimResult.Completed completed(List<?> result) {
+    return new ClaimResult.Completed(
+        new Fingerprint(text(result, 1)),
+        new StoredAnswer(
+            Integer.parseInt(text(result, 2)),
+            StoredAnswer.headersFromText(text(result, 3)),
+            (byte[]) result.get(4)),
+        Duration.ofMillis((Long) result.get(5)));
+  }
+
+  /** The braces keep the three keys in one slot of a cluster. */
+  private List<?> run(byte[] script, RecordId key, Object... arguments) {
+    String name = "justonce:{" + DownstreamKey.of(key) + "}:";
+    return (List<?>)
+        redis.run(
+            script,
+            Stream.of("record", "lease", "tombstone").map(part -> bytes(name + part)).toList(),
+            Stream.of(arguments).map(RedisStore::bytes).toList(),
+            result -> Set.of("claimed", "stored").contains(text((List<?>) result, 0)));
+  }
+
+  private static byte[] bytes(Object value) {
+    return value instanceof byte[] bytes ? bytes : value.toString().getBytes(UTF_8);
+  }
+
+  private static String text(List<?> result, int index) {
+    return new String((byte[]) result.get(index), UTF_8);
+  }
+
+  @Override
+  public void close() {
+    redis.close();
+  }
+}

@@ -1,0 +1,162 @@
+package org.justonce.gateway;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.ChainElement;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.protocol.HttpClientContext;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+import org.justonce.gateway.NoAnswerException.Kind;
+import org.justonce.idempotency.StoredAnswer;
+
+/**
+ * The connections of one route. Sends each request once and as it is: no redirect is followed, no
+ * cookie kept, nothing decoded.
+ */
+final class ServiceClient implements AutoCloseable {
+
+  private static final String CONNECTED = "org.justonce.connected";
+  private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
+  private static final int MOST_HEADERS = 100;
+  private static final int LONGEST_HEADER = 16 * 1024;
+
+  /** Load balancers drop connections without a word when they are idle for some minutes. */
+  private static final TimeValue CONNECTION_LIFE = TimeValue.ofSeconds(30);
+
+  private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(200);
+
+  private final Route route;
+  private final int maxBytes;
+  private final ScheduledExecutorService deadlines;
+  private final CloseableHttpClient http;
+
+  /** Takes answers of up to so many bytes. */
+  ServiceClient(Route route, int maxBytes, ScheduledExecutorService deadlines) {
+    this.route = route;
+    this.maxBytes = maxBytes;
+    this.deadlines = deadlines;
+    HttpClientBuilder builder =
+        HttpClients.custom()
+            .setConnectionManager(connections(route).build())
+            .setDefaultRequestConfig(
+                RequestConfig.custom()
+                    .setProtocolUpgradeEnabled(false)
+                    .setAuthenticationEnabled(false)
+                    .setResponseTimeout(Timeout.DISABLED)
+                    .build())
+            .disableAutomaticRetries()
+            .disableRedirectHandling()
+            .disableCookieManagement()
+            .disableContentCompression()
+            .disableAuthCaching()
+            .disableDefaultUserAgent()
+            .addExecInterceptorAfter(
+                ChainElement.CONNECT.name(),
+                CONNECTED,
+                (request, scope, chain) -> {
+                  scope.clientContext.setAttribute(CONNECTED, true);
+                  return chain.proceed(request, scope);
+                });
+    if (route.atMostOnce()) {
+      // a request on a connection that the service closes in that instant would stay unknown
+      builder.setConnectionReuseStrategy((request, response, context) -> false);
+    }
+    this.http = builder.build();
+  }
+
+  private static PoolingHttpClientConnectionManagerBuilder connections(Route route) {
+    return PoolingHttpClientConnectionManagerBuilder.create()
+        .setMaxConnPerRoute(route.maxConcurrent())
+        .setMaxConnTotal(Integer.MAX_VALUE)
+        .setConnectionFactory(
+            ManagedHttpClientConnectionFactory.builder()
+                .http1Config(
+                    Http1Config.custom()
+                        .setMaxHeaderCount(MOST_HEADERS)
+                        .setMaxLineLength(LONGEST_HEADER)
+                        .build())
+                .build())
+        .setDefaultConnectionConfig(
+            ConnectionConfig.custom()
+                .setConnectTimeout(CONNECT_TIMEOUT)
+                .setTimeToLive(CONNECTION_LIFE)
+                .setValidateAfterInactivity(CHECK_AFTER_IDLE)
+                .build());
+  }
+
+  /**
+   * Sends the request, and waits for the whole answer for up to the route's timeout.
+   *
+   * @param server of which scheme, host and port count
+   */
+  StoredAnswer send(URI server, ServiceRequest request) throws NoAnswerException {
+    HttpUriRequestBase call = new HttpUriRequestBase(request.method(), server);
+    call.setPath(request.target());
+    request.headers().forEach(header -> call.addHeader(header.name(), header.value()));
+    if (request.body().length > 0) {
+      call.setEntity(new ByteArrayEntity(request.body(), null));
+    }
+    HttpClientContext context = HttpClientContext.create();
+    Future<?> deadline =
+        deadlines.schedule(call::cancel, route.timeout().toMillis(), TimeUnit.MILLISECONDS);
+    StoredAnswer head = null;
+    try (ClassicHttpResponse response =
+        http.executeOpen(new HttpHost(call.getScheme(), call.getAuthority()), call, context)) {
+      head = new StoredAnswer(response.getCode(), headers(response), new byte[0]);
+      byte[] body = body(response);
+      if (body.length > maxBytes) {
+        // or closing it would read the rest
+        call.cancel();
+        throw new NoAnswerException(
+            Kind.TOO_LARGE, head, new IOException("more than " + maxBytes + " bytes"));
+      }
+      return new StoredAnswer(head.status(), head.headers(), body);
+    } catch (IOException | RuntimeException e) {
+      Kind sent = call.isCancelled() ? Kind.TIMEOUT : Kind.BROKEN;
+      throw new NoAnswerException(
+          context.getAttribute(CONNECTED) == null ? Kind.UNREACHABLE : sent, head, e);
+    } finally {
+      deadline.cancel(false);
+    }
+  }
+
+  private static List<StoredAnswer.Header> headers(ClassicHttpResponse response) {
+    return Stream.of(response.getHeaders())
+        .map(one -> new StoredAnswer.Header(one.getName(), Objects.toString(one.getValue(), "")))
+        .toList();
+  }
+
+  /** One byte more than the limit, if there are more. */
+  private byte[] body(ClassicHttpResponse response) throws IOException {
+    return response.getEntity() == null
+        ? new byte[0]
+        : response
+            .getEntity()
+            .getContent()
+            .readNBytes((int) Math.min(maxBytes + 1L, Integer.MAX_VALUE));
+  }
+
+  @Override
+  public void close() {
+    http.close(CloseMode.IMMEDIATE);
+  }
+}

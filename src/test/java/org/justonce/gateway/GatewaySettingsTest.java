@@ -1,0 +1,161 @@
+package org.justonce.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.HostAndPort;
+
+class GatewaySettingsTest {
+
+  private static final String SHOP = "justonce.gateway.routes.shop.";
+
+  /** As MicroProfile Config does: a property is also found as an environment variable. */
+  private static GatewaySettings read(String... namesAndValues) {
+    Map<String, String> given = new HashMap<>();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      given.put(namesAndValues[i], namesAndValues[i + 1]);
+    }
+    return GatewaySettings.read(
+        given.keySet(),
+        name ->
+            Optional.ofNullable(
+                given.getOrDefault(
+                    name, given.get(name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_")))));
+  }
+
+  @Test
+  void aUrlIsAllThatARouteNeeds() {
+    GatewaySettings settings = read(SHOP + "url", "http://shop_1:8000/api/");
+    assertThat(settings.redis()).isEmpty();
+    assertThat(settings.routes())
+        .containsExactly(
+            new Route(
+                "shop",
+                URI.create("http://shop_1:8000/api"),
+                Optional.empty(),
+                "Justonce-Client",
+                Optional.empty(),
+                Duration.ofSeconds(30),
+                false,
+                false,
+                32));
+  }
+
+  @Test
+  void aLoginCheckInTheEnvironmentIsNoRouteOfItsOwn() {
+    assertThat(
+            read(
+                    "JUSTONCE_GATEWAY_ROUTES_MY_SHOP_URL", "http://shop",
+                    "JUSTONCE_GATEWAY_ROUTES_MY_SHOP_AUTH_URL", "http://shop/me/",
+                    "JUSTONCE_GATEWAY_ROUTES_MY_SHOP_DELIVERY", "at-most-once")
+                .routes())
+        .singleElement()
+        .returns("my-shop", Route::name)
+        .returns(Optional.of(URI.create("http://shop/me/")), Route::authUrl)
+        .returns(true, Route::atMostOnce);
+  }
+
+  @Test
+  void allWrongSettingsAreNamedAtOnceWithoutTheirValues() {
+    assertThatThrownBy(
+            () ->
+                read(
+                    SHOP + "auth-url",
+                    "http://me:hidden@shop/",
+                    SHOP + "delivry",
+                    "at-most-once",
+                    SHOP + "delivery",
+                    "once",
+                    SHOP + "timeout",
+                    "30s",
+                    SHOP + "max-concurrent",
+                    "0",
+                    "justonce.gateway.routes.shop-auth.url",
+                    "http://shop",
+                    "justonce.gateway.redis.url",
+                    "redis://:hidden@cache"))
+        .hasMessageContainingAll(
+            SHOP + "url must be set",
+            SHOP + "auth-url must be an http",
+            "JUSTONCE_GATEWAY_ROUTES_SHOP_DELIVRY is no setting",
+            "delivery must be at-least-once or at-most-once",
+            "timeout must be an ISO 8601",
+            "max-concurrent must be a whole number",
+            "must not end in -auth",
+            "store must be set to redis or database")
+        .hasMessageNotContaining("hidden");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "shop:8000",
+        "ftp://shop",
+        "http://shop?a=b",
+        "http://shop/#a",
+        "http://shop:99999",
+        "http://shop/a b"
+      })
+  void aWrongUrlIsRefused(String url) {
+    assertThatThrownBy(() -> read(SHOP + "url", url)).hasMessageContaining("url must be an http");
+  }
+
+  @Test
+  void theUrlOfRedisSaysHowItIsSetUp() {
+    assertThat(redis("rediss-sentinel://me:a%40b+c@one,[::1]:7/keys/2"))
+        .isEqualTo(
+            new RedisSettings(
+                RedisSettings.Kind.SENTINEL,
+                true,
+                Set.of(new HostAndPort("one", 26379), new HostAndPort("::1", 7)),
+                "keys",
+                2,
+                "me",
+                "a@b+c",
+                null,
+                0));
+    assertThat(redis("redis://cache"))
+        .isEqualTo(
+            new RedisSettings(
+                RedisSettings.Kind.SINGLE,
+                false,
+                Set.of(new HostAndPort("cache", 6379)),
+                null,
+                0,
+                null,
+                null,
+                null,
+                0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cache:6379",
+        "redis://a,b",
+        "redis-sentinel://a",
+        "redis-cluster://a/1",
+        "redis://a:70000",
+        "redis://a/x",
+        "redis://:%zz@a"
+      })
+  void aWrongUrlOfRedisIsRefused(String url) {
+    assertThatThrownBy(() -> redis(url)).hasMessageContaining("redis.url must be redis://");
+  }
+
+  private static RedisSettings redis(String url) {
+    return read("justonce.gateway.store", "redis", "justonce.gateway.redis.url", url)
+        .redis()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,215 @@
+package org.justonce.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.justonce.idempotency.Fingerprint;
+import org.justonce.idempotency.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.KeyClaim;
+import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.StoredAnswer;
+import org.justonce.platform.Rivals;
+
+/** What the gateway needs of a store, whichever it is. The store has tombstones. */
+abstract class GatewayStoreContract {
+
+  static final Duration LONG = Duration.ofHours(1);
+  static final Fingerprint FIRST = new Fingerprint("v1:first");
+  static final Fingerprint OTHER = new Fingerprint("v1:other");
+  static final ClaimResult CLAIMED = new ClaimResult.Claimed();
+  static final ClaimResult RUNNING = new ClaimResult.Running(false);
+
+  private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final int RIVALS = 8;
+
+  private final RecordId key = new RecordId("acme", UUID.randomUUID().toString());
+  private final Rivals rivals = new Rivals();
+  private GatewayStore store;
+
+  /** A store whose tombstones live so long. */
+  abstract GatewayStore open(Duration tombstones);
+
+  private GatewayStore store() {
+    if (store == null) {
+      store = open(LONG);
+    }
+    return store;
+  }
+
+  @AfterEach
+  void close() {
+    rivals.close();
+    store().close();
+  }
+
+  @Test
+  void ofRivalsForANewKeyExactlyOneGetsIt() {
+    GatewayStore shared = store();
+    assertThat(rivals.race(RIVALS, () -> shared.claim(claim(key, FIRST))))
+        .containsOnly(CLAIMED, RUNNING)
+        .containsOnlyOnce(CLAIMED);
+    assertThat(store().claim(claim(key, OTHER))).isEqualTo(new ClaimResult.Running(true));
+  }
+
+  @Test
+  void anAnswerComesBackToTheByte() {
+    byte[] body = new byte[1 << 20];
+    new Random(1).nextBytes(body);
+    List<StoredAnswer.Header> headers =
+        List.of(new StoredAnswer.Header("Link", "<\u00e4>"), new StoredAnswer.Header("Link", ""));
+    KeyClaim owner = held();
+    assertThat(store().find(key)).isEmpty();
+
+    assertThat(store().complete(owner, new StoredAnswer(201, headers, body))).isTrue();
+
+    ClaimResult.Completed replay = (ClaimResult.Completed) store().claim(claim(key, OTHER));
+    assertThat(replay.fingerprint()).isEqualTo(FIRST);
+    assertThat(replay.answer().status()).isEqualTo(201);
+    assertThat(replay.answer().headers()).isEqualTo(headers);
+    assertThat(replay.answer().body()).isEqualTo(body);
+    assertThat(store().find(key).orElseThrow().answer().body()).isEqualTo(body);
+  }
+
+  @Test
+  void anAnswerWithoutABodyIsAnAnswer() {
+    store().complete(held(), answer(""));
+    assertThat(answerOf(store(), key)).isEmpty();
+  }
+
+  @Test
+  void theSameKeyOfAnotherTenantIsAnotherKey() {
+    store().complete(held(), answer("of acme"));
+    assertThat(store().claim(claim(new RecordId("globex", key.key()), FIRST))).isEqualTo(CLAIMED);
+  }
+
+  @Test
+  void aReleasedKeyIsFreeForAnyRequest() {
+    store().release(held());
+    assertThat(store().claim(claim(key, OTHER))).isEqualTo(CLAIMED);
+  }
+
+  @Test
+  void anAnswerIsNeitherReleasedNorRenewed() {
+    KeyClaim owner = held();
+    store().complete(owner, answer("done"));
+    store().release(owner);
+    assertThat(store().renew(List.of(owner))).containsExactly(owner);
+    assertThat(answerOf(store(), key)).isEqualTo("done");
+  }
+
+  @Test
+  void aLeaseEndsByItself() {
+    store().claim(claim(key, FIRST, SHORT, LONG));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> store().claim(claim(key, FIRST)).equals(CLAIMED));
+  }
+
+  @Test
+  void anEndedLeaseIsTakenOverByExactlyOneRetryAndByNoOtherRequest() {
+    end(held());
+    assertThat(store().claim(claim(key, OTHER))).isEqualTo(new ClaimResult.Running(true));
+    assertThat(rivals.race(RIVALS, () -> store().claim(claim(key, FIRST))))
+        .containsOnly(CLAIMED, RUNNING)
+        .containsOnlyOnce(CLAIMED);
+  }
+
+  @Test
+  void aRenewalBringsBackALeaseThatNobodyHasTaken() {
+    KeyClaim owner = held();
+    end(owner);
+    assertThat(store().renew(List.of(owner))).isEmpty();
+    assertThat(store().claim(claim(key, FIRST))).isEqualTo(RUNNING);
+  }
+
+  @Test
+  void anOwnerWhoseKeyWasTakenOverCanDoNothingMore() {
+    KeyClaim stale = held();
+    end(stale);
+    KeyClaim successor = held();
+
+    assertThat(store().complete(stale, answer("stale"))).isFalse();
+    assertThat(store().renew(List.of(stale.ending(), successor))).containsExactly(stale.ending());
+    store().release(stale);
+    assertThat(store().claim(claim(key, FIRST))).isEqualTo(RUNNING);
+
+    assertThat(store().complete(successor, answer("the successor's"))).isTrue();
+    assertThat(store().complete(stale, answer("stale"))).isFalse();
+    assertThat(answerOf(store(), key)).isEqualTo("the successor's");
+  }
+
+  @Test
+  void aClaimThatTakesNothingOverLeavesTheKeyToItsLateOwner() {
+    KeyClaim owner = claim(key, FIRST).takingNothingOver();
+    assertThat(store().claim(owner)).isEqualTo(CLAIMED);
+    assertThat(store().claim(claim(key, FIRST).takingNothingOver())).isEqualTo(RUNNING);
+    end(owner);
+
+    assertThat(store().claim(claim(key, FIRST).takingNothingOver()))
+        .isEqualTo(new ClaimResult.Abandoned());
+
+    assertThat(store().complete(owner, answer("late"))).isTrue();
+    assertThat(answerOf(store(), key)).isEqualTo("late");
+  }
+
+  @Test
+  void aLateRetryMeetsTheTombstoneAgainAndAgain() {
+    answerForAShortTime();
+    for (Fingerprint request : List.of(FIRST, FIRST, OTHER)) {
+      assertThat(store().claim(claim(key, request))).isEqualTo(new ClaimResult.Expired());
+    }
+  }
+
+  @Test
+  void afterItsTombstoneAKeyIsNewAndCanBeAnsweredAgain() {
+    store = open(SHORT);
+    answerForAShortTime();
+    KeyClaim anew = claim(key, OTHER).takingNothingOver();
+    await().atMost(Duration.ofMinutes(1)).until(() -> store().claim(anew).equals(CLAIMED));
+    assertThat(store().complete(anew, answer("anew"))).isTrue();
+    assertThat(answerOf(store(), key)).isEqualTo("anew");
+  }
+
+  private void answerForAShortTime() {
+    KeyClaim owner = claim(key, FIRST, LONG, SHORT);
+    store().claim(owner);
+    assertThat(store().complete(owner, answer("soon gone"))).isTrue();
+    await().atMost(Duration.ofMinutes(1)).until(() -> store().find(key).isEmpty());
+  }
+
+  private KeyClaim held() {
+    KeyClaim owner = claim(key, FIRST);
+    assertThat(store().claim(owner)).isEqualTo(CLAIMED);
+    return owner;
+  }
+
+  private void end(KeyClaim owner) {
+    assertThat(store().renew(List.of(owner.ending()))).isEmpty();
+  }
+
+  static KeyClaim claim(RecordId key, Fingerprint request) {
+    return claim(key, request, LONG, LONG);
+  }
+
+  static KeyClaim claim(RecordId key, Fingerprint request, Duration lease, Duration retention) {
+    return new KeyClaim(key, request, UUID.randomUUID().toString(), lease, retention);
+  }
+
+  static StoredAnswer answer(String body) {
+    return new StoredAnswer(201, List.of(), body.getBytes(UTF_8));
+  }
+
+  /** What a retry gets. */
+  static String answerOf(GatewayStore store, RecordId key) {
+    ClaimResult result = store.claim(claim(key, FIRST));
+    assertThat(result).isInstanceOf(ClaimResult.Completed.class);
+    return new String(((ClaimResult.Completed) result).answer().body(), UTF_8);
+  }
+}

@@ -1,0 +1,32 @@
+package org.justonce.gateway;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.justonce.it.RedisProcess;
+
+/** The contract on a cluster of Redis, of which the store is told one node. */
+@Tag("proof")
+class RedisClusterStoreIT extends GatewayStoreContract {
+
+  private static List<RedisProcess> nodes;
+
+  @BeforeAll
+  static void start() {
+    nodes = RedisProcess.startCluster(3);
+  }
+
+  @AfterAll
+  static void stop() {
+    nodes.forEach(RedisProcess::close);
+  }
+
+  @Override
+  GatewayStore open(Duration tombstones) {
+    String url = nodes.get(1).url("redis-cluster");
+    return new RedisStore(RedisSettings.of(url, Optional.empty(), 0), Optional.of(tombstones));
+  }
+}

@@ -1,0 +1,31 @@
+package org.justonce.gateway;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.justonce.it.RedisProcess;
+
+/** The contract on one Redis. */
+@Tag("proof")
+class RedisStoreIT extends GatewayStoreContract {
+
+  private static RedisProcess redis;
+
+  @BeforeAll
+  static void start() {
+    redis = RedisProcess.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    redis.close();
+  }
+
+  @Override
+  GatewayStore open(Duration tombstones) {
+    String url = redis.url("redis") + "/3";
+    return new RedisStore(RedisSettings.of(url, Optional.empty(), 0), Optional.of(tombstones));
+  }
+}

@@ -1,0 +1,54 @@
+package org.justonce.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.ProblemException;
+
+class TargetTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "/gateway/shop, , '', /",
+    "/gateway/shop, , /api, /api",
+    "/gateway/shop/a%2Fb/.c/d../..., x=%20&y=|, /api, /api/a%2Fb/.c/d../...?x=%20&y=|",
+    "/gateway/shop//a, '', '', //a?",
+    "/gateway/shop/\u00e4#, a b, '', /%C3%A4%23?a%20b"
+  })
+  void pathAndQueryGoOnAsTheyWereSent(String path, String query, String base, String sent) {
+    assertThat(Target.of(path, query).orElseThrow().below(base)).isEqualTo(sent);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/..",
+        "/../admin",
+        "/%2e%2E/a",
+        "/.%2e;x/a",
+        "/a%2f..%2fb",
+        "/a\\..\\b",
+        "/%252e%252e/a",
+        "/./a"
+      })
+  void noPathLeavesItsRoute(String path) {
+    assertThatThrownBy(() -> Target.of("/gateway/shop" + path, null))
+        .isInstanceOf(ProblemException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/gateway",
+        "/gateway/",
+        "/gateway/Shop/a",
+        "/gateway/shop@host/a",
+        "/gateway;a/shop"
+      })
+  void otherPathsNameNoRoute(String path) {
+    assertThat(Target.of(path, null)).isEmpty();
+  }
+}

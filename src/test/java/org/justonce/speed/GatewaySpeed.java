@@ -1,0 +1,139 @@
+package org.justonce.speed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.justonce.it.ApiKeys;
+import org.justonce.it.RedisProcess;
+import org.justonce.it.Site;
+import org.justonce.platform.Rivals;
+
+/** Prints what the gateway costs beside its service alone, and Redis beside PostgreSQL. */
+class GatewaySpeed {
+
+  private static final String API_KEY = "key-of-the-measurement";
+  private static final String BODY = "{\"guest\":\"somebody\"}";
+  private static final String ALONE = "service alone";
+
+  /** What the clients send. */
+  private enum Traffic {
+    UNKEYED,
+    NEW_KEY,
+    REPLAY
+  }
+
+  private final SpeedSettings settings = SpeedSettings.given();
+  private final AtomicLong firstAnswers = new AtomicLong();
+
+  @Test
+  void theGatewayBesideItsService() throws Exception {
+    try (Laboratory laboratory = new Laboratory();
+        CountingService service = new CountingService();
+        RedisProcess redis = RedisProcess.start()) {
+      String routes = "justonce.gateway.routes.";
+      Map<String, String> route =
+          Map.of(
+              routes + "shop.url", service.uri().toString(),
+              routes + "once.url", service.uri().toString(),
+              routes + "once.delivery", "at-most-once");
+      Map<String, String> withRedis = new HashMap<>(route);
+      withRedis.put("justonce.gateway.store", "redis");
+      withRedis.put("justonce.gateway.redis.url", redis.url("redis"));
+      Site onPostgres = laboratory.start(laboratory.createDatabase("gateway"), route);
+      Site onRedis = laboratory.start(laboratory.createDatabase("redis"), withRedis);
+
+      Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
+      subjects.put(ALONE, () -> send(service.uri().resolve("/b"), Traffic.UNKEYED));
+      subjects.put("without a key", () -> send(onPostgres, "shop", Traffic.UNKEYED));
+      subjects.put("new key, PostgreSQL", () -> send(onPostgres, "shop", Traffic.NEW_KEY));
+      subjects.put("new key, Redis", () -> send(onRedis, "shop", Traffic.NEW_KEY));
+      subjects.put("at most once, Redis", () -> send(onRedis, "once", Traffic.NEW_KEY));
+      subjects.put("replay, PostgreSQL", () -> send(onPostgres, "shop", Traffic.REPLAY));
+      subjects.put("replay, Redis", () -> send(onRedis, "shop", Traffic.REPLAY));
+      for (Site site : List.of(onPostgres, onRedis)) {
+        ApiKeys.add(site.rows(), API_KEY, "acme", "gateway");
+        warmUp(site);
+      }
+      Rounds rounds = Rounds.of(settings.rounds(), subjects);
+
+      System.out.printf(
+          "%n== The gateway: %d clients ==%n%sRedis forces each change to disk%n%n%s%n",
+          settings.clients(), Laboratory.describe(onPostgres.rows()), rounds.table());
+      subjects.keySet().stream()
+          .skip(1)
+          .forEach(name -> System.out.print(rounds.throughput(name, ALONE).line()));
+      System.out.print(rounds.throughput("new key, Redis", "new key, PostgreSQL").line());
+      System.out.print(rounds.throughput("replay, Redis", "replay, PostgreSQL").line());
+      assertThat(service.requests())
+          .as("only first answers are the service's")
+          .isEqualTo(firstAnswers.get());
+    }
+  }
+
+  /**
+   * For the time of the setting, and on until the compilers use less than a tenth of a processor.
+   */
+  private void warmUp(Site site) {
+    long end = System.nanoTime() + settings.warmUp().toNanos();
+    double compiling;
+    do {
+      double before = ServerJvm.compiledSeconds(site.server());
+      Stream.of(Traffic.values()).forEach(traffic -> send(site, "shop", traffic));
+      send(site, "once", Traffic.NEW_KEY);
+      compiling =
+          (ServerJvm.compiledSeconds(site.server()) - before)
+              / (4.0 * settings.slice().toSeconds());
+    } while (System.nanoTime() - end < 0 || compiling > 0.1);
+  }
+
+  private Slice send(Site site, String route, Traffic traffic) {
+    Duration before = ServerJvm.busy(site.server());
+    Slice slice = send(site.server().uri("/gateway/" + route + "/b"), traffic);
+    return new Slice(
+        slice.elapsed(),
+        slice.latenciesNs(),
+        ServerJvm.busy(site.server()).minus(before),
+        Duration.ZERO);
+  }
+
+  private Slice send(URI uri, Traffic traffic) {
+    try (Rivals clients = new Rivals()) {
+      long begun = System.nanoTime();
+      long end = begun + settings.slice().toNanos();
+      List<long[]> latencies = clients.race(settings.clients(), () -> sendUntil(end, uri, traffic));
+      return Slice.of(Duration.ofNanos(System.nanoTime() - begun), latencies);
+    }
+  }
+
+  private long[] sendUntil(long end, URI uri, Traffic traffic) throws IOException {
+    LongStream.Builder latencies = LongStream.builder();
+    try (HttpConnection connection = new HttpConnection(uri)) {
+      byte[] request = null;
+      HttpAnswer first = null;
+      for (long now = System.nanoTime(); now - end < 0; now = System.nanoTime()) {
+        if (traffic == Traffic.REPLAY && first != null) {
+          connection.send(request).requireReplayOf(first);
+        } else {
+          String key = traffic == Traffic.UNKEYED ? null : UUID.randomUUID().toString();
+          request = HttpConnection.post(uri, API_KEY, key, BODY);
+          first = connection.send(request).requirePlaced(false);
+          firstAnswers.incrementAndGet();
+        }
+        latencies.add(System.nanoTime() - now);
+      }
+    }
+    return latencies.build().toArray();
+  }
+}
