@@ -2,12 +2,15 @@ package org.justonce.launcher;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +36,10 @@ final class DataFolder implements AutoCloseable {
   /** Marks the unpacked server as ours, and says of which jar it is once it is whole. */
   private static final String STAMP = "unpacked-from";
 
+  /** What a node keeps. The folder may hold more, such as a volume's {@code lost+found}. */
+  private static final List<String> WRITTEN =
+      List.of("derby", "broker", "logs", "lock", "database-kind", STAMP);
+
   private final Path root;
   private final String databaseKind;
   private final FileChannel lock;
@@ -47,8 +54,7 @@ final class DataFolder implements AutoCloseable {
   /**
    * Locks the folder; a new one is made for its owner alone.
    *
-   * @throws StartFailure when another node has it, or it was used with another kind of database and
-   *     no setting asks for the change
+   * @throws StartFailure when another node has it
    */
   static DataFolder open(Settings settings) throws IOException, StartFailure {
     Path root = settings.dataFolder();
@@ -58,7 +64,6 @@ final class DataFolder implements AutoCloseable {
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
       }
     }
-    requireSameDatabase(settings);
     DataFolder folder = new DataFolder(root, settings.databaseKind());
     if (folder.lock.tryLock() == null) {
       folder.close();
@@ -68,18 +73,81 @@ final class DataFolder implements AutoCloseable {
     return folder;
   }
 
-  /** A forgotten variable would open an empty database, in which every key is new. */
-  private static void requireSameDatabase(Settings settings) throws IOException, StartFailure {
-    String kind = settings.databaseKind();
-    Optional<String> other =
-        read(kindFile(settings.dataFolder())).filter(before -> !before.equals(kind));
-    if (other.isPresent() && settings.get("db.kind").isEmpty()) {
-      throw StartFailure.ofSettings(
-          List.of(
-              ("the JUSTONCE_DB settings choose %1$s, but '%2$s' was last used with %3$s. Set them as"
-                      + " before, or set JUSTONCE_DB_KIND=%1$s to go on without the orders in %3$s")
-                  .formatted(kind, settings.dataFolder(), other.get())));
+  /** Why this account cannot use the folder, if so. Writes nothing. */
+  static Optional<String> obstacle(Settings settings) {
+    Path root = settings.dataFolder();
+    Path nearest = root;
+    while (!Files.exists(nearest) && nearest.getParent() != null) {
+      nearest = nearest.getParent();
     }
+    if (!Files.isDirectory(nearest)) {
+      return Optional.of(unusable(settings, nearest + " is no folder"));
+    }
+    try {
+      Optional<Path> closed = Files.isWritable(nearest) ? firstClosed(root) : Optional.of(nearest);
+      return closed.map(path -> unusable(settings, "no permission for " + path));
+    } catch (IOException e) {
+      return Optional.of(unusable(settings, e.toString()));
+    }
+  }
+
+  /** As a start or a restore by another account leaves it. */
+  private static Optional<Path> firstClosed(Path root) throws IOException {
+    for (Path part : WRITTEN.stream().map(root::resolve).filter(Files::exists).toList()) {
+      // old logs may belong to whoever has rotated them
+      try (Stream<Path> paths = Files.walk(part, part.endsWith("logs") ? 0 : Integer.MAX_VALUE)) {
+        Optional<Path> closed =
+            paths.filter(path -> !Files.isWritable(path) && Files.exists(path)).findFirst();
+        if (closed.isPresent()) {
+          return closed;
+        }
+      } catch (UncheckedIOException e) {
+        // a node that runs here may delete a file meanwhile
+        if (!(e.getCause() instanceof NoSuchFileException)) {
+          throw e.getCause();
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The sentence for a folder that cannot be read or written. */
+  static String unusable(Settings settings, String reason) {
+    return "JUSTONCE_DATA_DIR is '%s', but must be a folder that this account can write to (%s)"
+        .formatted(settings.dataFolder(), reason);
+  }
+
+  /** All in the folder that forbids a start with these settings. Writes nothing. */
+  static List<String> faults(Settings settings) throws IOException {
+    Path root = settings.dataFolder();
+    List<String> faults = new ArrayList<>();
+    otherDatabase(settings).ifPresent(faults::add);
+    foreignServer(root).ifPresent(faults::add);
+    for (Path file : ownConfiguration(root)) {
+      brokenXml(file).ifPresent(faults::add);
+    }
+    return faults;
+  }
+
+  /** A forgotten variable would open an empty database, in which every key is new. */
+  private static Optional<String> otherDatabase(Settings settings) throws IOException {
+    String kind = settings.databaseKind();
+    return read(kindFile(settings.dataFolder()))
+        .filter(before -> !before.equals(kind) && settings.get("db.kind").isEmpty())
+        .map(
+            before ->
+                ("the JUSTONCE_DB settings choose %1$s, but '%2$s' was last used with %3$s. Set them as"
+                        + " before, or set JUSTONCE_DB_KIND=%1$s to go on without the orders in %3$s")
+                    .formatted(kind, settings.dataFolder(), before));
+  }
+
+  private static Optional<String> foreignServer(Path root) {
+    return Files.exists(root.resolve(UNPACKED)) && !Files.exists(root.resolve(STAMP))
+        ? Optional.of(
+            "JUSTONCE_DATA_DIR is '"
+                + root
+                + "', but must have no folder wlp that another has made")
+        : Optional.empty();
   }
 
   private static Path kindFile(Path root) {
@@ -105,16 +173,13 @@ final class DataFolder implements AutoCloseable {
   /**
    * Unpacks the server unless that of this jar is there, and gives it the operator's own files.
    *
-   * @throws StartFailure when something else stands in its place, or one of these files is broken
+   * @throws StartFailure when something else stands in its place
    */
   void unpack(Path jar) throws IOException, StartFailure {
     Path stamp = root.resolve(STAMP);
-    if (Files.exists(liberty()) && !Files.exists(stamp)) {
-      throw StartFailure.ofSettings(
-          List.of(
-              "JUSTONCE_DATA_DIR is '"
-                  + root
-                  + "', but must have no folder wlp that another has made"));
+    Optional<String> foreign = foreignServer(root);
+    if (foreign.isPresent()) {
+      throw StartFailure.ofSettings(List.of(foreign.get()));
     }
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       String content = contentOf(zip);
@@ -149,20 +214,27 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  private void copyOwnConfiguration() throws IOException, StartFailure {
+  private void copyOwnConfiguration() throws IOException {
     Path overrides = server().resolve("configDropins/overrides");
     delete(overrides);
     Files.createDirectories(overrides);
-    try (Stream<Path> files = Files.list(Files.createDirectories(root.resolve("config")))) {
-      for (Path file : files.filter(one -> one.toString().endsWith(".xml")).toList()) {
-        requireXml(file);
-        Files.copy(file, overrides.resolve(file.getFileName()));
-      }
+    Files.createDirectories(root.resolve("config"));
+    for (Path file : ownConfiguration(root)) {
+      Files.copy(file, overrides.resolve(file.getFileName()));
+    }
+  }
+
+  private static List<Path> ownConfiguration(Path root) throws IOException {
+    if (!Files.isDirectory(root.resolve("config"))) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(root.resolve("config"))) {
+      return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
     }
   }
 
   /** Open Liberty would start without a file that it cannot read. */
-  private static void requireXml(Path file) throws IOException, StartFailure {
+  private static Optional<String> brokenXml(Path file) {
     XMLInputFactory parsers = XMLInputFactory.newDefaultFactory();
     parsers.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     try (InputStream in = Files.newInputStream(file)) {
@@ -170,8 +242,11 @@ final class DataFolder implements AutoCloseable {
       while (xml.hasNext()) {
         xml.next();
       }
+      return Optional.empty();
     } catch (XMLStreamException e) {
-      throw StartFailure.ofSettings(List.of(file + " must be XML: " + e.getMessage()));
+      return Optional.of(file + " must be XML: " + e.getMessage());
+    } catch (IOException e) {
+      return Optional.of(file + " must be a file that this account can read");
     }
   }
 

@@ -53,13 +53,7 @@ public final class Launcher {
       }
       return server.awaitEnd();
     } catch (IOException e) {
-      throw new StartFailure(
-          Settings.variable(Settings.DATA)
-              + " is '"
-              + settings.dataFolder()
-              + "', but must be a folder that this account can write to ("
-              + e
-              + ")");
+      throw new StartFailure(DataFolder.unusable(settings, e.toString()));
     }
   }
 

@@ -203,8 +203,15 @@ final class SettingRules {
         .given()
         .forEach(
             (variable, value) ->
-                of(variable).flatMap(rule -> rule.fault(variable, value)).ifPresent(faults::add));
+                of(variable).flatMap(rule -> fault(rule, variable, value)).ifPresent(faults::add));
     return faults;
+  }
+
+  /** A file from Windows leaves an unseen character in each value, also in passwords and paths. */
+  private static Optional<String> fault(Rule rule, String variable, String value) {
+    return value.endsWith("\r")
+        ? Optional.of(variable + " ends with a carriage return, but must have a Unix line end")
+        : rule.fault(variable, value);
   }
 
   /**

@@ -32,7 +32,7 @@ final class StartCheck {
   }
 
   /**
-   * Checks the settings, the files that they name, and the ports.
+   * Checks the settings, the files that they name, the data folder, and the ports.
    *
    * @throws StartFailure with all that is wrong
    */
@@ -41,6 +41,8 @@ final class StartCheck {
     check.logins();
     check.webhookSecrets();
     check.keystore();
+    check.databaseCertificates();
+    check.dataFolder();
     check.ports();
     if (!check.faults.isEmpty()) {
       check.faults.addAll(check.obstacles);
@@ -58,6 +60,12 @@ final class StartCheck {
     if (settings.brokerKind().equals("remote") || settings.get("broker.acceptor").isPresent()) {
       needed("broker.user", "the user at the broker");
       needed("broker.password", "the password at the broker");
+    } else if (settings.get("broker.kind").isEmpty()
+        && settings.get("broker.password").isPresent()) {
+      // events would go to an embedded broker, which no subscriber can reach
+      needed(
+          "broker.host",
+          "the broker that JUSTONCE_BROKER_PASSWORD is for (or set JUSTONCE_BROKER_KIND=embedded)");
     }
   }
 
@@ -128,6 +136,32 @@ final class StartCheck {
       }
     }
     return false;
+  }
+
+  private void databaseCertificates() {
+    if (settings.databaseKind().equals("postgres")
+        && settings.get("db.ssl-mode").orElse("").startsWith("verify-")) {
+      Rule readable =
+          new Rule(
+              "a readable file with the certificates to trust",
+              file -> Files.isRegularFile(Path.of(file)) && Files.isReadable(Path.of(file)),
+              false);
+      settings
+          .get("db.ssl-root-cert")
+          .flatMap(file -> readable.fault("JUSTONCE_DB_SSL_ROOT_CERT", file))
+          .ifPresent(faults::add);
+    }
+  }
+
+  /** A folder that cannot be written may be a volume that is not mounted yet. */
+  private void dataFolder() {
+    Optional<String> obstacle = DataFolder.obstacle(settings);
+    try {
+      faults.addAll(DataFolder.faults(settings));
+    } catch (IOException e) {
+      obstacle = obstacle.or(() -> Optional.of(DataFolder.unusable(settings, e.toString())));
+    }
+    obstacle.ifPresent(obstacles::add);
   }
 
   private void ports() {

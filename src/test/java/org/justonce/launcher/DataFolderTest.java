@@ -60,9 +60,6 @@ class DataFolderTest {
     unpack("wlp/a.jar");
     assertThat(used).hasContent("<server/>");
 
-    Files.writeString(own, "<server><cut");
-    assertThatThrownBy(() -> unpack("wlp/a.jar")).hasMessageStartingWith(own + " must be XML");
-
     Files.delete(own);
     unpack("wlp/a.jar");
     assertThat(used).doesNotExist();

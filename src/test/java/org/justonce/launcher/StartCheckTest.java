@@ -2,6 +2,7 @@ package org.justonce.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,7 +15,10 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -98,6 +102,63 @@ class StartCheckTest {
           .isInstanceOfSatisfying(
               StartFailure.class, failure -> assertThat(failure.status()).isOne());
     }
+  }
+
+  /** With one wrong setting more, so that no port is tried. */
+  private static AbstractThrowableAssert<?, ?> assertThatStart(String... namesAndValues) {
+    Settings settings =
+        settings(
+            Stream.concat(Stream.of("http.port", "x"), Stream.of(namesAndValues))
+                .toArray(String[]::new));
+    return assertThatThrownBy(() -> StartCheck.require(settings))
+        .hasMessageContaining("JUSTONCE_HTTP_PORT is 'x'");
+  }
+
+  @Test
+  void aFolderThatCannotBeMadeIsNamedWithTheOtherFaults() {
+    assertThatStart("data.dir", "pom.xml/data")
+        .hasMessageContainingAll("JUSTONCE_DATA_DIR is '", "pom.xml is no folder");
+  }
+
+  @Test
+  void dataThatThisAccountCannotWriteIsNamed(@TempDir Path folder) throws IOException {
+    Path table = Files.createFile(Files.createDirectory(folder.resolve("derby")).resolve("c1.dat"));
+    assertThat(table.toFile().setReadOnly()).isTrue();
+    assumeFalse(Files.isWritable(table), "root can write to all files");
+
+    assertThatStart("data.dir", folder.toString())
+        .hasMessageContaining("no permission for " + table);
+  }
+
+  @Test
+  void allThatIsWrongInTheFolderIsNamedWithTheOtherFaults(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("database-kind"), "postgres");
+    Files.createDirectory(folder.resolve("wlp"));
+    Path own = Files.createDirectory(folder.resolve("config")).resolve("proxy.xml");
+    Files.writeString(own, "<server><cut");
+
+    assertThatStart("data.dir", folder.toString())
+        .hasMessageContainingAll("last used with postgres", "no folder wlp", own + " must be XML");
+  }
+
+  @Test
+  void missingCertificatesOfTheDatabaseAreNamed() {
+    assertThatStart("db.password", "a", "db.ssl-mode", "verify-full", "db.ssl-root-cert", "no.pem")
+        .hasMessageContaining("JUSTONCE_DB_SSL_ROOT_CERT is 'no.pem'");
+  }
+
+  @Test
+  void aLineEndOfWindowsIsNamedEvenInAPassword() {
+    assertThatStart("db.password", "hush\r")
+        .hasMessageContaining("JUSTONCE_DB_PASSWORD ends with a carriage return")
+        .hasMessageNotContaining("hush");
+  }
+
+  @Test
+  void aPasswordForABrokerNeedsItsHostUnlessTheEmbeddedOneIsMeant() {
+    assertThatStart("broker.password", "a").hasMessageContaining("JUSTONCE_BROKER_HOST is not set");
+    assertThatStart("broker.password", "a", "broker.kind", "embedded")
+        .hasMessageNotContaining("BROKER");
   }
 
   @Test
