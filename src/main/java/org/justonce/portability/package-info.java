@@ -1,2 +1,5 @@
-/** What Open Liberty has and other servers lack: the pages of metrics and of OpenAPI. */
+/**
+ * What Open Liberty has and other servers lack: the pages of metrics and of OpenAPI, and a check of
+ * settings.
+ */
 package org.justonce.portability;
