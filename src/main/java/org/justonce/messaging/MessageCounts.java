@@ -5,10 +5,10 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import org.justonce.platform.Database;
+import org.justonce.platform.StoredInstant;
 
 /** Counts the message layer's rows that somebody should know of. */
 @ApplicationScoped
@@ -89,7 +89,7 @@ class MessageCounts {
   }
 
   private static double seconds(Object[] row) {
-    Instant now = ((Timestamp) row[1]).toInstant();
+    Instant now = StoredInstant.ofResult(row[1]);
     return Math.max(0, Duration.between((Instant) row[0], now).toNanos() / 1e9);
   }
 }

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.justonce.platform.Database;
+import org.justonce.platform.StoredInstant;
 
 /**
  * The messages that have taken effect, and those that have failed, for operators. Changes nothing,
@@ -142,6 +143,6 @@ public class MessageQueries {
   }
 
   private static Instant instant(Object column) {
-    return ((Timestamp) column).toInstant();
+    return StoredInstant.ofResult(column);
   }
 }

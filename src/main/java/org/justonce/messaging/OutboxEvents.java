@@ -7,13 +7,13 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Query;
 import jakarta.transaction.Transactional;
 import java.nio.charset.StandardCharsets;
-import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.Database;
 import org.justonce.platform.Sha256;
+import org.justonce.platform.StoredInstant;
 
 /** The events of the outbox as operators see them; {@link EventParking} keeps them back. */
 @ApplicationScoped
@@ -136,7 +136,7 @@ public class OutboxEvents {
   }
 
   private static Instant instant(Object column) {
-    return column == null ? null : ((Timestamp) column).toInstant();
+    return StoredInstant.ofResult(column);
   }
 
   /**

@@ -27,6 +27,7 @@ public class Database {
   private EntityManager entityManager;
 
   private volatile SqlDialect dialect;
+  private volatile UnitConnection unit;
 
   /** For the container. */
   public Database() {}
@@ -79,7 +80,7 @@ public class Database {
    * @throws PersistenceException at once when there is no connection
    */
   public void connect() {
-    connection();
+    run(connection -> true);
   }
 
   /**
@@ -136,6 +137,17 @@ public class Database {
   }
 
   /**
+   * Reads rows.
+   *
+   * <p>Transaction: mandatory. It does not see what JPA has not written yet.
+   *
+   * @throws PersistenceException when the database fails
+   */
+  public <T> List<T> read(SqlQuery<T> query, Object... values) {
+    return run(connection -> query.on(connection, values));
+  }
+
+  /**
    * Reads rows and locks them until the transaction ends. A rival that holds one is waited for.
    *
    * <p>Transaction: mandatory. It does not see what JPA has not written yet.
@@ -143,8 +155,12 @@ public class Database {
    * @throws PersistenceException when the database fails, a lock timeout included
    */
   public <T> List<T> lock(SqlQuery<T> query, Object... values) {
-    SqlQuery<T> locking = new SqlQuery<>(query.sql() + dialect().locking(), query.reader());
-    return run(connection -> locking.on(connection, values));
+    return read(new SqlQuery<>(query.sql() + dialect().locking(), query.reader()), values);
+  }
+
+  /** {@code postgresql} or {@code derby}. Transaction: mandatory. */
+  public String kind() {
+    return dialect() instanceof DerbyDialect ? "derby" : "postgresql";
   }
 
   /** SQL for the database's wall clock. Transaction: mandatory. */
@@ -304,26 +320,12 @@ public class Database {
     return known;
   }
 
-  private <T> T run(Work<T> work) {
-    try {
-      return work.on(connection());
-    } catch (SQLException e) {
-      throw new PersistenceException(e);
+  private <T> T run(UnitConnection.Work<T> work) {
+    UnitConnection known = unit;
+    if (known == null) {
+      known = UnitConnection.of(entityManager);
+      unit = known;
     }
-  }
-
-  /** When no connection is to be had, the provider throws an exception of its own. */
-  private Connection connection() {
-    try {
-      return entityManager.unwrap(Connection.class);
-    } catch (PersistenceException e) {
-      throw e;
-    } catch (RuntimeException e) {
-      throw new PersistenceException(e);
-    }
-  }
-
-  private interface Work<T> {
-    T on(Connection connection) throws SQLException;
+    return known.run(entityManager, work);
   }
 }

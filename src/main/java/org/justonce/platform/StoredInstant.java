@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAccessor;
 import java.util.Optional;
 
 /** Instants as both databases keep them. */
@@ -22,6 +23,11 @@ public final class StoredInstant {
   /** The instant of a column; null for NULL. */
   public static Instant of(Timestamp column) {
     return column == null ? null : column.toInstant();
+  }
+
+  /** The instant of a column of a query, in whatever type the JPA provider has chosen for it. */
+  public static Instant ofResult(Object column) {
+    return column instanceof TemporalAccessor time ? Instant.from(time) : of((Timestamp) column);
   }
 
   /**
