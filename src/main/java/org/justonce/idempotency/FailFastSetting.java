@@ -35,6 +35,15 @@ public class FailFastSetting {
   /** For JPA. */
   protected FailFastSetting() {}
 
+  /** As it was read; all but the mode are null before the first change. */
+  FailFastSetting(FailFastMode mode, String reason, String changedBy, Instant changedAt) {
+    this.id = ID;
+    this.mode = mode;
+    this.reason = reason;
+    this.changedBy = changedBy;
+    this.changedAt = changedAt;
+  }
+
   public FailFastMode mode() {
     return mode;
   }

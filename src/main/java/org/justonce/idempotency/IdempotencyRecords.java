@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
 import org.justonce.platform.Sha256;
+import org.justonce.platform.StoredInstant;
 
 /**
  * The records as operators see and change them. A key that is held in a transaction has no record
@@ -159,7 +160,7 @@ public class IdempotencyRecords {
   }
 
   private static Instant instant(Object column) {
-    return column == null ? null : ((Timestamp) column).toInstant();
+    return StoredInstant.ofResult(column);
   }
 
   /**
@@ -185,17 +186,7 @@ public class IdempotencyRecords {
    */
   @Transactional
   public Optional<String> bodyHash(RecordId id) {
-    database.connect();
-    return entityManager
-        .createQuery(
-            """
-            SELECT r.body FROM IdempotencyRecord r
-            WHERE r.tenant = :tenant AND r.idempotencyKey = :key AND r.body IS NOT NULL""",
-            byte[].class)
-        .setParameter("tenant", id.tenant())
-        .setParameter("key", id.key())
-        .getResultStream()
-        .findFirst()
+    return RecordRows.body(database, id)
         .map(body -> HexFormat.of().formatHex(Sha256.digest().digest(body)));
   }
 
@@ -207,16 +198,7 @@ public class IdempotencyRecords {
    */
   @Transactional
   public Optional<String> location(RecordId id) {
-    database.connect();
-    return entityManager
-        .createQuery(
-            """
-            SELECT r.headers FROM IdempotencyRecord r
-            WHERE r.tenant = :tenant AND r.idempotencyKey = :key AND r.headers IS NOT NULL""",
-            String.class)
-        .setParameter("tenant", id.tenant())
-        .setParameter("key", id.key())
-        .getResultStream()
+    return RecordRows.headers(database, id).stream()
         .flatMap(headers -> StoredAnswer.headersFromText(headers).stream())
         .filter(header -> header.name().equalsIgnoreCase(HttpHeaders.LOCATION))
         .map(StoredAnswer.Header::value)

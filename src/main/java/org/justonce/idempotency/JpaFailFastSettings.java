@@ -3,17 +3,25 @@ package org.justonce.idempotency;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Transactional;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StoredInstant;
 
 /** The setting in the database of the records. */
 @ApplicationScoped
 class JpaFailFastSettings implements FailFastSettings {
 
-  @PersistenceContext(name = "justonce/EntityManager")
-  private EntityManager entityManager;
+  private static final SqlQuery<FailFastSetting> SETTING =
+      new SqlQuery<>(
+          "SELECT mode, reason, changed_by, changed_at FROM fail_fast_switch WHERE id = ?",
+          row ->
+              new FailFastSetting(
+                  FailFastMode.valueOf(row.getString(1)),
+                  row.getString(2),
+                  row.getString(3),
+                  StoredInstant.of(row.getTimestamp(4))));
 
   @Inject private Database database;
 
@@ -22,18 +30,13 @@ class JpaFailFastSettings implements FailFastSettings {
 
   /** On the given entity manager. */
   JpaFailFastSettings(EntityManager entityManager) {
-    this.entityManager = entityManager;
     this.database = new Database(entityManager);
   }
 
   @Override
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public FailFastSetting read() {
-    database.connect();
-    return entityManager
-        .createQuery("SELECT s FROM FailFastSetting s WHERE s.id = :id", FailFastSetting.class)
-        .setParameter("id", FailFastSetting.ID)
-        .getResultStream()
+    return database.read(SETTING, FailFastSetting.ID).stream()
         .findFirst()
         .orElseThrow(() -> new PersistenceException("the row of the fail-fast switch is missing"));
   }
