@@ -116,18 +116,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
 
   /** Column by column, as they are now: an entity would stay as it was read first. */
   private Optional<StandingRecord> read(RecordId key) {
-    return entityManager
-        .createQuery(
-            """
-            SELECT r.fingerprint, r.state, r.leaseUntil, r.expiresAt, r.status, r.headers, r.body,
-              CURRENT_TIMESTAMP
-            FROM IdempotencyRecord r WHERE r.tenant = :tenant AND r.idempotencyKey = :key""",
-            Object[].class)
-        .setParameter("tenant", key.tenant())
-        .setParameter("key", key.key())
-        .getResultStream()
-        .findFirst()
-        .map(StandingRecord::of);
+    return RecordRows.standing(database, key).map(StandingRecord::of);
   }
 
   /** States again, for the row as it is now, what {@link StandingRecord#against} has found. */
@@ -228,16 +217,6 @@ class JpaIdempotencyStore implements IdempotencyStore {
   }
 
   private boolean isOwners(KeyClaim claim) {
-    return entityManager
-            .createQuery(
-                """
-                SELECT COUNT(r) FROM IdempotencyRecord r
-                WHERE r.tenant = :tenant AND r.idempotencyKey = :key AND r.owner = :owner""",
-                Long.class)
-            .setParameter("tenant", claim.id().tenant())
-            .setParameter("key", claim.id().key())
-            .setParameter("owner", claim.owner())
-            .getSingleResult()
-        == 1;
+    return RecordRows.isOwnedBy(database, claim.id(), claim.owner());
   }
 }
