@@ -1,6 +1,7 @@
 package org.justonce.messaging;
 
 import jakarta.persistence.Column;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
@@ -8,6 +9,7 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
+import org.justonce.platform.InstantConverter;
 
 /** A message that has taken effect. */
 @Entity
@@ -25,6 +27,7 @@ public class InboxEntry {
   private String bodyHash;
 
   @Column(name = "received_at")
+  @Convert(converter = InstantConverter.class)
   private Instant receivedAt;
 
   /** For JPA. */

@@ -1,6 +1,7 @@
 package org.justonce.messaging;
 
 import jakarta.persistence.Column;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
@@ -8,6 +9,7 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
+import org.justonce.platform.InstantConverter;
 
 /** The last failure of a message that has not taken effect. */
 @Entity
@@ -31,6 +33,7 @@ public class MessageFailure {
   private String reason;
 
   @Column(name = "failed_at")
+  @Convert(converter = InstantConverter.class)
   private Instant failedAt;
 
   /** For JPA. */

@@ -28,6 +28,7 @@ public class MessageFigures {
 
   @Inject private Figures figures;
   @Inject private MessageCounts counts;
+  @Inject private MessageEntities entities;
 
   private final SparingLook look = new SparingLook();
   private volatile MessageCounts.Counted last = MessageCounts.Counted.UNKNOWN;
@@ -56,6 +57,8 @@ public class MessageFigures {
   private void count() {
     MessageCounts.Counted before = last;
     last = MessageCounts.Counted.UNKNOWN;
-    last = look.look(counts::count).orElse(before);
+    if (entities.areInUse()) {
+      last = look.look(counts::count).orElse(before);
+    }
   }
 }

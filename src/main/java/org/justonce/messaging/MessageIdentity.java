@@ -37,19 +37,23 @@ record MessageIdentity(String name, String bodyHash) {
   }
 
   private static String name(Message message) throws JMSException {
-    String id = givenId(message);
+    String id = GivenId.of(message);
     if (id == null) {
       return NAMELESS + message.getJMSTimestamp();
     }
     return isUsable(id) ? id : "unusable-id-" + Sha256.hex(id).substring(0, DIGITS_OF_A_NAME);
   }
 
-  private static String givenId(Message message) throws JMSException {
-    try {
-      String own = message.getStringProperty(IdempotentReceiver.MESSAGE_ID);
-      return own != null ? own : message.getJMSMessageID();
-    } catch (MessageFormatException e) {
-      return "";
+  /** A class of its own, so that the record loads on a server without Jakarta Messaging. */
+  private static final class GivenId {
+
+    static String of(Message message) throws JMSException {
+      try {
+        String own = message.getStringProperty(IdempotentReceiver.MESSAGE_ID);
+        return own != null ? own : message.getJMSMessageID();
+      } catch (MessageFormatException e) {
+        return "";
+      }
     }
   }
 }

@@ -35,6 +35,7 @@ public class MessagePurge {
   @EJB private PeriodicWork work;
 
   @Inject private MeasuredPurge purge;
+  @Inject private MessageEntities entities;
 
   @Inject
   @ConfigProperty(name = "justonce.messages.inbox-retention", defaultValue = "P30D")
@@ -81,10 +82,13 @@ public class MessagePurge {
     List<PurgeRule> rules =
         List.of(
             oldMessages(inboxRetention), oldFailures(failureRetention), oldEvents(outboxRetention));
-    work.every(
-        interval,
-        "Purge of old messages",
-        () -> rules.forEach(rule -> purge.run(rule, BATCH, PAUSE)));
+    work.every(interval, "Purge of old messages", () -> purge(rules));
+  }
+
+  private void purge(List<PurgeRule> rules) {
+    if (entities.areInUse()) {
+      rules.forEach(rule -> purge.run(rule, BATCH, PAUSE));
+    }
   }
 
   private static void require(String setting, Duration retention) {

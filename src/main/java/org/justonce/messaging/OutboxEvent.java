@@ -1,10 +1,12 @@
 package org.justonce.messaging;
 
 import jakarta.persistence.Column;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import org.justonce.platform.InstantConverter;
 
 /** An event to be told to others, written in the transaction of what it tells. */
 @Entity
@@ -25,18 +27,22 @@ public class OutboxEvent {
   private String traceContext;
 
   @Column(name = "created_at")
+  @Convert(converter = InstantConverter.class)
   private Instant createdAt;
 
   @Column(name = "sent_at")
+  @Convert(converter = InstantConverter.class)
   private Instant sentAt;
 
   @Column(name = "claimed_by")
   private String claimedBy;
 
   @Column(name = "claimed_until")
+  @Convert(converter = InstantConverter.class)
   private Instant claimedUntil;
 
   @Column(name = "parked_at")
+  @Convert(converter = InstantConverter.class)
   private Instant parkedAt;
 
   /** For JPA. */

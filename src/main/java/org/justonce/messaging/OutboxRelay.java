@@ -129,8 +129,8 @@ public class OutboxRelay {
   private void relay() {
     if (relay == null) {
       EventTopic to = new EventTopic(topic.orElseThrow(), duplicateIdProperty);
-      Optional<EventBurst> burst = asyncFactory.map(name -> new EventBurst(broker(name), to));
-      EventSender sender = new EventSender(broker(BROKER), to, burst, senders, threads);
+      Optional<EventBurst> burst = asyncFactory.map(name -> new EventBurst(Broker.named(name), to));
+      EventSender sender = new EventSender(Broker.named(BROKER), to, burst, senders, threads);
       relay = new Relay(Identifiers.next(), claims, fresh, database, sender, claim, batch, pace);
     }
     if (wakeUp.takeRetried()) {
@@ -144,11 +144,15 @@ public class OutboxRelay {
     }
   }
 
-  private static ConnectionFactory broker(String name) {
-    try {
-      return InitialContext.doLookup(name);
-    } catch (NamingException e) {
-      throw new IllegalStateException("The event relay needs the JNDI resource " + name, e);
+  /** A class of its own, so that the bean loads on a server without Jakarta Messaging. */
+  private static final class Broker {
+
+    static ConnectionFactory named(String name) {
+      try {
+        return InitialContext.doLookup(name);
+      } catch (NamingException e) {
+        throw new IllegalStateException("The event relay needs the JNDI resource " + name, e);
+      }
     }
   }
 }

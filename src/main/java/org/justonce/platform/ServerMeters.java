@@ -4,21 +4,26 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 import org.eclipse.microprofile.metrics.Metadata;
+import org.eclipse.microprofile.metrics.MetricID;
 import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
 
 /**
- * Keeps figures in the server's MicroProfile Metrics. On a server without that, an alternative must
- * take its place.
+ * Keeps figures in the server's MicroProfile Metrics. On a server without that, counters are kept
+ * here and nothing is shown, unless an alternative takes its place.
  */
 @ApplicationScoped
 public class ServerMeters implements Meters {
   @Inject private Instance<MetricRegistry> registries;
 
+  private final ConcurrentMap<MetricID, LongAdder> unshown = new ConcurrentHashMap<>();
   private MetricRegistry registry;
 
   /** Whether the server has MicroProfile Metrics for this application. */
@@ -28,22 +33,28 @@ public class ServerMeters implements Meters {
 
   @Override
   public LongConsumer counter(Metadata what, Tag... tags) {
-    return registry().counter(what, tags)::inc;
+    return isAvailable() ? registry().counter(what, tags)::inc : unshown(what, tags)::add;
   }
 
   @Override
   public long count(Metadata what, Tag... tags) {
-    return registry().counter(what, tags).getCount();
+    return isAvailable() ? registry().counter(what, tags).getCount() : unshown(what, tags).sum();
   }
 
   @Override
   public Consumer<Duration> timer(Metadata what, Tag... tags) {
-    return registry().timer(what, tags)::update;
+    return isAvailable() ? registry().timer(what, tags)::update : time -> {};
   }
 
   @Override
   public void gauge(Metadata what, DoubleSupplier figure, Tag... tags) {
-    registry().gauge(what, figure, DoubleSupplier::getAsDouble, tags);
+    if (isAvailable()) {
+      registry().gauge(what, figure, DoubleSupplier::getAsDouble, tags);
+    }
+  }
+
+  private LongAdder unshown(Metadata what, Tag... tags) {
+    return unshown.computeIfAbsent(new MetricID(what.getName(), tags), any -> new LongAdder());
   }
 
   private synchronized MetricRegistry registry() {

@@ -1,0 +1,38 @@
+package org.justonce.messaging;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+import java.util.List;
+
+/**
+ * Tells which entities of this layer the application's persistence unit has. An application that
+ * has none uses no messages, and nothing looks for their tables.
+ *
+ * <p>Transaction: required. A provider that has not started yet may need the database.
+ */
+@ApplicationScoped
+@Transactional
+public class MessageEntities {
+
+  private static final List<Class<?>> ALL =
+      List.of(InboxEntry.class, MessageFailure.class, OutboxEvent.class);
+
+  @PersistenceContext(name = "justonce/EntityManager")
+  private EntityManager entityManager;
+
+  /** Whether the unit has any of them. */
+  public boolean areInUse() {
+    return missing().size() < ALL.size();
+  }
+
+  /** The class names of those that the unit lacks. */
+  public List<String> missing() {
+    List<Class<?>> known =
+        entityManager.getMetamodel().getEntities().stream()
+            .<Class<?>>map(entity -> entity.getJavaType())
+            .toList();
+    return ALL.stream().filter(entity -> !known.contains(entity)).map(Class::getName).toList();
+  }
+}
