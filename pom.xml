@@ -30,14 +30,21 @@
     <slf4j.version>2.0.20</slf4j.version>
     <!-- in the archive -->
     <flyway.version>12.11.0</flyway.version>
+    <!-- in the archive, and what the library needs -->
+    <caffeine.version>3.3.1</caffeine.version>
+    <uuid-generator.version>5.2.0</uuid-generator.version>
+    <metrics-api.version>5.1.1</metrics-api.version>
     <!-- tests -->
     <selenium.version>4.52.0</selenium.version>
 
     <!-- files that stood before Error Prone came, and are not clean yet -->
-    <error-prone.exempt>.*/(AnsweredKeys|ApiKeyProblem|ApiOutcome|ArchitectureTest|BrokerConsole|CallContext|CallerTenant|CampaignBooks|CampaignSchedule|Chart|ClaimCosts|Client|CommandConstraints|CommonProblem|ConcurrentOrdersIT|ConsoleIT|DocumentationIT|FailuresResource|FormRequest|Http2Wire|HttpAnswer|IdempotencyProblem|IdempotencyRecord|IdempotencyStoreContract|IdempotentReceiver|InboxContract|KnownVulnerabilitiesIT|Log|LogLines|LostNodesIT|MessagesIT|MessagingProblem|Metrics|OpenApiProblems|OrderProblem|OrderTest|OrderTraffic|OrdersIT|OutboxEvent|PaymentRequest|PeriodicWork|PgBench|PostgresErrorContext|ProtectedOperation|Protection|ProviderProblem|PurgeWatch|RecentAnswersTest|RecentFigures|RecordProblem|RelayTest|Release|RequestBodiesIT|RequestDocument|RequestHeadersFuzz|RotateApiKey|Rounds|SchemaMigrationContract|SdkDocumentationTest|SdkSchemaContract|SenderTest|ServerConfigurationTest|ServerJvm|SettingsCheck|Slice|StandingRecord|StoredAnswer|StoredHeadersTest|TestBed|ThrowableMapperTest|Ticket|TraceContext|WaitingIT|WebhookProblem|WebhookVerifier).java</error-prone.exempt>
+    <error-prone.exempt>.*/(AnsweredKeys|ApiKeyProblem|ApiOutcome|ArchitectureTest|BrokerConsole|CallContext|CallerTenant|CampaignBooks|CampaignSchedule|Chart|ClaimCosts|Client|CommandConstraints|CommonProblem|ConcurrentOrdersIT|ConsoleIT|DocumentationIT|FailureAnswerTest|FailuresResource|FormRequest|Http2Wire|HttpAnswer|IdempotencyProblem|IdempotencyRecord|IdempotencyStoreContract|IdempotentReceiver|InboxContract|KnownVulnerabilitiesIT|Log|LogLines|LostNodesIT|MessagesIT|MessagingProblem|Metrics|OpenApiProblems|OrderProblem|OrderTest|OrderTraffic|OrdersIT|OutboxEvent|PaymentRequest|PeriodicWork|PgBench|PostgresErrorContext|ProtectedOperation|Protection|ProviderProblem|PurgeWatch|RecentAnswersTest|RecentFigures|RecordProblem|RelayTest|Release|RequestBodiesIT|RequestDocument|RequestHeadersFuzz|RotateApiKey|Rounds|SchemaMigrationContract|SdkDocumentationTest|SdkSchemaContract|SenderTest|ServerConfigurationTest|ServerJvm|SettingsCheck|Slice|StandingRecord|StoredAnswer|StoredHeadersTest|TestBed|Ticket|TraceContext|WaitingIT|WebhookProblem|WebhookVerifier).java</error-prone.exempt>
 
     <!-- whether target/justonce-server.jar is left out -->
     <server.skip>true</server.skip>
+
+    <!-- when the tests' servers and tools are fetched -->
+    <test-tools.phase>pre-integration-test</test-tools.phase>
 
     <!-- whether these are not fetched for tests -->
     <wildfly.skip>true</wildfly.skip>
@@ -136,8 +143,8 @@
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-derby</artifactId><version>${flyway.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version><scope>runtime</scope></dependency>
-    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
-    <dependency><groupId>com.fasterxml.uuid</groupId><artifactId>java-uuid-generator</artifactId><version>5.2.0</version></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
+    <dependency><groupId>com.fasterxml.uuid</groupId><artifactId>java-uuid-generator</artifactId><version>${uuid-generator.version}</version></dependency>
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>0.20.2</version></dependency>
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><version>0.20.2</version></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><version>1.14.1</version></dependency>
@@ -155,7 +162,7 @@
     <dependency>
       <groupId>org.eclipse.microprofile.metrics</groupId>
       <artifactId>microprofile-metrics-api</artifactId>
-      <version>5.1.1</version>
+      <version>${metrics-api.version}</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -267,6 +274,7 @@
         <directory>sql</directory>
         <targetPath>sql</targetPath>
         <excludes>
+          <exclude>library/**</exclude>
           <exclude>sdk/**</exclude>
         </excludes>
       </resource>
@@ -377,7 +385,7 @@
           <failOnMissingWebXml>true</failOnMissingWebXml>
           <!-- what an earlier build left and this one lacks is no part of the archive -->
           <outdatedCheckPath>/</outdatedCheckPath>
-          <packagingExcludes>WEB-INF/classes/org/justonce/launcher/**</packagingExcludes>
+          <packagingExcludes>WEB-INF/classes/org/justonce/launcher/**,WEB-INF/classes/org/justonce/library/**,WEB-INF/classes/org/justonce/client/**</packagingExcludes>
         </configuration>
       </plugin>
       <plugin>
@@ -478,7 +486,7 @@
           <!-- the server that the tests copy, start, stop and kill -->
           <execution>
             <id>test-server</id>
-            <phase>pre-integration-test</phase>
+            <phase>${test-tools.phase}</phase>
             <goals>
               <goal>create</goal>
             </goals>
@@ -492,6 +500,31 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
+          <!-- the jars for other applications -->
+          <execution>
+            <id>libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="src/library/build.xml" target="jars"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>library-documents</id>
+            <phase>install</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="src/library/build.xml" target="documents" inheritRefs="true"/>
+              </target>
+            </configuration>
+          </execution>
           <!-- what sets other servers up, with the libraries that they lack -->
           <execution>
             <id>other-servers</id>
@@ -549,7 +582,7 @@
           <!-- for tests: a stand-alone broker as operators install it, without its web console, and the compiler of TypeScript clients -->
           <execution>
             <id>unpacked-tools</id>
-            <phase>pre-integration-test</phase>
+            <phase>${test-tools.phase}</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
@@ -576,7 +609,7 @@
           <!-- for tests: the other servers, and the other broker -->
           <execution>
             <id>wildfly</id>
-            <phase>pre-integration-test</phase>
+            <phase>${test-tools.phase}</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
@@ -588,7 +621,7 @@
           </execution>
           <execution>
             <id>payara</id>
-            <phase>pre-integration-test</phase>
+            <phase>${test-tools.phase}</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
@@ -600,7 +633,7 @@
           </execution>
           <execution>
             <id>activemq</id>
-            <phase>pre-integration-test</phase>
+            <phase>${test-tools.phase}</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
@@ -613,7 +646,7 @@
           <!-- makes clients from the OpenAPI document; in a process of its own, since its libraries are older than the tests' -->
           <execution>
             <id>client-generator</id>
-            <phase>pre-integration-test</phase>
+            <phase>${test-tools.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -668,6 +701,34 @@
       <plugin>
         <artifactId>maven-install-plugin</artifactId>
         <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>justonce-layers</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/justonce-layers.jar</file>
+              <pomFile>${project.build.directory}/justonce-layers.pom</pomFile>
+              <sources>${project.build.directory}/justonce-layers-sources.jar</sources>
+              <javadoc>${project.build.directory}/justonce-layers-javadoc.jar</javadoc>
+            </configuration>
+          </execution>
+          <execution>
+            <id>justonce-client</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/justonce-client.jar</file>
+              <pomFile>${project.build.directory}/justonce-client.pom</pomFile>
+              <sources>${project.build.directory}/justonce-client-sources.jar</sources>
+              <javadoc>${project.build.directory}/justonce-client-javadoc.jar</javadoc>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-deploy-plugin</artifactId>
@@ -751,7 +812,7 @@
         <unit.excluded.groups>database</unit.excluded.groups>
       </properties>
     </profile>
-    <!-- -DskipTests compiles none either -->
+    <!-- -DskipTests compiles none either, and fetches no server for them -->
     <profile>
       <id>no-tests</id>
       <activation>
@@ -762,6 +823,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <test-tools.phase>none</test-tools.phase>
       </properties>
     </profile>
     <!-- long forms of some tests; their sizes stand in src/test/long and are options of the command, too -->

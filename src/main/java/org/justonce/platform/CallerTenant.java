@@ -46,6 +46,23 @@ public final class CallerTenant {
   }
 
   /**
+   * Gives a tenant to a caller of whom neither the application nor the server has said anything.
+   *
+   * @param principal of the caller, as another layer knows it; null for none, and all such callers
+   *     share one tenant
+   */
+  public static void setIfUnknown(HttpServletRequest request, Principal principal) {
+    if (request.getAttribute(ATTRIBUTE) == null && !isNamed(request.getUserPrincipal())) {
+      set(request, scopeOf(isNamed(principal) ? principal.getName() : ""));
+    }
+  }
+
+  /** Whether it stands for somebody. */
+  public static boolean isNamed(Principal caller) {
+    return caller != null && caller.getName() != null && !caller.getName().isBlank();
+  }
+
+  /**
    * The tenant, 1 to 64 characters: what was set, else one that stands for the caller's principal
    * alone.
    *
@@ -71,7 +88,7 @@ public final class CallerTenant {
       return tenant;
     }
     Principal caller = request.getUserPrincipal();
-    if (caller == null || caller.getName() == null || caller.getName().isBlank()) {
+    if (!isNamed(caller)) {
       throw noTenant();
     }
     return scopeOf(caller.getName());

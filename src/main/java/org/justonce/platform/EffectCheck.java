@@ -60,7 +60,7 @@ public class EffectCheck {
   }
 
   /** Notes that the request has reached its operation. What fails before has no effect. */
-  void operationBegins(HttpServletRequest request) {
+  public void operationBegins(HttpServletRequest request) {
     if (NOT_IDEMPOTENT.contains(request.getMethod())) {
       request.setAttribute(OPERATION, commits.begin());
     }

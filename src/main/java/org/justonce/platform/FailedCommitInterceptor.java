@@ -1,6 +1,8 @@
 package org.justonce.platform;
 
 import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
 @EndsTransactions
 @Priority(Interceptor.Priority.PLATFORM_BEFORE)
 class FailedCommitInterceptor {
+  @Inject private Instance<Guest> guest;
+
   @AroundInvoke
   Object unchecked(InvocationContext call) throws Exception {
     try {
@@ -27,11 +31,17 @@ class FailedCommitInterceptor {
         | HeuristicMixedException
         | HeuristicRollbackException
         | SystemException e) {
-      if (Stream.of(call.getMethod().getExceptionTypes())
-          .anyMatch(declared -> declared.isInstance(e))) {
+      if (isOfTheHost(call)
+          || Stream.of(call.getMethod().getExceptionTypes())
+              .anyMatch(declared -> declared.isInstance(e))) {
         throw e;
       }
       throw new TransactionalException("The commit failed", e);
     }
+  }
+
+  private boolean isOfTheHost(InvocationContext call) {
+    return guest.isResolvable()
+        && !call.getMethod().getDeclaringClass().getName().startsWith("org.justonce.");
   }
 }

@@ -37,6 +37,11 @@ public final class BuildOutput {
     return existing(FOLDER.resolve("justonce-sdk.jar"));
   }
 
+  /** A file of the libraries with coordinates of their own, as {@code justonce-layers.pom}. */
+  static Path ofLibraries(String name) {
+    return existing(FOLDER.resolve(name));
+  }
+
   /** What sets other servers up. */
   static Path servers() {
     return serverJar().resolveSibling("servers");
@@ -84,7 +89,8 @@ public final class BuildOutput {
   private static Path existing(Path path) {
     if (!Files.exists(path)) {
       throw new IllegalStateException(
-          path + " is missing: run ./mvnw verify -DskipTests in the project's folder first");
+          path
+              + " is missing: run ./mvnw pre-integration-test -Dunit.skip in the project's folder first");
     }
     return path;
   }

@@ -7,15 +7,15 @@ import jakarta.transaction.TransactionalException;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
-class ThrowableMapperTest {
+class FailureAnswerTest {
 
   private static final Throwable ROLLED_BACK = new RollbackException("timed out after 30 seconds");
 
   @Test
   void aTransactionThatTheContainerHasEndedMayBeTriedAgain() {
-    assertThat(ThrowableMapper.wasEndedByTheContainer(ROLLED_BACK)).isTrue();
+    assertThat(FailureAnswer.wasEndedByTheContainer(ROLLED_BACK)).isTrue();
     assertThat(
-            ThrowableMapper.wasEndedByTheContainer(
+            FailureAnswer.wasEndedByTheContainer(
                 new TransactionalException("commit failed", ROLLED_BACK)))
         .isTrue();
   }
@@ -24,8 +24,7 @@ class ThrowableMapperTest {
   void oneThatAStatementHasEndedIsADefect() {
     Throwable refused = new RollbackException("commit failed");
     refused.initCause(new SQLException("a constraint", "23514"));
-    assertThat(ThrowableMapper.wasEndedByTheContainer(refused)).isFalse();
-    assertThat(ThrowableMapper.wasEndedByTheContainer(new IllegalStateException("a bug")))
-        .isFalse();
+    assertThat(FailureAnswer.wasEndedByTheContainer(refused)).isFalse();
+    assertThat(FailureAnswer.wasEndedByTheContainer(new IllegalStateException("a bug"))).isFalse();
   }
 }

@@ -1,0 +1,62 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Packs justonce-layers and justonce-client from the classes of the one Maven project. pom.xml calls it. -->
+<project name="libraries">
+
+  <!-- of classes and of sources; without the mapper for all exceptions, which would answer for unprotected operations too -->
+  <patternset id="layers" includes="org/justonce/idempotency/**,org/justonce/library/**,org/justonce/messaging/**,org/justonce/platform/**"
+              excludes="org/justonce/platform/ThrowableMapper.*"/>
+  <patternset id="client" includes="org/justonce/client/**"/>
+
+  <macrodef name="library">
+    <attribute name="name"/>
+    <element name="more" implicit="true" optional="true"/>
+    <sequential>
+      <copy file="src/library/justonce-@{name}.pom" todir="${project.build.directory}" overwrite="true">
+        <filterchain><expandproperties/></filterchain>
+      </copy>
+      <delete file="${project.build.directory}/justonce-@{name}.jar" quiet="true"/>
+      <jar destfile="${project.build.directory}/justonce-@{name}.jar" modificationtime="${project.build.outputTimestamp}">
+        <manifest>
+          <attribute name="Automatic-Module-Name" value="org.justonce.@{name}"/>
+          <attribute name="Implementation-Version" value="${project.version}"/>
+        </manifest>
+        <metainf file="LICENSE"/>
+        <fileset dir="${project.build.outputDirectory}"><patternset refid="@{name}"/></fileset>
+        <more/>
+      </jar>
+    </sequential>
+  </macrodef>
+
+  <macrodef name="documents">
+    <attribute name="name"/>
+    <sequential>
+      <delete dir="${project.build.directory}/javadoc/@{name}" quiet="true"/>
+      <delete quiet="true"><fileset dir="${project.build.directory}" includes="justonce-@{name}-*.jar"/></delete>
+      <jar destfile="${project.build.directory}/justonce-@{name}-sources.jar" modificationtime="${project.build.outputTimestamp}">
+        <fileset dir="src/main/java"><patternset refid="@{name}"/></fileset>
+      </jar>
+      <javadoc destdir="${project.build.directory}/javadoc/@{name}" classpathref="maven.compile.classpath" windowtitle="justonce-@{name} ${project.version}"
+               encoding="UTF-8" docencoding="UTF-8" useexternalfile="true" failonerror="true">
+        <arg line="-quiet -notimestamp -Xdoclint:none -J-XX:TieredStopAtLevel=1"/>
+        <fileset dir="src/main/java"><patternset refid="@{name}"/></fileset>
+      </javadoc>
+      <jar destfile="${project.build.directory}/justonce-@{name}-javadoc.jar" basedir="${project.build.directory}/javadoc/@{name}"
+           modificationtime="${project.build.outputTimestamp}"/>
+    </sequential>
+  </macrodef>
+
+  <target name="jars">
+    <library name="layers">
+      <fileset dir="${project.build.outputDirectory}" includes="META-INF/justonce/**"/>
+      <fileset dir="src/library/layers"/>
+      <zipfileset dir="sql/library" prefix="META-INF/justonce"/>
+    </library>
+    <library name="client"/>
+  </target>
+
+  <!-- only for `install`: javadoc takes some seconds -->
+  <target name="documents">
+    <documents name="layers"/>
+    <documents name="client"/>
+  </target>
+</project>

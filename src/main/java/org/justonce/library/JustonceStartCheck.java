@@ -1,0 +1,87 @@
+package org.justonce.library;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.messaging.MessageEntities;
+import org.justonce.platform.Database;
+import org.justonce.platform.Guest;
+import org.justonce.platform.Log;
+import org.justonce.platform.StoreFailure;
+
+/**
+ * Keeps an application from starting that lacks tables or entities of the layers that it uses. One
+ * message names all that is missing, and what to do. A database that is down stops no start.
+ */
+@Singleton
+@Startup
+@DependsOn("PeriodicWork")
+@TransactionManagement(TransactionManagementType.BEAN)
+public class JustonceStartCheck {
+
+  private static final Log LOG = Log.of(JustonceStartCheck.class);
+
+  private static final List<String> OF_KEYS = List.of("idempotency_record", "fail_fast_switch");
+  private static final List<String> OF_MESSAGES = List.of("inbox", "message_failure", "outbox");
+
+  @Inject private Instance<Guest> guest;
+  @Inject private Instance<HostApplication> host;
+  @Inject private MessageEntities entities;
+  @Inject private Probes probes;
+  @Inject private Database database;
+
+  @Inject
+  @ConfigProperty(name = "justonce.db.start.check", defaultValue = "true")
+  private boolean wanted;
+
+  @Inject
+  @ConfigProperty(name = "justonce.outbox.topic")
+  private Optional<String> topic;
+
+  @PostConstruct
+  void check() {
+    if (wanted && guest.isResolvable()) {
+      findings()
+          .flatMap(StartReport::text)
+          .ifPresent(
+              text -> {
+                throw new IllegalStateException(text);
+              });
+    }
+  }
+
+  private Optional<StartReport> findings() {
+    try {
+      return Optional.of(look());
+    } catch (RuntimeException e) {
+      if (database.classify(e) == StoreFailure.OTHER) {
+        throw e;
+      }
+      LOG.warn("Cannot check the tables of Justonce: the database is unavailable", e);
+      return Optional.empty();
+    }
+  }
+
+  private StartReport look() {
+    List<String> users = new ArrayList<>(host.get().usersOfMessages());
+    topic.ifPresent(any -> users.add("justonce.outbox.topic"));
+    List<String> tables = new ArrayList<>(OF_KEYS);
+    if (!users.isEmpty() || entities.areInUse()) {
+      tables.addAll(OF_MESSAGES);
+    }
+    TableCheck check = new TableCheck(probes);
+    return new StartReport(
+        tables.stream().flatMap(table -> check.gaps(table).stream()).toList(),
+        tables.containsAll(OF_MESSAGES) ? entities.missing() : List.of(),
+        users);
+  }
+}

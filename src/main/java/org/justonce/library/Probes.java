@@ -1,0 +1,29 @@
+package org.justonce.library;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
+
+/**
+ * Asks the application's database.
+ *
+ * <p>Transaction: a new one for each question, since PostgreSQL ends one in which a query fails.
+ */
+@ApplicationScoped
+@Transactional(Transactional.TxType.REQUIRES_NEW)
+class Probes implements TableCheck.Questions {
+
+  @Inject private Database database;
+
+  @Override
+  public String kind() {
+    return database.kind();
+  }
+
+  @Override
+  public boolean hasRows(String query) {
+    return !database.read(new SqlQuery<>(query, row -> true)).isEmpty();
+  }
+}

@@ -1,0 +1,18 @@
+package org.justonce.library;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.ExceptionMapper;
+import jakarta.ws.rs.ext.Provider;
+import org.justonce.platform.ProblemException;
+
+/** Answers the library's own exception, and no other. */
+@Provider
+@ApplicationScoped
+public class ProblemMapper implements ExceptionMapper<ProblemException> {
+
+  @Override
+  public Response toResponse(ProblemException thrown) {
+    return thrown.problem().toResponse();
+  }
+}
