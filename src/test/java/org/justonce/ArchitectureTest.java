@@ -50,6 +50,7 @@ class ArchitectureTest {
           entry("gateway", Set.of("idempotency", "security", "platform")),
           entry("messaging", Set.of("platform")),
           entry("broker", Set.of("messaging", "platform")),
+          entry("library", Set.of("idempotency", "messaging", "platform")),
           entry("portability", Set.of("platform")),
           entry("spreadsheet", Set.of("platform")),
           entry("reply", Set.of("application", "messaging", "platform")),
