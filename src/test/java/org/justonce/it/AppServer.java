@@ -48,9 +48,9 @@ public final class AppServer implements AutoCloseable {
   private Process process;
   private long failuresBefore;
 
-  private AppServer(ServerSetup setup, ServerKind kind) {
+  private AppServer(ServerSetup setup, ServerHome folder) {
     this.setup = setup;
-    this.folder = kind.layDown(setup);
+    this.folder = folder;
     HttpClient.Builder client =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -71,7 +71,12 @@ public final class AppServer implements AutoCloseable {
 
   /** Starts a server and does not wait. */
   static AppServer launch(ServerSetup setup, ServerKind kind) {
-    AppServer server = new AppServer(setup, kind);
+    return launch(setup, kind.layDown(setup));
+  }
+
+  /** Starts a server in folders that are laid down already, and does not wait. */
+  static AppServer launch(ServerSetup setup, ServerHome home) {
+    AppServer server = new AppServer(setup, home);
     server.launch();
     return server;
   }
@@ -121,7 +126,8 @@ public final class AppServer implements AutoCloseable {
     return status(setup.application().guardedPath()) == 401;
   }
 
-  private void requireAlive() {
+  /** Throws if the process has ended, or an application has not started. */
+  void requireAlive() {
     if (!process.isAlive()) {
       throw new IllegalStateException("the server has ended: " + log());
     }
@@ -276,7 +282,7 @@ public final class AppServer implements AutoCloseable {
 
   /** Gives the running server one more application, under the name of its archive. */
   void deploy(Path war) {
-    ofLiberty().dropIn(war);
+    folder.dropIn(war);
   }
 
   /**

@@ -98,8 +98,8 @@ final class ServerFolder implements ServerHome {
         options.strip() + "\n" + String.join("\n", setup.jvm()) + "\n");
   }
 
-  /** Puts an application where a running server looks for new ones. */
-  void dropIn(Path war) {
+  @Override
+  public void dropIn(Path war) {
     try {
       Path applications = Files.createDirectories(config().resolve("dropins"));
       Path unfinished = Files.copy(war, root.resolve(war.getFileName()));

@@ -30,6 +30,11 @@ interface ServerHome {
     return true;
   }
 
+  /** Puts an application where the running server looks for new ones. */
+  default void dropIn(Path war) {
+    throw new UnsupportedOperationException("this server takes no application while it runs");
+  }
+
   /** The warnings and errors since its last start. */
   List<String> complaints() throws IOException;
 }

@@ -69,7 +69,7 @@ final class TicketsArchive {
     }
   }
 
-  private static File jarOf(Class<?> type) {
+  static File jarOf(Class<?> type) {
     try {
       return new File(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {

@@ -1,11 +1,13 @@
 package org.justonce.it;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.postgresql.Driver;
 
 /** A WildFly with a base folder of its own. */
 final class WildFlyHome implements ServerHome {
@@ -16,7 +18,25 @@ final class WildFlyHome implements ServerHome {
   private final List<String> command = new ArrayList<>();
 
   WildFlyHome(ServerSetup setup) throws IOException {
-    Path home = INSTALLATION.home();
+    this(setup, INSTALLATION.home(), "justonce.xml");
+  }
+
+  /** As it is shipped, on free ports, with the application's further files deployed beside it. */
+  static WildFlyHome asShipped(ServerSetup setup) throws IOException {
+    WildFlyHome home =
+        new WildFlyHome(setup, BuildOutput.distribution("wildfly"), "standalone.xml");
+    home.command.add("-Djboss.http.port=" + setup.httpPort());
+    home.command.add("-Djboss.https.port=" + Ports.free());
+    setup.settings().forEach((name, value) -> home.command.add("-D" + name + "=" + value));
+    Path deployments = home.root.resolve("deployments");
+    Files.copy(TicketsArchive.jarOf(Driver.class).toPath(), deployments.resolve("postgresql.jar"));
+    for (Path file : setup.application().configuration()) {
+      Files.copy(file, deployments.resolve(file.getFileName()));
+    }
+    return home;
+  }
+
+  private WildFlyHome(ServerSetup setup, Path home, String configuration) throws IOException {
     root = ServerFolder.ofTests().resolve(setup.name());
     ServerFolder.delete(root);
     ServerFolder.copy(home.resolve("standalone/configuration"), root.resolve("configuration"));
@@ -55,7 +75,7 @@ final class WildFlyHome implements ServerHome {
             "-Djboss.home.dir=" + home,
             "-Djboss.server.base.dir=" + root,
             "-Djboss.management.http.port=" + Ports.free(),
-            "--server-config=justonce.xml"));
+            "--server-config=" + configuration));
   }
 
   @Override
@@ -81,6 +101,16 @@ final class WildFlyHome implements ServerHome {
   @Override
   public String notStarted() {
     return "WFLYSRV0026";
+  }
+
+  @Override
+  public void dropIn(Path war) {
+    try {
+      Path unfinished = Files.copy(war, root.resolve(war.getFileName()));
+      Files.move(unfinished, root.resolve("deployments").resolve(war.getFileName()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

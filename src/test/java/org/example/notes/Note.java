@@ -1,0 +1,24 @@
+package org.example.notes;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import java.time.Instant;
+import java.util.UUID;
+
+/** What somebody has written down. */
+@Entity
+public class Note {
+
+  @Id String id;
+  String text;
+  Instant written;
+
+  /** For JPA. */
+  protected Note() {}
+
+  Note(String text) {
+    this.id = UUID.randomUUID().toString();
+    this.text = text;
+    this.written = Instant.now();
+  }
+}

@@ -1,0 +1,58 @@
+package org.example.notes;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
+import org.justonce.idempotency.Idempotent;
+
+/** Keeps notes. The first word of a text may make that fail, after the note was written. */
+@Path("notes")
+@RequestScoped
+@Consumes("application/json")
+public class NoteResource {
+
+  /** The body of a request. */
+  public static class Draft {
+    public String text;
+  }
+
+  @PersistenceContext private EntityManager entityManager;
+
+  @GET
+  public String hello() {
+    return "hello";
+  }
+
+  @POST
+  @Idempotent
+  @Transactional
+  public Response write(Draft draft) {
+    return keep(draft);
+  }
+
+  @POST
+  @Path("unprotected")
+  @Transactional
+  public Response writeUnprotected(Draft draft) {
+    return keep(draft);
+  }
+
+  private Response keep(Draft draft) {
+    Note note = new Note(draft.text);
+    entityManager.persist(note);
+    entityManager.flush();
+    return switch (draft.text.split(" ", 2)[0]) {
+      case "broken" -> throw new IllegalStateException("the pen is broken");
+      case "rude" -> throw new RudeNoteException();
+      case "lost" -> throw new NotFoundException();
+      default -> Response.status(201).type("text/plain").entity(note.id).build();
+    };
+  }
+}

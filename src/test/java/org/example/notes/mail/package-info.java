@@ -1,0 +1,2 @@
+/** What makes the application of notes a user of the message layer. */
+package org.example.notes.mail;

@@ -1,0 +1,20 @@
+package org.justonce.it;
+
+import java.io.IOException;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The library on an Open Liberty with few features. */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@OnLibertyOnly("it starts its own kind of server")
+class LibraryOnLibertyIT extends LibraryContract {
+
+  LibraryOnLibertyIT(TestBed bed) throws IOException {
+    super(bed, ServerKind.LIBERTY);
+  }
+
+  @Override
+  String refusalOfEmpty() {
+    return "CWWKZ0002E";
+  }
+}

@@ -1,0 +1,21 @@
+package org.justonce.it;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The library on a WildFly as it is shipped: with Hibernate, and without metrics. */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@Tag("proof")
+class LibraryOnWildFlyIT extends LibraryContract {
+
+  LibraryOnWildFlyIT(TestBed bed) throws IOException {
+    super(bed, ServerKind.WILDFLY);
+  }
+
+  @Override
+  String refusalOfEmpty() {
+    return "WFLYCTL0080";
+  }
+}
