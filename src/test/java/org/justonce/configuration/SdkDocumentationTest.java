@@ -11,20 +11,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The code that the page for users of the SDK shows is that of the application of the tests. */
+/** The code that the page for users of the SDK shows is that of the applications of the tests. */
 class SdkDocumentationTest {
 
   private static final Path PAGE = Path.of("src/docs/layers.md");
   private static final Pattern SNIPPET =
       Pattern.compile("```(?:java|xml)\n(.*?)```", Pattern.DOTALL);
 
+  private static final Pattern VERSION = Pattern.compile("<version>(.*?)</version>");
+
   private static final String DEPENDENCY = "<dependency>";
 
   @Test
   void everySnippetIsWhatTheApplicationOfTheTestsHas() throws IOException {
     String application =
-        text("src/test/java/org/example/tickets") + text("src/test/resources/tickets");
+        text("src/test/java/org/example")
+            + text("src/test/resources/tickets")
+            + text("src/test/resources/notes");
     List<String> snippets = snippets();
     assertThat(snippets).hasSizeGreaterThan(5);
     assertThat(snippets)
@@ -32,17 +38,20 @@ class SdkDocumentationTest {
         .allSatisfy(snippet -> assertThat(application).contains(oneLine(snippet)));
   }
 
-  @Test
-  void theDependencyIsWhatTheBuildMakes() throws IOException {
-    String build = Files.readString(Path.of("pom.xml"));
+  @ParameterizedTest
+  @ValueSource(strings = {"justonce-layers", "justonce-client"})
+  void theDependencyIsWhatTheBuildMakes(String artifact) throws IOException {
+    String version =
+        VERSION.matcher(read(Path.of("pom.xml"))).results().findFirst().orElseThrow().group(1);
+    String pom =
+        oneLine(read(Path.of("src/library", artifact + ".pom")))
+            .replace("${project.version}", version);
     assertThat(snippets())
-        .filteredOn(snippet -> snippet.startsWith(DEPENDENCY))
+        .filteredOn(snippet -> snippet.startsWith(DEPENDENCY) && snippet.contains(artifact))
         .singleElement()
         .satisfies(
             dependency ->
-                assertThat(dependency.split("\\s*<exclusions>")[0].lines().skip(1))
-                    .hasSize(4)
-                    .allMatch(line -> build.contains(line.strip())));
+                assertThat(pom).contains(oneLine(dependency.replaceAll("</?dependency>", ""))));
   }
 
   private static List<String> snippets() throws IOException {
