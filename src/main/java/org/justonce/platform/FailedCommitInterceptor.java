@@ -11,6 +11,7 @@ import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionalException;
+import java.io.Serializable;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +21,9 @@ import java.util.stream.Stream;
 @Interceptor
 @EndsTransactions
 @Priority(Interceptor.Priority.PLATFORM_BEFORE)
-class FailedCommitInterceptor {
+class FailedCommitInterceptor implements Serializable {
+
+  private static final long serialVersionUID = 1L;
   @Inject private Instance<Guest> guest;
 
   @AroundInvoke

@@ -1,6 +1,7 @@
 package org.example.notes;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
@@ -24,10 +25,11 @@ public class NoteResource {
   }
 
   @PersistenceContext private EntityManager entityManager;
+  @Inject private Pad pad;
 
   @GET
   public String hello() {
-    return "hello";
+    return pad.greeting();
   }
 
   @POST

@@ -1,0 +1,17 @@
+package org.example.notes;
+
+import jakarta.enterprise.context.SessionScoped;
+import jakarta.transaction.Transactional;
+import java.io.Serializable;
+
+/** Lives in a session: a server deploys it only if all its interceptors can be serialized too. */
+@SessionScoped
+@Transactional
+public class Pad implements Serializable {
+
+  private static final long serialVersionUID = 1L;
+
+  public String greeting() {
+    return "hello";
+  }
+}
