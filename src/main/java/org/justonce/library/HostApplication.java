@@ -11,9 +11,11 @@ import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.ws.rs.HttpMethod;
+import jakarta.ws.rs.core.Application;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.justonce.idempotency.Idempotent;
@@ -28,6 +30,7 @@ public class HostApplication implements Extension {
   private static final String MESSAGING = "org.justonce.messaging.";
 
   private final Set<String> usersOfMessages = new ConcurrentSkipListSet<>();
+  private final Set<Class<?>> applications = ConcurrentHashMap.newKeySet();
 
   <T> void catchFailures(
       @Observes @WithAnnotations(Idempotent.class) ProcessAnnotatedType<T> event) {
@@ -55,6 +58,10 @@ public class HostApplication implements Extension {
             .anyMatch(verb -> verb.annotationType().isAnnotationPresent(HttpMethod.class));
   }
 
+  void noteApplication(@Observes ProcessAnnotatedType<? extends Application> event) {
+    applications.add(event.getAnnotatedType().getJavaClass());
+  }
+
   void noteUseOfMessages(@Observes ProcessInjectionPoint<?, ?> event) {
     InjectionPoint point = event.getInjectionPoint();
     if (point.getMember() != null && point.getType().getTypeName().contains(MESSAGING)) {
@@ -67,6 +74,11 @@ public class HostApplication implements Extension {
 
   void announce(@Observes AfterBeanDiscovery event) {
     event.addBean().types(Guest.class).createWith(context -> new Guest() {});
+  }
+
+  /** The roots of its REST resources. */
+  public Set<Class<?>> applications() {
+    return applications;
   }
 
   /** The names of the application's classes that have a part of the message layer injected. */

@@ -19,8 +19,9 @@ import org.justonce.platform.Log;
 import org.justonce.platform.StoreFailure;
 
 /**
- * Keeps an application from starting that lacks tables or entities of the layers that it uses. One
- * message names all that is missing, and what to do. A database that is down stops no start.
+ * Keeps an application from starting that lacks tables, entities or providers of the layers that it
+ * uses. One message names all that is missing, and what to do. A database that is down stops no
+ * start.
  */
 @Singleton
 @Startup
@@ -29,6 +30,8 @@ import org.justonce.platform.StoreFailure;
 public class JustonceStartCheck {
 
   private static final Log LOG = Log.of(JustonceStartCheck.class);
+
+  static final String SETTING = "justonce.db.start.check";
 
   private static final List<String> OF_KEYS = List.of("idempotency_record", "fail_fast_switch");
   private static final List<String> OF_MESSAGES = List.of("inbox", "message_failure", "outbox");
@@ -40,7 +43,7 @@ public class JustonceStartCheck {
   @Inject private Database database;
 
   @Inject
-  @ConfigProperty(name = "justonce.db.start.check", defaultValue = "true")
+  @ConfigProperty(name = SETTING, defaultValue = "true")
   private boolean wanted;
 
   @Inject
@@ -50,16 +53,14 @@ public class JustonceStartCheck {
   @PostConstruct
   void check() {
     if (wanted && guest.isResolvable()) {
-      findings()
-          .flatMap(StartReport::text)
-          .ifPresent(
-              text -> {
-                throw new IllegalStateException(text);
-              });
+      findings().ifPresent(StartReport::requireNothingMissing);
     }
   }
 
   private Optional<StartReport> findings() {
+    if (!database.hasUnit()) {
+      throw new IllegalStateException(StartReport.NO_UNIT);
+    }
     try {
       return Optional.of(look());
     } catch (RuntimeException e) {
@@ -82,6 +83,7 @@ public class JustonceStartCheck {
     return new StartReport(
         tables.stream().flatMap(table -> check.gaps(table).stream()).toList(),
         tables.containsAll(OF_MESSAGES) ? entities.missing() : List.of(),
-        users);
+        users,
+        ListedClasses.missingIn(host.get().applications()));
   }
 }

@@ -1,27 +1,48 @@
 package org.justonce.library;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What an application lacks.
  *
  * @param missingEntities class names
  * @param usersOfMessages classes and settings for which it needs the message layer
+ * @param missingProviders class names
  */
 record StartReport(
-    List<TableCheck.Gap> gaps, List<String> missingEntities, List<String> usersOfMessages) {
+    List<TableCheck.Gap> gaps,
+    List<String> missingEntities,
+    List<String> usersOfMessages,
+    List<String> missingProviders) {
+
+  /** Without a unit nothing else can be checked. */
+  static final String NO_UNIT =
+      "Justonce cannot start. It has no persistence unit. Add META-INF/persistence.xml with one"
+          + " JTA unit, and check that the server has its data source. If you have several units,"
+          + " name one in web.xml by the persistence-context-ref justonce/EntityManager.";
 
   private static final String MAPPING =
       "<mapping-file>META-INF/justonce/messages.xml</mapping-file>";
 
-  /** For the developer; empty when nothing is missing. The SQL stands last, ready to be copied. */
-  Optional<String> text() {
-    if (gaps.isEmpty() && missingEntities.isEmpty()) {
-      return Optional.empty();
+  /**
+   * Passes when nothing is missing.
+   *
+   * @throws IllegalStateException with all of it for the developer; the SQL stands last
+   */
+  void requireNothingMissing() {
+    if (!gaps.isEmpty() || !missingEntities.isEmpty() || !missingProviders.isEmpty()) {
+      throw new IllegalStateException(text());
     }
+  }
+
+  private String text() {
     StringBuilder text = new StringBuilder("Justonce cannot start.\n");
     gaps.forEach(gap -> text.append("- ").append(gap.what()).append('\n'));
+    if (!missingProviders.isEmpty()) {
+      text.append("- An Application lists a protected resource in getClasses(). Add these too: ")
+          .append(String.join(", ", missingProviders))
+          .append('\n');
+    }
     if (!missingEntities.isEmpty()) {
       text.append("- The persistence unit lacks the entities ")
           .append(String.join(", ", missingEntities))
@@ -39,6 +60,6 @@ record StartReport(
               + "Otherwise run this in the database of the persistence unit:\n");
       gaps.forEach(gap -> gap.remedy().forEach(sql -> text.append(sql).append(";\n")));
     }
-    return Optional.of(text.toString());
+    return text.toString();
   }
 }

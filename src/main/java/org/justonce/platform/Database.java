@@ -158,6 +158,11 @@ public class Database {
     return read(new SqlQuery<>(query.sql() + dialect().locking(), query.reader()), values);
   }
 
+  /** Whether the server has given it a persistence unit; Open Liberty starts without one. */
+  public boolean hasUnit() {
+    return entityManager != null;
+  }
+
   /** {@code postgresql} or {@code derby}. Transaction: mandatory. */
   public String kind() {
     return dialect() instanceof DerbyDialect ? "derby" : "postgresql";

@@ -19,8 +19,8 @@ import org.justonce.client.Outcome;
 
 /**
  * The library as somebody else uses it, on a server that has a data source and is not prepared
- * otherwise. Of three applications, {@code notes} has the tables of keys only, {@code mail} uses
- * messages too, and {@code empty} lacks everything.
+ * otherwise. The application {@code notes} has the tables of keys only, {@code mail} uses messages
+ * too, and {@code empty} lacks everything.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class LibraryContract {
@@ -224,7 +224,7 @@ abstract class LibraryContract {
   void tablesOfMessagesArePurgedWhereTheyAreUsedAndNotMissedElsewhere() {
     mail.run("INSERT INTO inbox VALUES ('old', 'old', '', now() - interval '1 year')");
     await().until(() -> mail.count("SELECT COUNT(*) FROM inbox WHERE consumer = 'old'") == 0);
-    assertThat(server.log()).doesNotContain("failed; retrying");
+    assertThat(server.log()).doesNotContain("old messages failed", "failed messages failed");
   }
 
   @Test
@@ -242,10 +242,27 @@ abstract class LibraryContract {
             "lacks the entities org.justonce.messaging.InboxEntry",
             "<mapping-file>META-INF/justonce/messages.xml</mapping-file>",
             "used by " + MailResource.class.getName());
-    await().until(() -> server.log().contains(refusalOfEmpty()));
+    await().until(() -> server.log().contains(refusalOf("empty")));
     assertThat(server.status("/empty/api/notes")).isNotEqualTo(200);
   }
 
-  /** What the server logs when the application {@code empty} has not started. */
-  abstract String refusalOfEmpty();
+  @Test
+  void anApplicationThatListsItsClassesWithoutOursDoesNotRunUnprotected() throws IOException {
+    server.deploy(NotesArchive.forgetful(kind));
+    await().atMost(AppServer.START).until(() -> server.log().contains(refusalOf("forgetful")));
+    assertThat(server.log()).contains("Add these too: org.justonce.idempotency.IdempotencyFilter");
+    assertThat(server.status("/forgetful/listed/notes")).isNotEqualTo(200);
+  }
+
+  @Test
+  void anApplicationWithoutAPersistenceUnitIsToldSo() throws IOException {
+    server.deploy(NotesArchive.withoutUnit(kind));
+    await().atMost(AppServer.START).until(() -> server.log().contains(lackOfAUnit()));
+  }
+
+  /** What the log says of an application without a persistence unit. */
+  abstract String lackOfAUnit();
+
+  /** What the server logs when the application has not started. */
+  abstract String refusalOf(String application);
 }

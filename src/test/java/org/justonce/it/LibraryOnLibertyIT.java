@@ -14,7 +14,12 @@ class LibraryOnLibertyIT extends LibraryContract {
   }
 
   @Override
-  String refusalOfEmpty() {
-    return "CWWKZ0002E";
+  String lackOfAUnit() {
+    return "Justonce cannot start. It has no persistence unit.";
+  }
+
+  @Override
+  String refusalOf(String application) {
+    return "CWWKZ0002E: An exception occurred while starting the application " + application;
   }
 }

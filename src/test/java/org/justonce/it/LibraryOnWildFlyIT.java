@@ -14,8 +14,14 @@ class LibraryOnWildFlyIT extends LibraryContract {
     super(bed, ServerKind.WILDFLY);
   }
 
+  /** WildFly refuses it before the library can. */
   @Override
-  String refusalOfEmpty() {
-    return "WFLYCTL0080";
+  String lackOfAUnit() {
+    return "find a persistence unit";
+  }
+
+  @Override
+  String refusalOf(String application) {
+    return "(\"deployment\" => \"" + application + ".war\")";
   }
 }

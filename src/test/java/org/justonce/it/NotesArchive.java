@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.ZipFile;
 import org.example.notes.NotesApplication;
+import org.example.notes.listing.ForgetfulApplication;
+import org.jboss.shrinkwrap.api.Filters;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
@@ -35,6 +37,22 @@ final class NotesArchive {
     }
   }
 
+  /** Writes an archive that has the library and no persistence unit. */
+  static Path withoutUnit(ServerKind server) throws IOException {
+    return export(withLibrary().addClass(NotesApplication.class), server, "unitless");
+  }
+
+  /** Writes an archive on the tables of {@code notes}, whose application lists its classes. */
+  static Path forgetful(ServerKind server) throws IOException {
+    WebArchive archive =
+        withLibrary()
+            .addPackages(
+                false, Filters.exclude(NotesApplication.class), NotesApplication.class.getPackage())
+            .addClass(ForgetfulApplication.class)
+            .addAsResource(SOURCE.resolve("persistence.xml").toFile(), "META-INF/persistence.xml");
+    return export(archive, server, "forgetful");
+  }
+
   /**
    * Writes an archive.
    *
@@ -43,19 +61,28 @@ final class NotesArchive {
    */
   static Path write(ServerKind server, String name, String unit, Class<?>... more)
       throws IOException {
+    String persistence =
+        Files.readString(SOURCE.resolve(unit)).replace("jdbc/notes", "jdbc/" + name);
+    WebArchive archive =
+        withLibrary()
+            .addPackage(NotesApplication.class.getPackage())
+            .addClasses(more)
+            .addAsResource(new StringAsset(persistence), "META-INF/persistence.xml");
+    return export(archive, server, name);
+  }
+
+  private static WebArchive withLibrary() {
+    return ShrinkWrap.create(WebArchive.class)
+        .addAsLibraries(library())
+        .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new));
+  }
+
+  private static Path export(WebArchive archive, ServerKind server, String name)
+      throws IOException {
     Path war =
         Files.createDirectories(ServerFolder.ofTests().resolve("notes-for-" + server))
             .resolve(name + ".war");
-    String persistence =
-        Files.readString(SOURCE.resolve(unit)).replace("jdbc/notes", "jdbc/" + name);
-    ShrinkWrap.create(WebArchive.class)
-        .addPackage(NotesApplication.class.getPackage())
-        .addClasses(more)
-        .addAsResource(new StringAsset(persistence), "META-INF/persistence.xml")
-        .addAsLibraries(library())
-        .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new))
-        .as(ZipExporter.class)
-        .exportTo(war.toFile(), true);
+    archive.as(ZipExporter.class).exportTo(war.toFile(), true);
     return war;
   }
 }

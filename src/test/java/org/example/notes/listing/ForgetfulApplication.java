@@ -1,0 +1,17 @@
+package org.example.notes.listing;
+
+import jakarta.ws.rs.ApplicationPath;
+import jakarta.ws.rs.core.Application;
+import java.util.Set;
+import org.example.notes.NoteResource;
+import org.justonce.idempotency.AnswerRecorder;
+
+/** Lists a protected resource, and only one of the library's providers. */
+@ApplicationPath("listed")
+public class ForgetfulApplication extends Application {
+
+  @Override
+  public Set<Class<?>> getClasses() {
+    return Set.of(NoteResource.class, AnswerRecorder.class);
+  }
+}

@@ -1,0 +1,57 @@
+package org.justonce.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import jakarta.ws.rs.core.Application;
+import jakarta.ws.rs.ext.Provider;
+import java.util.Set;
+import org.example.notes.NotesApplication;
+import org.example.notes.listing.ForgetfulApplication;
+import org.example.notes.mail.MailResource;
+import org.junit.jupiter.api.Test;
+import org.justonce.idempotency.AnswerRecorder;
+import org.justonce.platform.ThrowableMapper;
+
+class ListedClassesTest {
+
+  /** Its provider is annotated like a protected resource, and is none. */
+  public static class Unprotected extends Application {
+    @Override
+    public Set<Class<?>> getClasses() {
+      return Set.of(MailResource.class, AnswerRecorder.class);
+    }
+  }
+
+  @Test
+  void aListWithAProtectedResourceLacksTheProvidersThatItDoesNotName() {
+    assertThat(ListedClasses.missingIn(Set.of(ForgetfulApplication.class)))
+        .hasSize(ListedClasses.PROVIDERS.size() - 1)
+        .doesNotContain(AnswerRecorder.class.getName());
+  }
+
+  @Test
+  void anApplicationWithoutAListOrWithoutProtectedResourcesLacksNone() {
+    assertThat(ListedClasses.missingIn(Set.of(NotesApplication.class))).isEmpty();
+    assertThat(ListedClasses.missingIn(Set.of(Unprotected.class))).isEmpty();
+  }
+
+  @Test
+  void itKnowsEachProviderOfTheLibrary() {
+    assertThat(
+            new ClassFileImporter()
+                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                    .importPackages(
+                        "org.justonce.idempotency",
+                        "org.justonce.library",
+                        "org.justonce.messaging",
+                        "org.justonce.platform")
+                    .stream()
+                    .filter(type -> type.isAnnotatedWith(Provider.class))
+                    .filter(type -> !type.isEquivalentTo(ThrowableMapper.class))
+                    .map(JavaClass::getName))
+        .containsExactlyInAnyOrderElementsOf(ListedClasses.PROVIDERS);
+  }
+}
