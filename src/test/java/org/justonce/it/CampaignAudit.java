@@ -48,6 +48,12 @@ final class CampaignAudit {
         "each answer has its record",
         books.decided.size(),
         List.copyOf(books.answersWithoutRecord));
+    check(
+        "what the client calls not done has no record",
+        books.dropped.size(),
+        rows.run("SELECT idempotency_key FROM idempotency_record").stream()
+            .filter(books.dropped::contains)
+            .toList());
     orders();
     payments();
     jobs();

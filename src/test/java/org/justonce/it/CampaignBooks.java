@@ -65,6 +65,9 @@ final class CampaignBooks {
   /** The orders that an answer has called cancelled. */
   final Set<String> cancelled = ConcurrentHashMap.newKeySet();
 
+  /** The keys of requests that the client called not done, and that nobody sent again. */
+  final Set<String> dropped = ConcurrentHashMap.newKeySet();
+
   final Map<String, Fact> facts = new ConcurrentHashMap<>();
   final Set<String> deliveries = ConcurrentHashMap.newKeySet();
 
@@ -95,6 +98,9 @@ final class CampaignBooks {
   final AtomicLong calls = new AtomicLong();
   final AtomicLong repeats = new AtomicLong();
   final AtomicLong replays = new AtomicLong();
+
+  /** How often the client said that it does not know the outcome. */
+  final AtomicLong unknowns = new AtomicLong();
 
   CampaignBooks(boolean givesMoneyBack) {
     this.givesMoneyBack = givesMoneyBack;

@@ -6,8 +6,6 @@ import jakarta.jms.JMSRuntimeException;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -15,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -23,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Clients that place orders, pay them through all doors, repeat themselves and each other in any
@@ -41,9 +41,6 @@ final class CampaignClients implements AutoCloseable {
   private static final String JOBS = "/api/v1/test/jobs";
   private static final String CALLED_BACK = "test-pay";
   private static final int REFUND_REQUESTS = 4;
-  private static final Duration TIMEOUT = Duration.ofSeconds(15);
-  private static final Duration LONGEST = Duration.ofMinutes(10);
-  private static final List<Integer> NOT_DECIDED = List.of(408, 425, 429);
 
   private final String run;
   private final long seed;
@@ -106,7 +103,7 @@ final class CampaignClients implements AutoCloseable {
       for (CampaignNode node : nodes) {
         all.add(
             () -> {
-              new Client("again", new Random(seed)).askAt(node, request);
+              new CampaignSender(http, nodes, books, new Random(seed)).ask(request, node);
               return null;
             });
       }
@@ -144,12 +141,14 @@ final class CampaignClients implements AutoCloseable {
 
     private final String name;
     private final Random random;
+    private final CampaignSender sender;
     private PaymentQueue queue;
     private int number;
 
     Client(String name, Random random) {
       this.name = name;
       this.random = random;
+      this.sender = new CampaignSender(http, nodes, books, random);
     }
 
     void work(BooleanSupplier goOn) throws InterruptedException {
@@ -192,7 +191,12 @@ final class CampaignClients implements AutoCloseable {
       int quantity = 1 + random.nextInt(3);
       CampaignBooks.Request request =
           new CampaignBooks.Request(next("order"), Api.ORDERS, Api.orderBody(sku, quantity));
-      CampaignBooks.Decided answer = ask(request);
+      Optional<CampaignBooks.Decided> decided =
+          random.nextBoolean() ? sender.askOrDrop(request) : Optional.of(ask(request));
+      if (decided.isEmpty()) {
+        return;
+      }
+      CampaignBooks.Decided answer = decided.get();
       if (random.nextInt(5) == 0) {
         add(random, by -> by.ask(request));
       }
@@ -295,7 +299,7 @@ final class CampaignClients implements AutoCloseable {
 
     private void workAt(CampaignNode node, CampaignBooks.Request request)
         throws InterruptedException {
-      CampaignBooks.Decided answer = ask(request, node);
+      CampaignBooks.Decided answer = sender.ask(request, node);
       if (answer.status() == 201) {
         books.jobs.put(request.key(), new String(answer.body(), UTF_8));
       } else {
@@ -415,7 +419,7 @@ final class CampaignClients implements AutoCloseable {
           untilDecided(
               node -> {
                 String timestamp = String.valueOf(Instant.now().getEpochSecond());
-                return request(node, WebhookSender.path(money.provider()))
+                return CampaignSender.request(node, WebhookSender.path(money.provider()))
                     .header(WebhookSender.ID, id)
                     .header(WebhookSender.TIMESTAMP, timestamp)
                     .header(
@@ -469,7 +473,7 @@ final class CampaignClients implements AutoCloseable {
           return;
         } catch (JMSRuntimeException e) {
           disconnect();
-          rest(begin, "letter " + id);
+          sender.rest(begin, "letter " + id);
         }
       }
     }
@@ -485,103 +489,16 @@ final class CampaignClients implements AutoCloseable {
       }
     }
 
-    private interface Maker {
-      HttpRequest at(CampaignNode node);
-    }
-
     private record Decided(int status, String text) {}
 
     private CampaignBooks.Decided ask(CampaignBooks.Request request) throws InterruptedException {
-      return ask(request, null);
+      return sender.ask(request, null);
     }
 
-    private void askAt(CampaignNode node, CampaignBooks.Request request)
+    private Decided untilDecided(Function<CampaignNode, HttpRequest> callback)
         throws InterruptedException {
-      ask(request, node);
-    }
-
-    private CampaignBooks.Decided ask(CampaignBooks.Request request, CampaignNode only)
-        throws InterruptedException {
-      books.requests.put(request.key(), request);
-      HttpResponse<byte[]> response =
-          send(
-              only,
-              node ->
-                  request(node, request.path())
-                      .header("Authorization", "Bearer " + Api.ACME)
-                      .header("Idempotency-Key", request.key())
-                      .POST(
-                          request.body() == null
-                              ? HttpRequest.BodyPublishers.noBody()
-                              : HttpRequest.BodyPublishers.ofString(request.body()))
-                      .build());
-      if (response.headers().firstValue("Idempotent-Replayed").isPresent()) {
-        books.replays.incrementAndGet();
-      }
-      CampaignBooks.Decided answer =
-          new CampaignBooks.Decided(response.statusCode(), response.body());
-      books.answered(request, answer);
-      return answer;
-    }
-
-    private Decided untilDecided(Maker maker) throws InterruptedException {
-      HttpResponse<byte[]> response = send(null, maker);
+      HttpResponse<byte[]> response = sender.deliver(callback);
       return new Decided(response.statusCode(), new String(response.body(), UTF_8));
-    }
-
-    private HttpRequest.Builder request(CampaignNode node, String path) {
-      URI uri = node.uri(path);
-      return HttpRequest.newBuilder(uri)
-          .timeout(TIMEOUT)
-          .header("Content-Type", "application/json");
-    }
-
-    private HttpResponse<byte[]> send(CampaignNode only, Maker maker) throws InterruptedException {
-      long begin = System.nanoTime();
-      while (true) {
-        CampaignNode node = only == null ? nodes.get(random.nextInt(nodes.size())) : only;
-        books.calls.incrementAndGet();
-        String last;
-        try {
-          HttpResponse<byte[]> response =
-              http.send(maker.at(node), HttpResponse.BodyHandlers.ofByteArray());
-          if (isDecided(response)) {
-            return response;
-          }
-          last = response.statusCode() + " " + new String(response.body(), UTF_8);
-        } catch (IOException e) {
-          last = e.toString();
-        }
-        books.repeats.incrementAndGet();
-        rest(begin, last);
-      }
-    }
-
-    /** As clients do between two tries. */
-    private void rest(long begin, String last) throws InterruptedException {
-      if (books.givenUp || System.nanoTime() - begin > LONGEST.toNanos()) {
-        books.givenUp = true;
-        books.breaches.add("never answered: " + last);
-        throw new InterruptedException(last);
-      }
-      Thread.sleep(20 + random.nextInt(200));
-    }
-
-    private static boolean isDecided(HttpResponse<byte[]> response) {
-      return response.statusCode() < 500
-          && !NOT_DECIDED.contains(response.statusCode())
-          && !(response.statusCode() == 409
-              && new String(response.body(), UTF_8).contains("idempotency-request-in-progress"))
-          && !(response.statusCode() == 404 && isNoProblem(response));
-    }
-
-    /** The server is up, and its application is not. */
-    private static boolean isNoProblem(HttpResponse<byte[]> response) {
-      return !response
-          .headers()
-          .firstValue("Content-Type")
-          .orElse("")
-          .startsWith("application/problem+json");
     }
 
     private void unexpected(CampaignBooks.Request request, CampaignBooks.Decided answer) {

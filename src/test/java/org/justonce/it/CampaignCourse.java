@@ -82,7 +82,7 @@ final class CampaignCourse {
     }
     CampaignAudit audit = audit(pieces);
     System.out.printf(
-        "%n== Campaign: seed %d, %d servers, %d clients, %d s%s ==%n%s%n%,d calls, %,d of them repeated, %,d replays, %,d errors of the provider%n%n%s%n",
+        "%n== Campaign: seed %d, %d servers, %d clients, %d s%s ==%n%s%n%,d calls, %,d of them repeated, %,d replays, %,d unknown for a while, %,d errors of the provider%n%n%s%n",
         seed,
         grounds.nodes().size(),
         clients,
@@ -92,6 +92,7 @@ final class CampaignCourse {
         books.calls.get(),
         books.repeats.get(),
         books.replays.get(),
+        books.unknowns.get(),
         grounds.provider().failures(),
         audit.table());
     return audit;
