@@ -1,0 +1,146 @@
+package org.example.shop;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.client.Client;
+import jakarta.ws.rs.client.ClientBuilder;
+import jakarta.ws.rs.client.Entity;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.eclipse.microprofile.rest.client.RestClientBuilder;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.example.shop.Orders.NewOrder;
+import org.example.shop.Orders.Order;
+import org.justonce.client.JustonceFilter;
+import org.justonce.client.NotDoneException;
+import org.justonce.client.OutcomeUnknownException;
+import org.justonce.client.Problem;
+
+/** Places an order in one of several ways, and tells in a line what the caller saw. */
+@Path("/")
+@RequestScoped
+@Produces(MediaType.TEXT_PLAIN)
+public class ShopResource {
+
+  @Inject @RestClient private Orders orders;
+
+  @Inject
+  @ConfigProperty(name = "justonce/mp-rest/url")
+  private String server;
+
+  /** An interface that names no filter. */
+  @Path("/api/v1/orders")
+  public interface BareOrders extends AutoCloseable {
+    @POST
+    Order place(NewOrder order);
+
+    @Override
+    void close();
+  }
+
+  @POST
+  @Path("microprofile/{sku}")
+  public String byMicroProfile(@PathParam("sku") String sku, @QueryParam("key") String key) {
+    return told(() -> key == null ? orders.place(one(sku)) : orders.place(key, one(sku)));
+  }
+
+  @POST
+  @Path("async/{sku}")
+  public String asynchronously(@PathParam("sku") String sku) {
+    return told(
+        () -> {
+          try {
+            return orders.placeLater(one(sku)).toCompletableFuture().join();
+          } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+          }
+        });
+  }
+
+  @POST
+  @Path("rest/{sku}")
+  public String byJakartaRest(@PathParam("sku") String sku, @QueryParam("key") String key) {
+    try (Client client = ClientBuilder.newClient().register(new JustonceFilter())) {
+      var request = client.register(new Login()).target(server).path("/api/v1/orders").request();
+      if (key != null) {
+        request.header("Idempotency-Key", key);
+      }
+      return told(() -> request.post(Entity.json(one(sku)), Order.class));
+    }
+  }
+
+  @POST
+  @Path("patient/{sku}")
+  public String patiently(@PathParam("sku") String sku, @QueryParam("port") int port) {
+    try (BareOrders bare =
+        RestClientBuilder.newBuilder()
+            .baseUri(URI.create("http://127.0.0.1:" + port))
+            .register(PatientFilter.class)
+            .register(Login.class)
+            .build(BareOrders.class)) {
+      return told(() -> bare.place(one(sku)));
+    }
+  }
+
+  @GET
+  @Path("orders/{id}")
+  public String find(@PathParam("id") String id) {
+    return orders.find(id).status();
+  }
+
+  /** The status and some headers of a raw response. */
+  @POST
+  @Path("raw")
+  public String raw() {
+    try (Client client = ClientBuilder.newClient().register(JustonceFilter.class);
+        Response response = client.target(server).request().delete()) {
+      return response.getStatus()
+          + " "
+          + response.getHeaderString("Idempotent-Replayed")
+          + " "
+          + response.hasEntity();
+    }
+  }
+
+  @GET
+  @Path("retries")
+  public long retries() {
+    return PatientFilter.RETRIES.sum();
+  }
+
+  /** Tells the tests that the shop is up. */
+  @GET
+  @Path("guarded")
+  public Response guarded() {
+    return Response.status(Response.Status.UNAUTHORIZED).build();
+  }
+
+  private static NewOrder one(String sku) {
+    return new NewOrder("EUR", List.of(new Orders.Line(sku, 1)));
+  }
+
+  private static String told(Supplier<Order> call) {
+    try {
+      return "placed " + call.get().id();
+    } catch (OutcomeUnknownException e) {
+      return "unknown " + e.key();
+    } catch (NotDoneException e) {
+      return "not placed";
+    } catch (WebApplicationException e) {
+      String body = e.getResponse().readEntity(String.class);
+      return "refused " + Problem.parse(body).map(Problem::code).orElse(body);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** A shop that calls Justonce through the client library. The manual shows its code. */
+package org.example.shop;
