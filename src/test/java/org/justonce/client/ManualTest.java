@@ -1,0 +1,33 @@
+package org.justonce.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The code in the manual is that of the shop which the integration tests run. */
+class ManualTest {
+
+  private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+
+  @Test
+  void everyExampleIsCodeOfTheShop() throws IOException {
+    StringBuilder shop = new StringBuilder();
+    try (Stream<Path> files = Files.list(Path.of("src/test/java/org/example/shop"))) {
+      for (Path file : files.toList()) {
+        shop.append(oneLine(Files.readString(file)));
+      }
+    }
+    assertThat(EXAMPLE.matcher(Files.readString(Path.of("src/docs/client.md"))).results())
+        .hasSizeGreaterThan(4)
+        .allSatisfy(example -> assertThat(shop).contains(oneLine(example.group(1))));
+  }
+
+  private static String oneLine(String text) {
+    return text.strip().replaceAll("\\s+", " ");
+  }
+}
