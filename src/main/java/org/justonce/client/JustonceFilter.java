@@ -21,7 +21,8 @@ import java.util.Set;
 
 /**
  * Lets a Jakarta REST client or a MicroProfile Rest Client send as {@link JustonceClient#send(
- * HttpRequest)} does. Register one instance with each client, or register this class.
+ * HttpRequest)} does. Register this class or a subclass, not an instance: Jersey gives an instance
+ * no access to the entity providers.
  *
  * <p>The caller gets the response if the request is done or refused. Otherwise it gets {@link
  * NotDoneException} or {@link OutcomeUnknownException}.
@@ -48,11 +49,12 @@ public class JustonceFilter implements ClientRequestFilter {
   }
 
   /**
-   * Makes a filter with your settings. To name it in an annotation, call this from a subclass.
+   * Makes a filter with your settings. The subclass needs a public constructor without parameters,
+   * and {@code @Priority(Integer.MAX_VALUE)} so that it runs last.
    *
    * @param client sends the requests
    */
-  public JustonceFilter(JustonceClient client) {
+  protected JustonceFilter(JustonceClient client) {
     this.client = requireNonNull(client);
   }
 
@@ -97,6 +99,10 @@ public class JustonceFilter implements ClientRequestFilter {
   // The writer is looked up by the class of this very entity.
   @SuppressWarnings("unchecked")
   private byte[] entity(ClientRequestContext context) throws IOException {
+    if (providers == null) {
+      throw new ProcessingException(
+          "Register " + getClass().getName() + " by its class, not as an instance");
+    }
     Class<Object> type = (Class<Object>) context.getEntityClass();
     MediaType media =
         context.getMediaType() == null ? MediaType.WILDCARD_TYPE : context.getMediaType();

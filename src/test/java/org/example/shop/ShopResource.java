@@ -72,7 +72,7 @@ public class ShopResource {
   @POST
   @Path("rest/{sku}")
   public String byJakartaRest(@PathParam("sku") String sku, @QueryParam("key") String key) {
-    try (Client client = ClientBuilder.newClient().register(new JustonceFilter())) {
+    try (Client client = ClientBuilder.newClient().register(JustonceFilter.class)) {
       var request = client.register(new Login()).target(server).path("/api/v1/orders").request();
       if (key != null) {
         request.header("Idempotency-Key", key);
