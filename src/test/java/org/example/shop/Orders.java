@@ -13,6 +13,7 @@ import org.justonce.client.JustonceFilter;
 
 /** The orders of Justonce, for a MicroProfile Rest Client. */
 @RegisterProvider(Login.class)
+@RegisterProvider(Refusals.class)
 @RegisterRestClient(configKey = "justonce")
 @RegisterProvider(JustonceFilter.class)
 @Path("/api/v1/orders")

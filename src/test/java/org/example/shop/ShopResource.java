@@ -8,7 +8,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.client.Client;
 import jakarta.ws.rs.client.ClientBuilder;
 import jakarta.ws.rs.client.Entity;
@@ -26,7 +25,6 @@ import org.example.shop.Orders.Order;
 import org.justonce.client.JustonceFilter;
 import org.justonce.client.NotDoneException;
 import org.justonce.client.OutcomeUnknownException;
-import org.justonce.client.Problem;
 
 /** Places an order in one of several ways, and tells in a line what the caller saw. */
 @Path("/")
@@ -77,7 +75,15 @@ public class ShopResource {
       if (key != null) {
         request.header("Idempotency-Key", key);
       }
-      return told(() -> request.post(Entity.json(one(sku)), Order.class));
+      return told(
+          () -> {
+            try (Response response = request.post(Entity.json(one(sku)))) {
+              if (response.getStatus() >= 400) {
+                throw new Refusals().toThrowable(response);
+              }
+              return response.readEntity(Order.class);
+            }
+          });
     }
   }
 
@@ -138,9 +144,8 @@ public class ShopResource {
       return "unknown " + e.key();
     } catch (NotDoneException e) {
       return "not placed";
-    } catch (WebApplicationException e) {
-      String body = e.getResponse().readEntity(String.class);
-      return "refused " + Problem.parse(body).map(Problem::code).orElse(body);
+    } catch (Refusals.RefusedException e) {
+      return "refused " + e.getMessage();
     }
   }
 }
