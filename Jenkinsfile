@@ -8,7 +8,7 @@ pipeline {
   }
 
   stages {
-    // both test commands; the agent is root or has Chromium and its driver
+    // both test commands; the agent is root or has Chromium, its driver and Redis
     stage('Tests') {
       steps {
         sh 'git clean -fdxq && .ci/run'

@@ -31,7 +31,12 @@ record Verdict(Evidence evidence, boolean retry) {
 
   /** Every other server error leaves doubt, also one that a later release adds. */
   private static final Set<String> SERVER_ERRORS_WITHOUT_EFFECT =
-      Set.of("busy", "overloaded", "idempotency-unavailable");
+      Set.of(
+          "busy",
+          "overloaded",
+          "idempotency-unavailable",
+          "service-unreachable",
+          "login-check-failed");
 
   private static final Set<Integer> COME_BACK_LATER = Set.of(408, 425, 429);
 

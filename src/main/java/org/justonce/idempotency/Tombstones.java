@@ -53,7 +53,7 @@ class Tombstones {
     String live =
         "SELECT key_hash FROM idempotency_tombstone WHERE key_hash = ? AND expires_at > "
             + database.now();
-    return !database.lock(new SqlQuery<>(live, row -> true), DownstreamKey.of(key)).isEmpty();
+    return !database.read(new SqlQuery<>(live, row -> true), DownstreamKey.of(key)).isEmpty();
   }
 
   /** Notes that the key is answered now, in place of a tombstone that is over. */

@@ -50,6 +50,10 @@ public class JustonceStartCheck {
   @ConfigProperty(name = "justonce.outbox.topic")
   private Optional<String> topic;
 
+  @Inject
+  @ConfigProperty(name = "justonce.idempotency.tombstones")
+  private Optional<String> tombstones;
+
   @PostConstruct
   void check() {
     if (wanted && guest.isResolvable()) {
@@ -76,6 +80,7 @@ public class JustonceStartCheck {
     List<String> users = new ArrayList<>(host.get().usersOfMessages());
     topic.ifPresent(any -> users.add("justonce.outbox.topic"));
     List<String> tables = new ArrayList<>(OF_KEYS);
+    tombstones.ifPresent(any -> tables.add("idempotency_tombstone"));
     if (!users.isEmpty() || entities.areInUse()) {
       tables.addAll(OF_MESSAGES);
     }

@@ -26,15 +26,15 @@ record TableDefinition(String name, List<String> statements) {
     Pattern ofTable = Pattern.compile("\\b(TABLE|ON|INTO) " + name + " ");
     return new TableDefinition(
         name,
-        Stream.of(ddl(kind).replaceAll("(?m)^--.*$", "").split(";"))
+        Stream.of((ddl(kind) + ddl(kind + "-tombstones")).replaceAll("(?m)^--.*$", "").split(";"))
             .map(String::strip)
             .filter(statement -> ofTable.matcher(statement).find())
             .toList());
   }
 
-  private static String ddl(String kind) {
+  private static String ddl(String name) {
     try (InputStream file =
-        TableDefinition.class.getResourceAsStream("/META-INF/justonce/" + kind + ".sql")) {
+        TableDefinition.class.getResourceAsStream("/META-INF/justonce/" + name + ".sql")) {
       return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -53,6 +53,8 @@ class OutcomeTest {
           Map.entry("429", problem(429, "too-many-failed-logins", true, "reuse")),
           Map.entry("service-failed", problem(502, "service-failed", true, "reuse")),
           Map.entry("service-timeout", problem(504, "service-timeout", true, "reuse")),
+          Map.entry("unreachable", problem(502, "service-unreachable", true, "reuse")),
+          Map.entry("unchecked", problem(502, "login-check-failed", true, "reuse")),
           Map.entry("service-422", answer(422, "application/json", "{}")),
           Map.entry("replayed-422", answer(422, "application/json", "{}").replayed()),
           Map.entry("replayed-303", page(303).replayed()),
@@ -117,7 +119,17 @@ class OutcomeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"overloaded", "busy", "switched-off", "408", "429", "page-429", "page-404"})
+  @CsvSource({
+    "overloaded",
+    "busy",
+    "switched-off",
+    "unreachable",
+    "unchecked",
+    "408",
+    "429",
+    "page-429",
+    "page-404"
+  })
   void itIsNotDoneIfNoTryCanHaveHadAnEffect(String answer) {
     assertEnds(answer, NOT_DONE, 4);
   }

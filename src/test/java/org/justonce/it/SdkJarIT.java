@@ -105,7 +105,9 @@ class SdkJarIT {
         .containsExactly(
             "META-INF/MANIFEST.MF",
             "META-INF/beans.xml",
+            "META-INF/justonce/derby-tombstones.sql",
             "META-INF/justonce/derby.sql",
+            "META-INF/justonce/postgresql-tombstones.sql",
             "META-INF/justonce/postgresql.sql",
             "META-INF/services/jakarta.enterprise.inject.spi.Extension");
     assertThat(sdk.stream().map(JavaClass::getSimpleName))

@@ -68,6 +68,15 @@ abstract class TableCheckContract {
   }
 
   @Test
+  void theTableOfTombstonesHasARemedyToo(DataSource database) throws SQLException {
+    TableCheck check = new TableCheck(new Asked(kind(), database));
+    List<Gap> gaps = check.gaps("idempotency_tombstone");
+    assertThat(gaps).hasSize(1);
+    mend(database, gaps);
+    assertThat(check.gaps("idempotency_tombstone")).isEmpty();
+  }
+
+  @Test
   void missingColumnsAndTheRowOfTheSwitchAreNamedTogether(DataSource database) throws SQLException {
     mend(database, gaps(database));
     run(

@@ -56,11 +56,14 @@ abstract class SdkSchemaContract {
   void theTablesAreThoseOfTheMigrations(DataSource migrated, DataSource another)
       throws SQLException, IOException {
     SchemaMigration.migrate(migrated, false);
-    for (String statement : Files.readString(ddl()).split(";\\s*")) {
+    Path tombstones = Path.of(ddl().toString().replace(".sql", "-tombstones.sql"));
+    for (String statement :
+        (Files.readString(ddl()) + Files.readString(tombstones)).split(";\\s*")) {
       execute(another, statement);
     }
     Set<String> tables = tablesOfTheLayers(migrated);
     assertThat(tables).hasSizeGreaterThanOrEqualTo(4);
+    tables.add("idempotency_tombstone");
     assertThat(describe(another, tables)).isEqualTo(describe(migrated, tables));
     assertThat(tablesIn(another)).isEqualTo(tables);
   }
