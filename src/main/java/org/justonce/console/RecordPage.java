@@ -10,6 +10,7 @@ import org.justonce.admin.AuditedRecords;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ReleaseRecord;
 import org.justonce.idempotency.IdempotencyRecords;
+import org.justonce.idempotency.KeyRules;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredRecord;
 
@@ -22,6 +23,7 @@ public class RecordPage {
   private static final Pattern ORDER = Pattern.compile("/api/v1/orders/([0-9a-f-]{36})$");
 
   @Inject private IdempotencyRecords records;
+  @Inject private KeyRules rules;
   @Inject private AuditedRecords changes;
 
   private String id;
@@ -51,12 +53,16 @@ public class RecordPage {
     return switch (found.orElseThrow().state()) {
       case RUNNING -> "The request is still running. Retries get 409 until it has an answer.";
       case ABANDONED ->
-          "The request ended without an answer. The next retry of the same request runs it again."
-              + " Any other request with this key is refused: the client needs a new key.";
+          "The request ended without an answer. The next retry of the same request runs it again,"
+              + " but on an at-most-once route of the gateway it gets effect-unknown until the key"
+              + " expires. Any other request with this key is refused: the client needs a new key.";
       case COMPLETED ->
           "The same request gets the stored answer. Any other request with this key is refused: the"
               + " client needs a new key.";
-      case EXPIRED -> "The key can be used again.";
+      case EXPIRED ->
+          rules.tombstones().isPresent()
+              ? "The answer has expired. If the key has a tombstone, each request with it gets 410, and the client needs a new key."
+              : "The key can be used again.";
     };
   }
 
@@ -100,7 +106,9 @@ public class RecordPage {
                     changes.release(one, new ReleaseRecord(owner, reason), ConsolePage.operator()))
             .orElse(IdempotencyRecords.Release.UNKNOWN);
     switch (outcome) {
-      case RELEASED -> ConsolePage.done("The key is released. The next retry runs the operation.");
+      case RELEASED ->
+          ConsolePage.done(
+              "The key is released. The next retry runs the operation, unless its route of the gateway is at-most-once.");
       case NOT_HELD -> ConsolePage.done("The key was no longer in use. Nothing was changed.");
       case HELD_BY_ANOTHER -> {
         return stay("Another request is using the key now. Nothing was changed.");

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.idempotency.DownstreamKey;
@@ -32,6 +33,11 @@ final class Forwarding {
   static final String CLIENT = "Justonce-Client";
 
   private static final String CONSOLE_COOKIE = "justonce-console=";
+
+  /** A server refuses to send other headers: RFC 9110, sections 5.1 and 5.5. */
+  private static final Pattern NAME = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
+
+  private static final Pattern VALUE = Pattern.compile("[\\t -~\\x80-\\xFF]*");
 
   private static final Set<String> OF_ONE_CONNECTION =
       Set.of(
@@ -143,8 +149,11 @@ final class Forwarding {
 
   private boolean isTheCallersToSay(Header header) {
     String name = plain(header.name());
+    if (ApiKeyText.standsIn(header.value())) {
+      return false;
+    }
     if (name.equals("authorization")) {
-      return route.authUrl().isPresent() && !ApiKeyText.standsIn(header.value());
+      return route.authUrl().isPresent();
     }
     return !NOT_FROM_CALLERS.contains(name)
         && PREFIXES_NOT_FROM_CALLERS.stream().noneMatch(name::startsWith)
@@ -168,6 +177,7 @@ final class Forwarding {
   StoredAnswer forCaller(StoredAnswer answer) {
     List<Header> headers = new ArrayList<>();
     endToEnd(answer.headers())
+        .filter(one -> NAME.matcher(one.name()).matches() && VALUE.matcher(one.value()).matches())
         .filter(one -> !NOT_FROM_SERVICES.contains(plain(one.name())))
         .filter(
             one ->

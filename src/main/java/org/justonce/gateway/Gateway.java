@@ -106,6 +106,7 @@ class Gateway {
 
   void close() {
     if (store != null) {
+      keys.end();
       services.values().forEach(Service::close);
       deadlines.shutdownNow();
       store.close();

@@ -1,6 +1,7 @@
 package org.justonce.gateway;
 
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -76,8 +77,13 @@ final class GatewayCall {
    *     {@code effect-unknown} on a route that sends nothing twice
    */
   StoredAnswer withKey(KeyClaim wanted, ServiceRequest forService) {
-    KeyClaim claim = service.route().atMostOnce() ? wanted.takingNothingOver() : wanted;
+    KeyClaim claim = wanted.takingNothingOver();
     ClaimResult result = claim(claim);
+    if (result instanceof ClaimResult.Abandoned && !service.route().atMostOnce()) {
+      // from here on, that it takes over means that the service may have had the request before
+      claim = wanted;
+      result = claim(claim);
+    }
     if (result instanceof ClaimResult.Completed completed) {
       rules.requireSame(completed.fingerprint(), claim.fingerprint());
       return replay(completed.answer());
@@ -118,29 +124,44 @@ final class GatewayCall {
       keys.abandon(claim);
       throw e;
     }
-    if (rules.isStored(answer.status())) {
+    if (isFinal(answer.status(), claim)) {
       return store(claim, answer, Outcome.FIRST);
     }
     if (service.route().atMostOnce() && PROXY_FAILURES.contains(answer.status())) {
       keys.abandon(claim);
       throw effectUnknown();
     }
-    keys.release(claim);
+    giveBack(claim);
     return counted(Outcome.NOT_STORED, answer);
+  }
+
+  /** A service that knows keys answers 409 while the earlier try still runs there. */
+  private boolean isFinal(int status, KeyClaim claim) {
+    return rules.isStored(status)
+        && !(claim.takesOver() && status == HttpServletResponse.SC_CONFLICT);
   }
 
   /** A status that has come is the service's word: its request is never sent again. */
   private StoredAnswer afterFailure(KeyClaim claim, NoAnswerException failure) {
-    if (failure.head().filter(head -> rules.isStored(head.status())).isPresent()) {
+    if (failure.head().filter(head -> isFinal(head.status(), claim)).isPresent()) {
       return store(
           claim, asAnswer(lostAnswer(failure), failure.head().get()), Outcome.SERVICE_FAILED);
     }
     if (failure.kind() == NoAnswerException.Kind.UNREACHABLE) {
-      keys.release(claim);
+      giveBack(claim);
     } else {
       keys.abandon(claim);
     }
     throw noAnswer(failure, !service.route().atMostOnce());
+  }
+
+  /** This try has done nothing. If an earlier one may have, the key stays that of its request. */
+  private void giveBack(KeyClaim claim) {
+    if (claim.takesOver()) {
+      keys.abandon(claim);
+    } else {
+      keys.release(claim);
+    }
   }
 
   private StoredAnswer store(KeyClaim claim, StoredAnswer answer, Outcome outcome) {

@@ -96,6 +96,15 @@ public class GatewayServlet extends HttpServlet {
       forwarding.write(answer);
     } catch (IOException e) {
       LOG.trace("The caller has closed the connection", e);
+    } catch (RuntimeException e) {
+      // the server's own error page would call it safe to send the request again
+      LOG.warn("Cannot pass on an answer of the service of " + service.route(), e);
+      response.reset();
+      throw new ProblemException(
+          GatewayProblem.SERVICE_ANSWER_LOST,
+          "The service answered with status "
+              + answer.status()
+              + ", but the server cannot send that answer.");
     }
   }
 

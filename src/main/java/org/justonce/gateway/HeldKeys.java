@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.justonce.idempotency.IdempotencyProblem;
@@ -29,13 +28,16 @@ final class HeldKeys {
   /** Of answers and releases that wait for the store; each answer may have a megabyte. */
   static final int MOST_MISSED = 256;
 
+  private static final int MOST_REASONS = 8;
   private static final Log LOG = Log.of(HeldKeys.class);
 
   private final GatewayStore store;
   private final ConcurrentMap<RecordId, KeyClaim> held = new ConcurrentHashMap<>();
   private final ConcurrentMap<KeyClaim, StoredAnswer> unstored = new ConcurrentHashMap<>();
   private final Set<KeyClaim> unreleased = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean failing = new AtomicBoolean();
+
+  /** What the log has said since the store last worked. */
+  private final Set<String> reasons = ConcurrentHashMap.newKeySet();
 
   /** A renewal must not bring back a key that is being released. */
   private final ReadWriteLock renewal = new ReentrantReadWriteLock();
@@ -140,9 +142,10 @@ final class HeldKeys {
     }
   }
 
+  /** A key that was taken over stays that of its request; its lease ends by itself. */
   private void releaseLater(KeyClaim claim, StoreDownException failure) {
     failed(failure);
-    if (unreleased.size() < MOST_MISSED) {
+    if (!claim.takesOver() && unreleased.size() < MOST_MISSED) {
       unreleased.add(claim);
     }
   }
@@ -163,7 +166,7 @@ final class HeldKeys {
   }
 
   /** In another order each time, so that one that keeps failing does not hold up the others. */
-  private void storeMissedAnswers() {
+  private synchronized void storeMissedAnswers() {
     List<KeyClaim> claims = new ArrayList<>(unstored.keySet());
     Collections.shuffle(claims);
     for (KeyClaim claim : claims) {
@@ -193,20 +196,30 @@ final class HeldKeys {
     }
   }
 
+  /** A last try for the answers that wait, before the node stops. */
+  void end() {
+    attempt(this::storeMissedAnswers);
+    if (!unstored.isEmpty()) {
+      LOG.warn(unstored.size() + " answers of services are lost: the gateway's store is down");
+    }
+  }
+
   /** How many answers wait for the store. They are lost if the node ends. */
   int unstored() {
     return unstored.size();
   }
 
   private void failed(StoreDownException failure) {
-    if (failing.compareAndSet(false, true)) {
-      LOG.warn("The gateway's store failed: " + Log.line(String.valueOf(failure.getMessage())));
+    String reason = Log.line(String.valueOf(failure.getMessage()));
+    if (reasons.size() < MOST_REASONS && reasons.add(reason)) {
+      LOG.warn("The gateway's store failed: " + reason);
     }
     LOG.trace("The gateway's store failed", failure);
   }
 
   private void worked() {
-    if (failing.compareAndSet(true, false)) {
+    if (!reasons.isEmpty()) {
+      reasons.clear();
       LOG.info("The gateway's store works again");
     }
   }

@@ -2,6 +2,8 @@ package org.justonce.gateway;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
@@ -20,6 +22,7 @@ import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuil
 import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.CharCodingConfig;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
@@ -36,13 +39,13 @@ final class ServiceClient implements AutoCloseable {
 
   private static final String CONNECTED = "org.justonce.connected";
   private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
-  private static final int MOST_HEADERS = 100;
-  private static final int LONGEST_HEADER = 16 * 1024;
+  private static final int MOST_HEADERS = 400;
+  private static final int LONGEST_HEADER = 32_000;
 
   /** Load balancers drop connections without a word when they are idle for some minutes. */
   private static final TimeValue CONNECTION_LIFE = TimeValue.ofSeconds(30);
 
-  private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(200);
+  private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(10);
 
   private final Route route;
   private final int maxBytes;
@@ -89,6 +92,12 @@ final class ServiceClient implements AutoCloseable {
         .setMaxConnTotal(Integer.MAX_VALUE)
         .setConnectionFactory(
             ManagedHttpClientConnectionFactory.builder()
+                // a char for each byte of a header; without it some bytes become question marks
+                .charCodingConfig(
+                    CharCodingConfig.custom()
+                        .setCharset(StandardCharsets.ISO_8859_1)
+                        .setUnmappableInputAction(CodingErrorAction.REPLACE)
+                        .build())
                 .http1Config(
                     Http1Config.custom()
                         .setMaxHeaderCount(MOST_HEADERS)

@@ -48,17 +48,21 @@ record Target(String route, String path, String query) {
   /** Path and query at a service whose URL has this path. */
   String below(String base) {
     String whole = (base + path).isEmpty() ? "/" : base + path;
-    return escaped(query == null ? whole : whole + "?" + query, '#');
+    String target = query == null ? whole : whole + "?" + query;
+    // a server that does not decode raw bytes gives a char for each
+    boolean isRaw = target.chars().allMatch(c -> c <= 0xFF);
+    return escaped(
+        target.getBytes(isRaw ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8), '#');
   }
 
   /** A name as a header can carry it: {@code %} and all but visible ASCII percent-encoded. */
   static String encoded(String name) {
-    return escaped(name, '%');
+    return escaped(name.getBytes(StandardCharsets.UTF_8), '%');
   }
 
-  private static String escaped(String text, char alsoThis) {
+  private static String escaped(byte[] text, char alsoThis) {
     StringBuilder escaped = new StringBuilder();
-    for (byte one : text.getBytes(StandardCharsets.UTF_8)) {
+    for (byte one : text) {
       if (one > ' ' && one <= '~' && one != alsoThis) {
         escaped.append((char) one);
       } else {

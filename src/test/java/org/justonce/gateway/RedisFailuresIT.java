@@ -90,7 +90,8 @@ class RedisFailuresIT {
     RedisProcess sentinel = keep(redis.startSentinel());
     sentinel.kill();
     open(sentinel.url("redis-sentinel") + "/keys", 1);
-    assertRefused(() -> keys.claim(claim(fresh, FIRST)), "idempotency-unavailable");
+    assertRefused(
+        () -> keys.claim(claim(fresh, FIRST).takingNothingOver()), "idempotency-unavailable");
     sentinel.restart();
     awaitClaimed(claim(running, FIRST));
     assertThat(replica.ask(Jedis::dbSize)).isPositive();
@@ -108,7 +109,8 @@ class RedisFailuresIT {
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(StoreDownException.class)
         .until(() -> store.find(answered).isPresent());
-    assertRefused(() -> keys.claim(claim(fresh, FIRST)), "idempotency-unavailable");
+    assertRefused(
+        () -> keys.claim(claim(fresh, FIRST).takingNothingOver()), "idempotency-unavailable");
     // the sentinel makes it the replica that the new primary lacks
     primary.restart();
     assertAllIsThere();
@@ -141,7 +143,8 @@ class RedisFailuresIT {
     begin(redis.url("redis"), 0);
     redis.ask(operator -> operator.configSet("maxmemory", "1"));
 
-    assertRefused(() -> keys.claim(claim(fresh, FIRST)), "idempotency-unavailable");
+    assertRefused(
+        () -> keys.claim(claim(fresh, FIRST).takingNothingOver()), "idempotency-unavailable");
     assertThat(store.renew(List.of(owner))).isEmpty();
     assertThat(keys.complete(owner, answer("second"))).isEmpty();
     assertThat(answerOf(store, answered)).isEqualTo("first");
@@ -241,7 +244,8 @@ class RedisFailuresIT {
   }
 
   private void assertNothingPassesAndTheAnswerWaits() {
-    assertRefused(() -> keys.claim(claim(fresh, FIRST)), "idempotency-unavailable");
+    assertRefused(
+        () -> keys.claim(claim(fresh, FIRST).takingNothingOver()), "idempotency-unavailable");
     assertRefused(() -> keys.complete(owner, answer("second")), "answer-not-stored");
     assertThat(keys.claim(claim(running, FIRST))).isEqualTo(RUNNING);
     assertThat(keys.unstored()).isOne();

@@ -16,7 +16,8 @@ class TargetTest {
     "/gateway/shop, , /api, /api",
     "/gateway/shop/a%2Fb/.c/d../..., x=%20&y=|, /api, /api/a%2Fb/.c/d../...?x=%20&y=|",
     "/gateway/shop//a, '', '', //a?",
-    "/gateway/shop/\u00e4#, a b, '', /%C3%A4%23?a%20b"
+    "/gateway/shop/\u00c3\u00a4#, a b, '', /%C3%A4%23?a%20b",
+    "/gateway/shop/\u20ac, , '', /%E2%82%AC"
   })
   void pathAndQueryGoOnAsTheyWereSent(String path, String query, String base, String sent) {
     assertThat(Target.of(path, query).orElseThrow().below(base)).isEqualTo(sent);

@@ -34,6 +34,9 @@ final class BackService implements AutoCloseable {
     }
   }
 
+  /** A char for each byte. */
+  static final String NAME_IN_UTF_8 = "\u00e6\u009d\u008e";
+
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Seen> seen = new ConcurrentLinkedQueue<>();
@@ -98,6 +101,7 @@ final class BackService implements AutoCloseable {
     headers.add("Set-Cookie", "a=1");
     headers.add("Set-Cookie", "b=2");
     headers.add("Set-Cookie", "justonce-console=forged");
+    headers.add("Not A Name", "which no server sends on");
     headers.add("Keep-Alive", "timeout=77");
     byte[] body = {(byte) 0xff, 0, (byte) number, (byte) (number >> 8)};
     switch (order[0]) {
@@ -129,10 +133,13 @@ final class BackService implements AutoCloseable {
     if (Set.of("alice", "bob").contains(user)) {
       exchange.getResponseHeaders().add("X-User", user);
     }
+    if (user.equals("li")) {
+      exchange.getResponseHeaders().add("X-User", NAME_IN_UTF_8);
+    }
     exchange.getResponseHeaders().add("WWW-Authenticate", "Bearer realm=\"shop\"");
     int status =
         switch (user) {
-          case "alice", "bob", "nameless" -> 200;
+          case "alice", "bob", "li", "nameless" -> 200;
           case "broken" -> 500;
           case "elsewhere" -> 302;
           default -> 401;

@@ -149,7 +149,7 @@ class ConsoleIT {
       browser.follow(key);
       browser.type("Reason", "the customer waits");
       browser.pressAndConfirm("Release key");
-      browser.awaitText("The key is released. The next retry runs the operation.");
+      browser.awaitText("The key is released. The next retry runs the operation, unless");
       browser.awaitState("Abandoned");
       browser.screenshot("idempotency-key-released");
       Answer paying = retry.send();

@@ -150,6 +150,13 @@ class GatewayForwardingIT {
         .containsExactly("Bearer alice.old alice null", "Bearer bob.1 bob null");
   }
 
+  @Test
+  void aNameThatIsNotAsciiArrivesByteForByte() {
+    assertThat(bookAs("li.1").status()).isEqualTo(201);
+    assertThat(service.seen(id).get(0).header("Justonce-Client"))
+        .isEqualTo(BackService.NAME_IN_UTF_8);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"nameless", "broken", "elsewhere"})
   void aLoginCheckThatNamesNobodyLetsNobodyThrough(String token) {
@@ -167,7 +174,9 @@ class GatewayForwardingIT {
             .send()
             .json()
             .getString("key");
-    assertThat(site.as(key).get("/gateway/shop/" + id).send().status()).isEqualTo(201);
+    assertThat(site.as(key).get("/gateway/shop/" + id).header("X-Api-Key", key).send().status())
+        .isEqualTo(201);
+    assertThat(service.seen(id).get(0).header("X-Api-Key")).isNull();
     assertThat(bookAs(key).status()).isEqualTo(401);
     assertThat(service.checks(id).get(0).header("Authorization")).isNull();
   }

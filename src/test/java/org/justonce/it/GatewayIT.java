@@ -180,6 +180,16 @@ class GatewayIT {
     assertThat(service.seen(id)).hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {409, 429, 500})
+  void aRefusedRetryLeavesAnUnknownKeyToItsRequest(int status) {
+    keyed("shop").header("X-Do", "drop").send();
+    await().until(() -> keyed("shop").header("X-Do", "status " + status).send().code().isEmpty());
+    assertThat(book("shop", "other").key(id).send().summary()).isEqualTo(REUSED);
+    await().until(() -> keyed("shop").send().status() == 201);
+    assertThat(service.seen(id)).hasSize(3);
+  }
+
   @Test
   void aServiceThatCannotBeReachedUsesUpNoKey() {
     assertThat(keyed("gone").send().summary()).isEqualTo("502 service-unreachable");
