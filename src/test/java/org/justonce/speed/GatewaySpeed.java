@@ -25,6 +25,7 @@ class GatewaySpeed {
 
   private static final String API_KEY = "key-of-the-measurement";
   private static final String BODY = "{\"guest\":\"somebody\"}";
+  private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(10);
   private static final String ALONE = "service alone";
 
   /** What the clients send. */
@@ -55,7 +56,8 @@ class GatewaySpeed {
       Site onRedis = laboratory.start(laboratory.createDatabase("redis"), withRedis);
 
       Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-      subjects.put(ALONE, () -> send(service.uri().resolve("/b"), Traffic.UNKEYED));
+      subjects.put(
+          ALONE, () -> send(service.uri().resolve("/b"), Traffic.UNKEYED, settings.clients()));
       subjects.put("without a key", () -> send(onPostgres, "shop", Traffic.UNKEYED));
       subjects.put("new key, PostgreSQL", () -> send(onPostgres, "shop", Traffic.NEW_KEY));
       subjects.put("new key, Redis", () -> send(onRedis, "shop", Traffic.NEW_KEY));
@@ -83,24 +85,32 @@ class GatewaySpeed {
   }
 
   /**
-   * For the time of the setting, and on until the compilers use less than a tenth of a processor.
+   * Until the compilers use less than a tenth of a processor. With one client: many would leave
+   * them next to none.
    */
   private void warmUp(Site site) {
-    long end = System.nanoTime() + settings.warmUp().toNanos();
+    long begun = System.nanoTime();
     double compiling;
     do {
+      assertThat(System.nanoTime() - begun)
+          .as("the server still compiles")
+          .isLessThan(LONGEST_WARM_UP.toNanos());
       double before = ServerJvm.compiledSeconds(site.server());
-      Stream.of(Traffic.values()).forEach(traffic -> send(site, "shop", traffic));
-      send(site, "once", Traffic.NEW_KEY);
+      Stream.of(Traffic.values()).forEach(traffic -> send(uri(site, "shop"), traffic, 1));
+      send(uri(site, "once"), Traffic.NEW_KEY, 1);
       compiling =
           (ServerJvm.compiledSeconds(site.server()) - before)
               / (4.0 * settings.slice().toSeconds());
-    } while (System.nanoTime() - end < 0 || compiling > 0.1);
+    } while (System.nanoTime() - begun < settings.warmUp().toNanos() || compiling > 0.1);
+  }
+
+  private static URI uri(Site site, String route) {
+    return site.server().uri("/gateway/" + route + "/b");
   }
 
   private Slice send(Site site, String route, Traffic traffic) {
     Duration before = ServerJvm.busy(site.server());
-    Slice slice = send(site.server().uri("/gateway/" + route + "/b"), traffic);
+    Slice slice = send(uri(site, route), traffic, settings.clients());
     return new Slice(
         slice.elapsed(),
         slice.latenciesNs(),
@@ -108,11 +118,11 @@ class GatewaySpeed {
         Duration.ZERO);
   }
 
-  private Slice send(URI uri, Traffic traffic) {
+  private Slice send(URI uri, Traffic traffic, int count) {
     try (Rivals clients = new Rivals()) {
       long begun = System.nanoTime();
       long end = begun + settings.slice().toNanos();
-      List<long[]> latencies = clients.race(settings.clients(), () -> sendUntil(end, uri, traffic));
+      List<long[]> latencies = clients.race(count, () -> sendUntil(end, uri, traffic));
       return Slice.of(Duration.ofNanos(System.nanoTime() - begun), latencies);
     }
   }
