@@ -29,14 +29,12 @@ record Verdict(Evidence evidence, boolean retry) {
     LASTING_DOUBT
   }
 
-  /** Every other server error leaves doubt, also one that a later release adds. */
+  /**
+   * Every other server error leaves doubt, also one that a later release adds. So do {@code busy}
+   * and {@code idempotency-unavailable}: a leased operation may have called another system before.
+   */
   private static final Set<String> SERVER_ERRORS_WITHOUT_EFFECT =
-      Set.of(
-          "busy",
-          "overloaded",
-          "idempotency-unavailable",
-          "service-unreachable",
-          "login-check-failed");
+      Set.of("overloaded", "service-unreachable", "login-check-failed");
 
   private static final Set<Integer> COME_BACK_LATER = Set.of(408, 425, 429);
 

@@ -39,6 +39,11 @@ public class ProtectedOperationCheck implements Extension {
     }
   }
 
+  void lookAtInheritance(@Observes ProcessAnnotatedType<?> event) {
+    InheritedOperations.unprotectedIn(event.getAnnotatedType().getJavaClass())
+        .forEach(fault -> refused.add(new IllegalArgumentException(fault)));
+  }
+
   <T> void readBasePath(
       @Observes @WithAnnotations(ApplicationPath.class) ProcessAnnotatedType<T> event) {
     ApplicationPath path =
@@ -54,7 +59,7 @@ public class ProtectedOperationCheck implements Extension {
   }
 
   /** Each annotation of an HTTP method carries one that names it. */
-  private static Optional<String> httpMethod(Method method) {
+  static Optional<String> httpMethod(Method method) {
     return Arrays.stream(method.getAnnotations())
         .map(annotation -> annotation.annotationType().getAnnotation(HttpMethod.class))
         .filter(named -> named != null)

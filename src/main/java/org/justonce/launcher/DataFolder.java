@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -75,6 +76,11 @@ final class DataFolder implements AutoCloseable {
 
   /** Why this account cannot use the folder, if so. Writes nothing. */
   static Optional<String> obstacle(Settings settings) {
+    return obstacle(settings, Files::isWritable);
+  }
+
+  /** The same for an account that can write these paths. */
+  static Optional<String> obstacle(Settings settings, Predicate<Path> isWritable) {
     Path root = settings.dataFolder();
     Path nearest = root;
     while (!Files.exists(nearest) && nearest.getParent() != null) {
@@ -84,7 +90,8 @@ final class DataFolder implements AutoCloseable {
       return Optional.of(unusable(settings, nearest + " is no folder"));
     }
     try {
-      Optional<Path> closed = Files.isWritable(nearest) ? firstClosed(root) : Optional.of(nearest);
+      Optional<Path> closed =
+          isWritable.test(nearest) ? firstClosed(root, isWritable) : Optional.of(nearest);
       return closed.map(path -> unusable(settings, "no permission for " + path));
     } catch (IOException e) {
       return Optional.of(unusable(settings, e.toString()));
@@ -92,12 +99,13 @@ final class DataFolder implements AutoCloseable {
   }
 
   /** As a start or a restore by another account leaves it. */
-  private static Optional<Path> firstClosed(Path root) throws IOException {
+  private static Optional<Path> firstClosed(Path root, Predicate<Path> isWritable)
+      throws IOException {
     for (Path part : WRITTEN.stream().map(root::resolve).filter(Files::exists).toList()) {
       // old logs may belong to whoever has rotated them
       try (Stream<Path> paths = Files.walk(part, part.endsWith("logs") ? 0 : Integer.MAX_VALUE)) {
         Optional<Path> closed =
-            paths.filter(path -> !Files.isWritable(path) && Files.exists(path)).findFirst();
+            paths.filter(path -> !isWritable.test(path) && Files.exists(path)).findFirst();
         if (closed.isPresent()) {
           return closed;
         }

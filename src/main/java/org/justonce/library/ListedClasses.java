@@ -2,7 +2,9 @@ package org.justonce.library;
 
 import jakarta.ws.rs.core.Application;
 import java.lang.reflect.Modifier;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.justonce.idempotency.Idempotent;
@@ -46,19 +48,28 @@ final class ListedClasses {
   }
 
   /** Makes an instance only of an application that has a list. */
+  @SuppressWarnings("deprecation") // servers still serve singletons
   private static Set<Class<?>> listOf(Class<?> application) {
     try {
       if (Modifier.isAbstract(application.getModifiers())
-          || application.getMethod("getClasses").getDeclaringClass() == Application.class) {
+          || !(overrides(application, "getClasses") || overrides(application, "getSingletons"))) {
         return Set.of();
       }
-      Set<Class<?>> listed =
-          application.asSubclass(Application.class).getConstructor().newInstance().getClasses();
-      return listed == null ? Set.of() : listed;
+      Application lists = application.asSubclass(Application.class).getConstructor().newInstance();
+      Set<Class<?>> listed = new HashSet<>();
+      Optional.ofNullable(lists.getClasses()).ifPresent(listed::addAll);
+      Optional.ofNullable(lists.getSingletons())
+          .ifPresent(all -> all.forEach(one -> listed.add(one.getClass())));
+      return listed;
     } catch (ReflectiveOperationException | RuntimeException e) {
       LOG.warn("Cannot check that " + application.getName() + " lists " + PROVIDERS, e);
       return Set.of();
     }
+  }
+
+  private static boolean overrides(Class<?> application, String method)
+      throws NoSuchMethodException {
+    return application.getMethod(method).getDeclaringClass() != Application.class;
   }
 
   private static boolean isProtected(Class<?> type) {

@@ -39,7 +39,7 @@ record StartReport(
     StringBuilder text = new StringBuilder("Justonce cannot start.\n");
     gaps.forEach(gap -> text.append("- ").append(gap.what()).append('\n'));
     if (!missingProviders.isEmpty()) {
-      text.append("- An Application lists a protected resource in getClasses(). Add these too: ")
+      text.append("- An Application lists a protected resource. Add these to its getClasses(): ")
           .append(String.join(", ", missingProviders))
           .append('\n');
     }

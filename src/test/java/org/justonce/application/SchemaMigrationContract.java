@@ -35,6 +35,7 @@ abstract class SchemaMigrationContract {
           "customer_order",
           "fail_fast_switch",
           "idempotency_record",
+          "idempotency_tombstone",
           "inbox",
           "message_failure",
           "money_back",

@@ -119,17 +119,7 @@ class OutcomeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "overloaded",
-    "busy",
-    "switched-off",
-    "unreachable",
-    "unchecked",
-    "408",
-    "429",
-    "page-429",
-    "page-404"
-  })
+  @CsvSource({"overloaded", "unreachable", "unchecked", "408", "429", "page-429", "page-404"})
   void itIsNotDoneIfNoTryCanHaveHadAnEffect(String answer) {
     assertEnds(answer, NOT_DONE, 4);
   }
@@ -138,6 +128,8 @@ class OutcomeTest {
   @CsvSource({
     "lost",
     "torn",
+    "busy",
+    "switched-off",
     "running",
     "internal-error",
     "outcome-unknown",

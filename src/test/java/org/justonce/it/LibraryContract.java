@@ -123,6 +123,16 @@ abstract class LibraryContract {
   }
 
   @Test
+  void theAnnotationOnAClassProtectsTheOperationsOfItsInterface() {
+    String key = keyOf(unique("stamp"));
+    Answer first = call("POST", "/notes/api/stamps", "").key(key).send();
+    assertThat(first.status()).as(first.text()).isEqualTo(200);
+    assertThat(call("POST", "/notes/api/stamps", "").key(key).send().text())
+        .isEqualTo(first.text());
+    assertThat(call("POST", "/notes/api/stamps", "").send().text()).isNotEqualTo(first.text());
+  }
+
+  @Test
   void theClientGetsOneEffectForOneKey() {
     String text = unique("bread");
     HttpRequest request =

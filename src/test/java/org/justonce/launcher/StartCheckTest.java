@@ -2,7 +2,6 @@ package org.justonce.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -123,11 +122,11 @@ class StartCheckTest {
   @Test
   void dataThatThisAccountCannotWriteIsNamed(@TempDir Path folder) throws IOException {
     Path table = Files.createFile(Files.createDirectory(folder.resolve("derby")).resolve("c1.dat"));
-    assertThat(table.toFile().setReadOnly()).isTrue();
-    assumeFalse(Files.isWritable(table), "root can write to all files");
+    Settings settings = settings("data.dir", folder.toString());
 
-    assertThatStart("data.dir", folder.toString())
-        .hasMessageContaining("no permission for " + table);
+    assertThat(DataFolder.obstacle(settings)).isEmpty();
+    assertThat(DataFolder.obstacle(settings, path -> !path.equals(table)).orElseThrow())
+        .contains("no permission for " + table);
   }
 
   @Test

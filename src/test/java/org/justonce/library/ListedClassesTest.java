@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import jakarta.ws.rs.core.Application;
 import jakarta.ws.rs.ext.Provider;
 import java.util.Set;
+import org.example.notes.NoteResource;
 import org.example.notes.NotesApplication;
 import org.example.notes.listing.ForgetfulApplication;
 import org.example.notes.mail.MailResource;
@@ -23,6 +24,21 @@ class ListedClassesTest {
     public Set<Class<?>> getClasses() {
       return Set.of(MailResource.class, AnswerRecorder.class);
     }
+  }
+
+  /** Lists an instance. */
+  public static class WithSingleton extends Application {
+    @Override
+    @SuppressWarnings("deprecation") // servers still serve singletons
+    public Set<Object> getSingletons() {
+      return Set.of(new NoteResource());
+    }
+  }
+
+  @Test
+  void aListOfInstancesLacksThemToo() {
+    assertThat(ListedClasses.missingIn(Set.of(WithSingleton.class)))
+        .isEqualTo(ListedClasses.PROVIDERS);
   }
 
   @Test

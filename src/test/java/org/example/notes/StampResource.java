@@ -1,0 +1,20 @@
+package org.example.notes;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Path;
+import org.justonce.idempotency.Idempotent;
+
+/** Its operation is declared by an interface. */
+@Path("stamps")
+@RequestScoped
+@Idempotent
+public class StampResource implements Stamps {
+
+  @Inject private Counter counter;
+
+  @Override
+  public String stamp() {
+    return String.valueOf(counter.next());
+  }
+}
