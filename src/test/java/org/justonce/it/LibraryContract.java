@@ -260,7 +260,7 @@ abstract class LibraryContract {
   void anApplicationThatListsItsClassesWithoutOursDoesNotRunUnprotected() throws IOException {
     server.deploy(NotesArchive.forgetful(kind));
     await().atMost(AppServer.START).until(() -> server.log().contains(refusalOf("forgetful")));
-    assertThat(server.log()).contains("Add these too: org.justonce.idempotency.IdempotencyFilter");
+    assertThat(server.log()).contains("getClasses(): org.justonce.idempotency.IdempotencyFilter");
     assertThat(server.status("/forgetful/listed/notes")).isNotEqualTo(200);
   }
 
