@@ -34,6 +34,7 @@ public class ProtectedOperationDescription implements OpenApiContribution {
   @Inject private ProtectedOperationCheck found;
   @Inject private ProtectedOperations operations;
   @Inject private KeyHeader keyHeader;
+  @Inject private Tombstones tombstones;
 
   @Override
   public List<? extends ProblemType> problems(PathItem.HttpMethod method, String path) {
@@ -41,6 +42,9 @@ public class ProtectedOperationDescription implements OpenApiContribution {
       return List.of();
     }
     List<ProblemType> problems = new ArrayList<>(List.of(IdempotencyProblem.values()));
+    if (tombstones.lifetime().isEmpty()) {
+      problems.remove(IdempotencyProblem.KEY_EXPIRED);
+    }
     problems.addAll(SHARED_PROBLEMS);
     return problems;
   }

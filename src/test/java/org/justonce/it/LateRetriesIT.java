@@ -105,7 +105,8 @@ class LateRetriesIT {
   }
 
   @Test
-  void thePolicySaysSo() {
+  void thePolicyAndTheDescriptionOfTheApiSaySo() {
+    assertThat(site.as(null).get("/openapi").send().text()).contains("idempotency-key-expired");
     assertThat(site.as(null).get("/policy/idempotency").send().text())
         .contains("410 idempotency-key-expired for PT720H");
   }
