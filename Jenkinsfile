@@ -2,7 +2,7 @@ pipeline {
   agent any
 
   options {
-    timeout(time: 80, unit: 'MINUTES')
+    timeout(time: 90, unit: 'MINUTES')
     disableConcurrentBuilds()
     buildDiscarder(logRotator(numToKeepStr: '20'))
   }
