@@ -10,8 +10,11 @@ import java.util.Locale;
 import java.util.UUID;
 import org.example.notes.mail.MailResource;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.client.JustonceClient;
@@ -23,6 +26,7 @@ import org.justonce.client.Outcome;
  * too, and {@code empty} lacks everything.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class LibraryContract {
 
   private static final String NOTES = "/notes/api/notes";
@@ -229,8 +233,12 @@ abstract class LibraryContract {
     assertThat(call("GET", letter, "").send().text()).isEqualTo("1 taken, 1 failed, 1 told");
   }
 
-  /** When the later application has purged, the earlier one has had its turns too. */
+  /**
+   * When the later application has purged, the earlier one has had its turns too. Runs before the
+   * broken applications are deployed: their purges may fail in the same log until they are refused.
+   */
   @Test
+  @Order(1)
   void tablesOfMessagesArePurgedWhereTheyAreUsedAndNotMissedElsewhere() {
     mail.run("INSERT INTO inbox VALUES ('old', 'old', '', now() - interval '1 year')");
     await().until(() -> mail.count("SELECT COUNT(*) FROM inbox WHERE consumer = 'old'") == 0);
