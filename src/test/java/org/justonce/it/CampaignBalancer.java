@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.Authenticator;
 import java.net.CookieHandler;
 import java.net.ProxySelector;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -11,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
@@ -19,16 +20,17 @@ import javax.net.ssl.SSLParameters;
 final class CampaignBalancer extends HttpClient {
 
   private final HttpClient http;
-  private final Supplier<CampaignNode> nextNode;
+  private final Function<String, URI> route;
 
-  CampaignBalancer(HttpClient http, Supplier<CampaignNode> nextNode) {
+  /** The route turns a path into its address on some node. */
+  CampaignBalancer(HttpClient http, Function<String, URI> route) {
     this.http = http;
-    this.nextNode = nextNode;
+    this.route = route;
   }
 
   private HttpRequest routed(HttpRequest request) {
     return HttpRequest.newBuilder(request, (name, value) -> true)
-        .uri(nextNode.get().uri(request.uri().getRawPath()))
+        .uri(route.apply(request.uri().getRawPath()))
         .build();
   }
 

@@ -3,6 +3,7 @@ package org.justonce.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -46,7 +47,7 @@ final class CampaignSender {
   CampaignBooks.Decided ask(CampaignBooks.Request request, CampaignNode only)
       throws InterruptedException {
     books.requests.put(request.key(), request);
-    JustonceClient client = client(only, PATIENT);
+    JustonceClient client = client(path -> nextNode(only).uri(path), PATIENT);
     long begin = System.nanoTime();
     while (true) {
       Outcome outcome = client.send(keyed(request), request.key());
@@ -61,12 +62,17 @@ final class CampaignSender {
 
   /**
    * Sends a new request with a short deadline, and believes the library if it says "not done".
+   * Every fourth stays with one server, without the proxy: only a server that is down refuses a
+   * connection.
    *
    * @return empty if the request was dropped; the audit checks that it has left nothing
    */
   Optional<CampaignBooks.Decided> askOrDrop(CampaignBooks.Request request)
       throws InterruptedException {
-    Outcome outcome = client(null, IMPATIENT).sendFirst(keyed(request), request.key());
+    CampaignNode direct = random.nextInt(4) == 0 ? nodes.get(random.nextInt(nodes.size())) : null;
+    Function<String, URI> route =
+        path -> direct == null ? nextNode(null).uri(path) : nextNode(direct).server().uri(path);
+    Outcome outcome = client(route, IMPATIENT).sendFirst(keyed(request), request.key());
     Optional<CampaignBooks.Decided> answer = enter(request, outcome);
     if (answer.isPresent()) {
       return answer;
@@ -79,9 +85,9 @@ final class CampaignSender {
     return Optional.of(ask(request, null));
   }
 
-  private JustonceClient client(CampaignNode only, Duration deadline) {
+  private JustonceClient client(Function<String, URI> route, Duration deadline) {
     return JustonceClient.builder()
-        .http(new CampaignBalancer(http, () -> nextNode(only)))
+        .http(new CampaignBalancer(http, route))
         .deadline(deadline)
         .tryTimeout(TIMEOUT)
         .backoff(Duration.ofMillis(40), Duration.ofMillis(220))
