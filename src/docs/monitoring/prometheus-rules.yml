@@ -66,6 +66,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} events have not been sent for an hour because an operator parked them, or an event before them."
+      - alert: JustonceEndpointBehind
+        expr: max(justonce_endpoint_oldest_waiting_seconds) > 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "An event has been waiting for a webhook endpoint for {{ $value | humanizeDuration }}. The console shows which, and what it answers."
+      - alert: JustonceEndpointSwitchedOff
+        expr: max(justonce_endpoints_switched_off) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Justonce has switched off {{ $value }} webhook endpoints. Tell their tenants, then enable or disable them."
       - alert: JustonceDeadLetters
         expr: max by (instance) (justonce_dead_letters) > 0
         for: 1m

@@ -27,6 +27,8 @@ tags:
     description: Open payments at a provider.
   - name: callbacks
     description: For payment providers, which report what happened to a payment.
+  - name: webhook endpoints
+    description: Events of your orders, sent to your URL.
   - name: admin orders
     description: Orders of all tenants.
   - name: admin payments
@@ -35,6 +37,8 @@ tags:
     description: Messages that the broker gave up.
   - name: admin outbox
     description: Events on their way to the broker.
+  - name: admin webhook endpoints
+    description: Webhook endpoints of all tenants, and events that are sent again.
   - name: admin inbox
     description: Messages and callbacks that were processed or failed.
   - name: admin fail-fast
@@ -490,6 +494,230 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/StockMovement"
+  /api/v1/webhook-endpoints:
+    post:
+      operationId: createEndpoint
+      tags: [webhook endpoints]
+      summary: Have the events of your orders sent to a URL
+      description: >-
+        Only the first answer contains the secret. If you lose it, rotate it. Role `orders`.
+      x-problems: [malformed-request, validation-failed, endpoint-limit]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewEndpoint"
+      responses:
+        "201":
+          description: The endpoint. It hears of all that happens from now on.
+          headers:
+            Location:
+              schema: {type: string}
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EndpointWithSecret"
+    get:
+      operationId: listEndpoints
+      tags: [webhook endpoints]
+      summary: List your webhook endpoints, newest first
+      description: >-
+        Without their secrets. Role `orders`.
+      x-problems: [invalid-parameter]
+      parameters:
+        - $ref: "#/components/parameters/troubled"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of endpoints.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EndpointPage"
+  /api/v1/webhook-endpoints/{id}:
+    parameters:
+      - $ref: "#/components/parameters/endpointId"
+    get:
+      operationId: readEndpoint
+      tags: [webhook endpoints]
+      summary: Read a webhook endpoint
+      description: >-
+        Without its secret. Role `orders`.
+      x-problems: [endpoint-not-found]
+      responses:
+        "200":
+          description: The endpoint.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Endpoint"
+    patch:
+      operationId: changeEndpoint
+      tags: [webhook endpoints]
+      summary: Change, disable or enable a webhook endpoint
+      description: >-
+        Members that are left out stay. After a new `url` or `"enabled":true`, what waits is tried at once. Role `orders`.
+      x-problems: [malformed-request, validation-failed, endpoint-not-found]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EndpointChange"
+      responses:
+        "200":
+          description: The endpoint as it is now.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Endpoint"
+    delete:
+      operationId: deleteEndpoint
+      tags: [webhook endpoints]
+      summary: Delete a webhook endpoint
+      description: >-
+        What waits for it is not sent. Role `orders`.
+      x-problems: [endpoint-not-found]
+      responses:
+        "204":
+          description: It is deleted.
+  /api/v1/webhook-endpoints/{id}/rotation:
+    parameters:
+      - $ref: "#/components/parameters/endpointId"
+    post:
+      operationId: rotateEndpointSecret
+      tags: [webhook endpoints]
+      summary: Give a webhook endpoint a new secret
+      description: >-
+        Until the overlap ends, events carry the old signatures too. Only the first answer contains the secret. Role `orders`.
+      x-problems: [malformed-request, validation-failed, endpoint-not-found, endpoint-limit]
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RotateEndpointSecret"
+      responses:
+        "200":
+          description: The endpoint.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EndpointWithSecret"
+  /api/v1/webhook-endpoints/{id}/test:
+    parameters:
+      - $ref: "#/components/parameters/endpointId"
+    post:
+      operationId: testEndpoint
+      tags: [webhook endpoints]
+      summary: Send a test event to a webhook endpoint
+      description: >-
+        Its type is `endpoint.test`. It is tried once; the attempts show the answer. Role `orders`.
+      x-problems: [endpoint-not-found, endpoint-off]
+      responses:
+        "202":
+          description: The delivery, which waits.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Delivery"
+  /api/v1/webhook-endpoints/{id}/deliveries:
+    parameters:
+      - $ref: "#/components/parameters/endpointId"
+    get:
+      operationId: listDeliveries
+      tags: [webhook endpoints]
+      summary: List the events of your webhook endpoint
+      description: >-
+        Newest first. Role `orders`.
+      x-problems: [invalid-parameter, endpoint-not-found]
+      parameters:
+        - $ref: "#/components/parameters/deliveryState"
+        - $ref: "#/components/parameters/deliveryOrder"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of deliveries.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeliveryPage"
+  /api/v1/webhook-endpoints/{id}/attempts:
+    parameters:
+      - $ref: "#/components/parameters/endpointId"
+    get:
+      operationId: listDeliveryAttempts
+      tags: [webhook endpoints]
+      summary: List what your webhook endpoint answered
+      description: >-
+        Newest first. Role `orders`.
+      x-problems: [invalid-parameter, endpoint-not-found]
+      parameters:
+        - $ref: "#/components/parameters/attemptEvent"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of tries.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeliveryAttemptPage"
+  /api/v1/webhook-endpoints/{id}/resends:
+    parameters:
+      - $ref: "#/components/parameters/endpointId"
+    post:
+      operationId: resendToEndpoint
+      tags: [webhook endpoints]
+      summary: Have events sent to your webhook endpoint again
+      description: >-
+        One event, or those of a span of time that it subscribes to. They keep their ids. Role `orders`.
+      x-problems: [malformed-request, validation-failed, endpoint-not-found, event-not-found, endpoint-off, endpoint-limit]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EventChoice"
+      responses:
+        "202":
+          description: The resend.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Resend"
+    get:
+      operationId: listEndpointResends
+      tags: [webhook endpoints]
+      summary: List the resends to your webhook endpoint
+      description: >-
+        Newest first. Role `orders`.
+      x-problems: [invalid-parameter, endpoint-not-found]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of resends.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ResendPage"
   /api/v1/admin/money:
     get:
       operationId: listMoney
@@ -1097,6 +1325,142 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ParkedOutboxEvent"
+  /api/v1/admin/webhook-endpoints:
+    get:
+      operationId: listAllEndpoints
+      tags: [admin webhook endpoints]
+      summary: List the webhook endpoints of all tenants
+      description: >-
+        Newest first. Role `ops`.
+      x-problems: [invalid-parameter]
+      parameters:
+        - $ref: "#/components/parameters/endpointTenant"
+        - $ref: "#/components/parameters/troubled"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of endpoints.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EndpointPage"
+  /api/v1/admin/webhook-endpoints/{id}:
+    parameters:
+      - $ref: "#/components/parameters/endpointId"
+    patch:
+      operationId: switchEndpoint
+      tags: [admin webhook endpoints]
+      summary: Enable or disable any webhook endpoint
+      description: >-
+        After `"enabled":true`, what waits is tried at once. Role `ops`.
+      x-problems: [malformed-request, validation-failed, endpoint-not-found]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SwitchEndpoint"
+      responses:
+        "200":
+          description: The endpoint as it is now.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Endpoint"
+  /api/v1/admin/webhook-endpoints/{id}/deliveries:
+    parameters:
+      - $ref: "#/components/parameters/endpointId"
+    get:
+      operationId: listAnyDeliveries
+      tags: [admin webhook endpoints]
+      summary: List the events of any webhook endpoint
+      description: >-
+        Newest first. Role `ops`.
+      x-problems: [invalid-parameter, endpoint-not-found]
+      parameters:
+        - $ref: "#/components/parameters/deliveryState"
+        - $ref: "#/components/parameters/deliveryOrder"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of deliveries.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeliveryPage"
+  /api/v1/admin/webhook-endpoints/{id}/attempts:
+    parameters:
+      - $ref: "#/components/parameters/endpointId"
+    get:
+      operationId: listAnyDeliveryAttempts
+      tags: [admin webhook endpoints]
+      summary: List what any webhook endpoint answered
+      description: >-
+        Newest first. Role `ops`.
+      x-problems: [invalid-parameter, endpoint-not-found]
+      parameters:
+        - $ref: "#/components/parameters/attemptEvent"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of tries.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeliveryAttemptPage"
+  /api/v1/admin/event-resends:
+    post:
+      operationId: resendEvents
+      tags: [admin webhook endpoints]
+      summary: Send events again to an endpoint or to the topic
+      description: >-
+        One event, or those of a span of time. They keep their ids. Every subscriber of the topic gets them. Role `ops`.
+      x-problems: [malformed-request, validation-failed, endpoint-not-found, event-not-found, endpoint-off, endpoint-limit]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AskResend"
+      responses:
+        "202":
+          description: The resend.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Resend"
+    get:
+      operationId: listResends
+      tags: [admin webhook endpoints]
+      summary: List all resends
+      description: >-
+        Newest first. Role `ops`.
+      x-problems: [invalid-parameter]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of resends.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ResendPage"
   /api/v1/admin/inbox-entries:
     get:
       operationId: listInboxEntries
@@ -1516,6 +1880,37 @@ components:
       scheme: bearer
       description: The API key of a client. It has roles and may belong to a tenant.
   parameters:
+    endpointId:
+      name: id
+      in: path
+      required: true
+      schema: {type: string, format: uuid}
+    endpointTenant:
+      name: tenant
+      in: query
+      description: only endpoints of this tenant
+      schema: {type: string}
+    troubled:
+      name: troubled
+      in: query
+      description: only those that fail, or that Justonce has switched off
+      schema: {type: boolean}
+    deliveryState:
+      name: state
+      in: query
+      description: only those in this state
+      schema:
+        $ref: "#/components/schemas/DeliveryState"
+    deliveryOrder:
+      name: orderId
+      in: query
+      description: only events of this order
+      schema: {type: string}
+    attemptEvent:
+      name: eventId
+      in: query
+      description: only tries of this event
+      schema: {type: string}
     sku:
       name: sku
       in: path
@@ -1823,9 +2218,151 @@ components:
           type: string
           enum: [FAIL_FAST_CLOSED, FAIL_FAST_AUTOMATIC, PAYMENT_APPLIED, PAYMENT_REFUNDED, PAYMENT_DISMISSED, DEAD_LETTER_REDRIVEN, DEAD_LETTERS_REDRIVEN, KEY_RELEASED,
             OUTBOX_EVENT_RETRIED, OUTBOX_EVENT_PARKED,
-            ORDER_MARKED_PAID, RECORD_EXPIRED, API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED]
+            ORDER_MARKED_PAID, RECORD_EXPIRED, API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED, ENDPOINT_ENABLED, ENDPOINT_DISABLED, EVENTS_RESENT]
         target: {type: [string, "null"], description: "what was changed, for example a payment's id"}
         reason: {type: [string, "null"]}
+    Endpoint:
+      type: object
+      properties:
+        id: {type: string, format: uuid}
+        tenant: {type: string}
+        url: {type: string}
+        events:
+          type: array
+          items: {type: string}
+        state:
+          type: string
+          enum: [ENABLED, DISABLED, GONE, GIVEN_UP]
+          description: "`GONE`: it answered 410. `GIVEN_UP`: it failed for days. Only `ENABLED` is sent anything."
+        createdAt: {type: string, format: date-time}
+        offSince: {type: [string, "null"], format: date-time}
+        failingSince: {type: [string, "null"], format: date-time, description: the first of the failures since the last success}
+        lastTakenAt: {type: [string, "null"], format: date-time}
+        oldestWaitingSince: {type: [string, "null"], format: date-time, description: null when no event waits}
+    EndpointWithSecret:
+      allOf:
+        - $ref: "#/components/schemas/Endpoint"
+      type: object
+      properties:
+        secret: {type: [string, "null"], description: "`whsec_` and a key in base64; null in a replay"}
+        shown: {type: boolean, description: whether it was already shown}
+    DeliveryState:
+      type: string
+      enum: [WAITING, TAKEN, FAILED]
+    Delivery:
+      type: object
+      properties:
+        eventId: {type: string, format: uuid}
+        type: {type: string}
+        orderId: {type: [string, "null"]}
+        state:
+          $ref: "#/components/schemas/DeliveryState"
+        tries: {type: integer}
+        waitingSince: {type: [string, "null"], format: date-time}
+        nextTryAt: {type: [string, "null"], format: date-time, description: not before then}
+        endedAt: {type: [string, "null"], format: date-time}
+        body: {type: string, description: as it is sent}
+    DeliveryAttempt:
+      type: object
+      properties:
+        id: {type: string, format: uuid}
+        eventId: {type: string, format: uuid}
+        triedAt: {type: string, format: date-time}
+        durationMs: {type: integer}
+        status: {type: [integer, "null"]}
+        answer: {type: [string, "null"], description: the first kilobyte of the body}
+        failure: {type: [string, "null"], description: why there was no answer}
+    Resend:
+      type: object
+      properties:
+        id: {type: string, format: uuid}
+        endpointId: {type: [string, "null"], description: null for the topic}
+        eventId: {type: [string, "null"]}
+        from: {type: [string, "null"], format: date-time}
+        to: {type: [string, "null"], format: date-time}
+        events: {type: integer, format: int64, description: how many were queued for the endpoint or sent to the topic so far}
+        askedAt: {type: string, format: date-time}
+        endedAt: {type: [string, "null"], format: date-time}
+    EndpointPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Endpoint"
+    DeliveryPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Delivery"
+    DeliveryAttemptPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/DeliveryAttempt"
+    ResendPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Resend"
+    NewEndpoint:
+      type: object
+      additionalProperties: false
+      required: [url]
+      properties:
+        url: {type: string, maxLength: 1024, description: "https, with a public address"}
+        events:
+          type: array
+          minItems: 1
+          items: {type: string}
+          description: "types such as `order.paid`; default all"
+    EndpointChange:
+      type: object
+      additionalProperties: false
+      properties:
+        url: {type: string, maxLength: 1024, description: "https, with a public address"}
+        events:
+          type: array
+          minItems: 1
+          items: {type: string}
+          description: "types such as `order.paid`"
+        enabled: {type: boolean}
+    RotateEndpointSecret:
+      type: object
+      additionalProperties: false
+      properties:
+        overlap: {type: string, description: "an ISO 8601 duration up to P7D; default P1D"}
+    EventChoice:
+      type: object
+      additionalProperties: false
+      properties:
+        eventId: {type: string, format: uuid, description: one event; or else give from}
+        from: {type: string, format: date-time, description: the first instant of a span}
+        to: {type: string, format: date-time, description: the first instant after it; default now}
+    SwitchEndpoint:
+      type: object
+      additionalProperties: false
+      required: [enabled, reason]
+      properties:
+        enabled: {type: boolean}
+        reason: {type: string, minLength: 1, maxLength: 1024}
+    AskResend:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        endpointId: {type: string, format: uuid, description: or else topic}
+        topic: {type: boolean}
+        eventId: {type: string, format: uuid, description: one event; or else give from}
+        from: {type: string, format: date-time, description: the first instant of a span}
+        to: {type: string, format: date-time, description: the first instant after it; default now}
+        reason: {type: string, minLength: 1, maxLength: 1024}
     OutboxEventState:
       type: string
       enum: [WAITING, BEING_SENT, PARKED, SENT]

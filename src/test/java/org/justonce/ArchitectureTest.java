@@ -87,8 +87,12 @@ class ArchitectureTest {
               "provider",
               Set.of("order", "messaging", "idempotency", "security", "application", "platform")),
           entry(
+              "endpoint",
+              Set.of("order", "messaging", "idempotency", "security", "application", "platform")),
+          entry(
               "admin",
               Set.of(
+                  "endpoint",
                   "spreadsheet",
                   "provider",
                   "order",
@@ -102,6 +106,7 @@ class ArchitectureTest {
               "console",
               Set.of(
                   "productfiles",
+                  "endpoint",
                   "admin",
                   "provider",
                   "order",
@@ -323,6 +328,7 @@ class ArchitectureTest {
             "javax.crypto.",
             "javax.management.",
             "javax.naming.",
+            "javax.net.ssl.",
             "javax.sql.",
             "javax.xml.stream.",
             "jakarta.",

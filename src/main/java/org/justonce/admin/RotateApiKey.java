@@ -2,8 +2,8 @@ package org.justonce.admin;
 
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
-import java.time.DateTimeException;
 import java.time.Duration;
+import org.justonce.application.Overlap;
 import org.justonce.application.RequestDocument;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
@@ -15,8 +15,6 @@ import org.justonce.platform.StoredText;
  * @param reason in the operator's words, 1 to 1024 characters
  */
 public record RotateApiKey(Duration overlap, String reason, String operator) {
-
-  private static final Duration LONGEST_OVERLAP = Duration.ofDays(7);
 
   private record Members(
       @NotNull @Size(min = 1, max = 1024) @StoredText String reason,
@@ -33,25 +31,10 @@ public record RotateApiKey(Duration overlap, String reason, String operator) {
     Duration overlap = Duration.ZERO;
     if (members.overlap() != null
         && document.errors().stream().noneMatch(error -> error.field().equals("overlap"))) {
-      overlap = readOverlap(document, members.overlap());
+      overlap = Overlap.read(document, members.overlap());
     }
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return new RotateApiKey(overlap, members.reason(), operator);
-  }
-
-  private static Duration readOverlap(RequestDocument document, String text) {
-    try {
-      Duration overlap = Duration.parse(text);
-      if (overlap.isNegative() || overlap.compareTo(LONGEST_OVERLAP) > 0) {
-        document.note("overlap", "range", "must be from PT0S to " + LONGEST_OVERLAP);
-      } else if (overlap.getNano() != 0) {
-        document.note("overlap", "form", "must be a whole number of seconds");
-      }
-      return overlap;
-    } catch (DateTimeException e) {
-      document.note("overlap", "form", "must be an ISO 8601 duration, for example PT1H");
-      return Duration.ZERO;
-    }
   }
 }

@@ -70,11 +70,13 @@ public final class RequestDocument {
 
   /** A boolean; false when it is absent or null. */
   public boolean optionalTruth(String name) {
-    if (isAbsent(name)) {
-      return false;
-    }
-    JsonValue value = json.get(name);
-    if (value != JsonValue.TRUE && value != JsonValue.FALSE) {
+    return !isAbsent(name) && truth(name);
+  }
+
+  /** A required boolean. */
+  public boolean truth(String name) {
+    JsonValue value = required(name);
+    if (value != null && value != JsonValue.TRUE && value != JsonValue.FALSE) {
       note(name, "wrong-type", "must be true or false");
     }
     return value == JsonValue.TRUE;

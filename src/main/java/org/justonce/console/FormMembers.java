@@ -59,6 +59,11 @@ final class FormMembers {
     return this;
   }
 
+  FormMembers with(String name, boolean truth) {
+    json.add(name, truth);
+    return this;
+  }
+
   FormMembers with(String name, List<String> texts) {
     JsonArrayBuilder array = JSON.createArrayBuilder();
     texts.forEach(array::add);

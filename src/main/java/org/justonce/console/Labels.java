@@ -34,6 +34,9 @@ public class Labels {
           entry("OUTBOX_EVENT_PARKED", "Event parked"),
           entry("KEY_RELEASED", "Idempotency key released"),
           entry("RECORD_EXPIRED", "Idempotency key expired"),
+          entry("GONE", "Off: answered 410"),
+          entry("GIVEN_UP", "Off: failed for days"),
+          entry("EVENTS_RESENT", "Events sent again"),
           entry("API_KEY_CREATED", "API key created"),
           entry("API_KEY_ROTATED", "API key replaced"),
           entry("API_KEY_REVOKED", "API key revoked"));

@@ -32,6 +32,8 @@ final class SettingRules {
           .secret();
   private static final Rule TOKEN = matching("[!-~]+", "visible ASCII characters").secret();
   private static final String HEADER = " *[!#$%&'*+.^_`|~0-9A-Za-z-]+ *";
+  private static final String NETWORK =
+      " *([0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+)(/[0-9]{1,3})? *";
 
   private static final Map<String, Rule> RULES = new TreeMap<>();
 
@@ -81,6 +83,7 @@ final class SettingRules {
     idempotency();
     ordersAndPayments();
     gateway();
+    endpoints();
   }
 
   private SettingRules() {}
@@ -178,6 +181,18 @@ final class SettingRules {
         "gateway.redis.url");
     add(atLeast(0), "gateway.redis.replicas");
     add(TEXT, "gateway.redis.sentinel-password");
+  }
+
+  private static void endpoints() {
+    add(
+        matching(
+            NETWORK + "(," + NETWORK + ")*",
+            "IP addresses or ranges such as 10.1.0.0/16, separated by commas"),
+        "endpoints.allowed-networks");
+    add(duration("PT0.1S", "PT1M"), "endpoints.timeout");
+    add(duration("PT0.1S", "P1D"), "endpoints.longest-pause");
+    add(duration("PT1M", "P30D"), "endpoints.give-up-after");
+    add(number(2, 256), "endpoints.max-concurrent");
   }
 
   private static void add(Rule rule, String... names) {

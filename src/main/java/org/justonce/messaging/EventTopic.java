@@ -9,10 +9,10 @@ import jakarta.jms.TextMessage;
  * @param name of the topic
  * @param duplicateIdProperty in which the broker looks for what it has taken before
  */
-record EventTopic(String name, String duplicateIdProperty) {
+public record EventTopic(String name, String duplicateIdProperty) {
 
   /** Writes the event into an empty message, and returns that. */
-  TextMessage fill(TextMessage message, WaitingEvent event) throws JMSException {
+  public TextMessage fill(TextMessage message, WaitingEvent event) throws JMSException {
     message.setText(event.payload());
     message.setStringProperty("id", event.id());
     message.setStringProperty("type", event.type());

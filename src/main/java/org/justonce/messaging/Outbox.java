@@ -66,24 +66,34 @@ public class Outbox {
   @Transactional(Transactional.TxType.MANDATORY)
   public SqlChange appending(
       String stream, int sequence, String type, Instant occurredAt, JsonObject data) {
-    WaitingEvent event = event(stream, sequence, type, occurredAt, data);
-    Optional<FreshEvents.Claim> claim = sequence == 1 ? fresh.claim() : Optional.empty();
+    return appending(event(stream, sequence, type, occurredAt, data));
+  }
+
+  /**
+   * The statement that appends an event made by {@link #event}, for a caller that needs its id.
+   *
+   * <p>Transaction: mandatory.
+   */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public SqlChange appending(WaitingEvent event) {
+    Optional<FreshEvents.Claim> claim = event.sequence() == 1 ? fresh.claim() : Optional.empty();
     appended.fire(
         new EventAppended(claim.map(own -> new FreshEvents.Fresh(event, own.deadline()))));
     return SqlChange.of(
         INSERT + claim.map(own -> database.nowPlus(own.duration())).orElse("NULL") + ")",
         event.id(),
-        stream,
-        sequence,
-        type,
+        event.stream(),
+        event.sequence(),
+        event.type(),
         event.payload(),
         event.traceContext(),
-        Timestamp.from(occurredAt),
+        Timestamp.from(event.createdAt()),
         null,
         claim.map(FreshEvents.Claim::owner).orElse(null));
   }
 
-  private static WaitingEvent event(
+  /** A new event, which is not appended yet. Parameters as of {@link #append}. */
+  public static WaitingEvent event(
       String stream, int sequence, String type, Instant occurredAt, JsonObject data) {
     String id = Identifiers.next();
     JsonObject payload =

@@ -5,12 +5,10 @@ import jakarta.json.JsonValue;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.justonce.application.ComposedText;
 import org.justonce.application.RequestDocument;
-import org.justonce.platform.StoredInstant;
+import org.justonce.application.TimeMember;
 import org.justonce.platform.StoredText;
 
 /**
@@ -46,28 +44,11 @@ public record OrderDetails(
             document.optionalObjects("adjustments", MOST_ADJUSTMENTS).stream()
                 .map(Adjustment::read)
                 .toList(),
-            instant(document, "expiresAt"),
+            TimeMember.optional(document, "expiresAt"),
             document.optionalTruth("partialPayments"));
     if (!details.equals(NONE)) {
       document.check(details);
     }
     return details;
-  }
-
-  private static Instant instant(RequestDocument document, String name) {
-    String text = document.optionalText(name);
-    if (text == null) {
-      return null;
-    }
-    try {
-      Instant instant = Instant.parse(text).truncatedTo(ChronoUnit.MICROS);
-      if (StoredInstant.isStorable(instant)) {
-        return instant;
-      }
-    } catch (DateTimeParseException e) {
-      // said below
-    }
-    document.note(name, "form", "must be a UTC time such as 2030-12-31T23:59:59Z");
-    return null;
   }
 }

@@ -60,9 +60,9 @@ public class OrderService {
     OrderPlacement.Draft.Reserved reserved = (OrderPlacement.Draft.Reserved) draft;
     Order order = reserved.order();
     List<SqlChange> events = new ArrayList<>();
-    events.add(orders.telling(order, "order.placed", order.createdAt()));
+    events.addAll(orders.telling(order, "order.placed", order.createdAt()));
     if (order.settleIfFree()) {
-      events.add(orders.telling(order, "order.paid", order.createdAt()));
+      events.addAll(orders.telling(order, "order.paid", order.createdAt()));
     }
     orders.add(order, inventory.writing(reserved.products()), events);
     return new PlaceResult.Placed(OrderView.of(order, null));

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.messaging.Outbox;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -26,12 +27,13 @@ import org.justonce.platform.SqlChange;
 class OrderStore {
 
   /** Of statements: an order of three products needs as many. */
-  private static final int MOST_TOGETHER = 8;
+  private static final int MOST_TOGETHER = 9;
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
   @Inject private Outbox outbox;
+  @Inject private EventAudience audience;
   @Inject private Database database;
 
   /**
@@ -132,14 +134,20 @@ class OrderStore {
             .add("disputedMinor", order.balance().disputedMinor()));
   }
 
-  /** The statement that appends an event to those of an order. */
-  SqlChange telling(Order order, String type, Instant occurredAt) {
-    return outbox.appending(
-        order.id(), order.nextSequence(), type, occurredAt, data(order).build());
+  private void tell(Order order, String type, Instant occurredAt, JsonObjectBuilder data) {
+    write(telling(order, type, occurredAt, data));
   }
 
-  private void tell(Order order, String type, Instant occurredAt, JsonObjectBuilder data) {
-    outbox.append(order.id(), order.nextSequence(), type, occurredAt, data.build());
+  /** The statements that append an event to those of an order. */
+  List<SqlChange> telling(Order order, String type, Instant occurredAt) {
+    return telling(order, type, occurredAt, data(order));
+  }
+
+  private List<SqlChange> telling(
+      Order order, String type, Instant occurredAt, JsonObjectBuilder data) {
+    WaitingEvent event =
+        Outbox.event(order.id(), order.nextSequence(), type, occurredAt, data.build());
+    return List.of(outbox.appending(event), audience.keeping(order.tenant(), event));
   }
 
   private static JsonObjectBuilder data(Order order) {
@@ -166,9 +174,7 @@ class OrderStore {
   /** As {@link #settle}; the caller runs the statements that tell of it. */
   List<SqlChange> settling(Order order, PaymentFact fact, Instant now) {
     order.markPaid(fact);
-    return order.status() == OrderStatus.PAID
-        ? List.of(telling(order, "order.paid", now))
-        : List.of();
+    return order.status() == OrderStatus.PAID ? telling(order, "order.paid", now) : List.of();
   }
 
   /**

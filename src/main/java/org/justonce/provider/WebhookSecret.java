@@ -1,12 +1,10 @@
 package org.justonce.provider;
 
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.justonce.application.WebhookSignature;
 
 /**
  * What a provider signs its callbacks with.
@@ -16,12 +14,12 @@ import javax.crypto.spec.SecretKeySpec;
 final class WebhookSecret {
 
   /** What stands before a signature of this scheme. */
-  static final String VERSION = "v1,";
+  static final String VERSION = WebhookSignature.VERSION;
 
   static final int LEAST_BYTES = 24;
   static final int MOST_BYTES = 64;
 
-  private static final String PREFIX = "whsec_";
+  private static final String PREFIX = WebhookSignature.SECRET_PREFIX;
   private static final String ALGORITHM = "HmacSHA256";
 
   /** The one that this project publishes, for a newcomer's machine. */
@@ -88,13 +86,6 @@ final class WebhookSecret {
 
   /** The signature of a delivery, with its version. */
   String sign(String id, String timestamp, byte[] body) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(key);
-      mac.update((id + "." + timestamp + ".").getBytes(StandardCharsets.US_ASCII));
-      return VERSION + Base64.getEncoder().encodeToString(mac.doFinal(body));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has HMAC-SHA256", e);
-    }
+    return WebhookSignature.of(key.getEncoded(), id, timestamp, body);
   }
 }

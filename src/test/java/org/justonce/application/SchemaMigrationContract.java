@@ -33,6 +33,7 @@ abstract class SchemaMigrationContract {
           "api_key_guard",
           "audit_entry",
           "customer_order",
+          "event_resend",
           "fail_fast_switch",
           "idempotency_record",
           "idempotency_tombstone",
@@ -53,6 +54,10 @@ abstract class SchemaMigrationContract {
           "provider_event",
           "refund",
           "reply",
+          "webhook_attempt",
+          "webhook_delivery",
+          "webhook_endpoint",
+          "webhook_subscription",
           "schema_history",
           "stock_movement");
 

@@ -167,10 +167,12 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
           ADD CONSTRAINT customer_order_total_positive CHECK (total_minor > 0)""");
     statement.execute(
         "DROP TABLE refund, money_back, provider_event, order_note, payment_attempt, product_import_row, product_import, reply");
-    statement.execute("DROP TABLE order_reference, idempotency_tombstone");
+    statement.execute("DROP TABLE order_reference, idempotency_tombstone, event_resend");
+    statement.execute(
+        "DROP TABLE webhook_attempt, webhook_delivery, webhook_endpoint, webhook_subscription");
     statement.execute("DROP INDEX payment_resolved, payment_settled");
     statement.execute(
-        "DELETE FROM schema_history WHERE version IN ('17', '18', '19', '20', '21', '22', '23', '24', '25', '26', '27')");
+        "DELETE FROM schema_history WHERE version IN ('17', '18', '19', '20', '21', '22', '23', '24', '25', '26', '27', '28')");
   }
 
   private static boolean isWaitedFor(Statement statement) throws Exception {

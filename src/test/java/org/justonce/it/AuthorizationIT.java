@@ -44,23 +44,27 @@ class AuthorizationIT {
           "/api/v1/orders/{id}/cancellation", "{}",
           "/api/v1/orders/{id}/payments", Settlement.of("any").asRequest(),
           "/api/v1/orders/{id}/payment-requests", Api.paymentRequestBody("test-pay"),
-          "/api/v1/orders/{id}/refunds", "{\"amountMinor\":1}");
+          "/api/v1/orders/{id}/refunds", "{\"amountMinor\":1}",
+          "/api/v1/webhook-endpoints", "{}",
+          "/api/v1/webhook-endpoints/{id}", "{}",
+          "/api/v1/webhook-endpoints/{id}/resends", "{}");
 
   private static final String NO_COMMAND = "[]";
 
   /** Who may, by the beginning of verb and path, or else of the path; the longest counts. */
   private static final Map<String, Set<String>> ROLES =
-      Map.of(
-          "/api/v1/orders", Set.of(ORDERS),
-          "/api/v1/orders/{id}/payments", Set.of(PAYMENTS),
-          "/api/v1/orders/{id}/payment-requests", Set.of(PAYMENTS),
-          "/api/v1/orders/{id}/refunds", Set.of(PAYMENTS),
-          "/api/v1/products", Set.of(CATALOGUE, OPS),
-          "GET /api/v1/products", Set.of(ORDERS, PAYMENTS, CATALOGUE, OPS),
-          "GET /api/v1/products/{sku}/stock-movements", Set.of(CATALOGUE, OPS),
-          "GET /api/v1/products/import/{id}", Set.of(CATALOGUE, OPS),
-          "GET /api/v1/products/export", Set.of(CATALOGUE, OPS),
-          "/api/v1/admin/", Set.of(OPS));
+      Map.ofEntries(
+          Map.entry("/api/v1/orders", Set.of(ORDERS)),
+          Map.entry("/api/v1/webhook-endpoints", Set.of(ORDERS)),
+          Map.entry("/api/v1/orders/{id}/payments", Set.of(PAYMENTS)),
+          Map.entry("/api/v1/orders/{id}/payment-requests", Set.of(PAYMENTS)),
+          Map.entry("/api/v1/orders/{id}/refunds", Set.of(PAYMENTS)),
+          Map.entry("/api/v1/products", Set.of(CATALOGUE, OPS)),
+          Map.entry("GET /api/v1/products", Set.of(ORDERS, PAYMENTS, CATALOGUE, OPS)),
+          Map.entry("GET /api/v1/products/{sku}/stock-movements", Set.of(CATALOGUE, OPS)),
+          Map.entry("GET /api/v1/products/import/{id}", Set.of(CATALOGUE, OPS)),
+          Map.entry("GET /api/v1/products/export", Set.of(CATALOGUE, OPS)),
+          Map.entry("/api/v1/admin/", Set.of(OPS)));
 
   private static final String OF_TENANTS = "/api/v1/orders";
 
@@ -207,7 +211,9 @@ class AuthorizationIT {
         operation ->
             withoutTenant.forEach(
                 (role, caller) -> {
-                  if (operation.isOfTenants() || !operation.roles().contains(role)) {
+                  if (operation.isOfTenants()
+                      || operation.path().startsWith(Subscriber.ENDPOINTS)
+                      || !operation.roles().contains(role)) {
                     assertThat(operation.by(caller, id).send().summary())
                         .as(role)
                         .isEqualTo("403 forbidden");

@@ -94,6 +94,14 @@ final class Browser implements AutoCloseable {
     input.sendKeys(text);
   }
 
+  /** Sets the value of a field that is picked and not typed, such as a date. */
+  void set(String label, String value) {
+    String field =
+        find(By.xpath("//label[contains(normalize-space(.), '" + label + "')]"))
+            .getDomAttribute("for");
+    driver.executeScript("arguments[0].value = arguments[1]", find(By.id(field)), value);
+  }
+
   /** Chooses a file for the field with this label. */
   void choose(String label, Path file) {
     String field =
@@ -239,6 +247,20 @@ final class Browser implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Accessible, light and dark, and no wider than a telephone; leaves two pictures. */
+  void assertServesEverybody(String page) {
+    assertAccessible();
+    String name = page.isEmpty() ? "start" : page.replaceAll("\\.xhtml.*", "");
+    screenshot(name);
+    width(360);
+    assertThat(isWiderThanItsWindow()).as(page + " at 360 pixels").isFalse();
+    screenshot(name + "-360");
+    width(1280);
+    prefer("dark");
+    assertAccessible();
+    prefer("light");
   }
 
   @Override

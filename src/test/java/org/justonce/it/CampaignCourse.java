@@ -33,6 +33,9 @@ final class CampaignCourse {
   private final Optional<Protection> without;
   private final CampaignBooks books;
 
+  /** Not with the last release, which has no endpoints, nor where a protection is missing. */
+  private final Optional<CampaignReceiver> receiver;
+
   CampaignCourse(
       CampaignGrounds grounds,
       long seed,
@@ -44,6 +47,12 @@ final class CampaignCourse {
     this.clients = clients;
     this.without = without;
     this.books = new CampaignBooks(givesMoneyBack);
+    this.receiver =
+        givesMoneyBack && without.isEmpty()
+            ? Optional.of(
+                new CampaignReceiver(
+                    new Site(grounds.nodes().get(0).server(), grounds.rows()), seed))
+            : Optional.empty();
   }
 
   CampaignAudit run(CampaignRun.Blows serverBlows, CampaignRun.Blows partBlows) {
@@ -54,6 +63,7 @@ final class CampaignCourse {
     } finally {
       grounds.nodes().forEach(CampaignNode::close);
       grounds.provider().close();
+      receiver.ifPresent(CampaignReceiver::close);
     }
   }
 
@@ -74,6 +84,7 @@ final class CampaignCourse {
           crowd,
           () -> serverBlows.strike(schedule, grounds.parts()),
           () -> partBlows.strike(schedule, grounds.parts()));
+      receiver.ifPresent(shop -> books.attempt("the receiver", shop::calmDown));
       awaitExpiry();
       awaitCalm();
       books.lookForRecords(rows);
@@ -140,6 +151,9 @@ final class CampaignCourse {
             Set.copyOf(rows.run("SELECT message_id FROM inbox")).containsAll(books.deliveries)
                 && (books.refunds.isEmpty()
                     || rows.count("SELECT COUNT(*) FROM refund WHERE status = 'PENDING'") == 0)
+                && (receiver.isEmpty()
+                    || rows.count("SELECT COUNT(*) FROM webhook_delivery WHERE ended_at IS NULL")
+                        == 0)
                 && rows.count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0)) {
       books.breaches.add("deliveries or events do not come to rest");
     }
@@ -152,9 +166,10 @@ final class CampaignCourse {
     awaitOrGoOn(() -> grounds.waitingLetters() == 0);
     awaitOrGoOn(() -> grounds.inDoubt().isEmpty());
     List<String> dead = grounds.deadLetters();
-    CampaignAudit audit =
-        new CampaignAudit(books, grounds.rows(), grounds.subscription().takeByOrder());
+    Map<String, List<String>> events = grounds.subscription().takeByOrder();
+    CampaignAudit audit = new CampaignAudit(books, grounds.rows(), events);
     audit.run(pieces);
+    receiver.ifPresent(shop -> shop.audit(audit, events));
     audit.also("nothing is in doubt", grounds.nodes().size(), grounds.inDoubt());
     long waiting = grounds.waitingLetters();
     audit.also(

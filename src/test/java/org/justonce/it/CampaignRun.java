@@ -182,6 +182,8 @@ final class CampaignRun {
         setup
             .withProviders(provider.url())
             .with("justonce.idempotency.lease", "PT3S")
+            .with("justonce.endpoints.timeout", CampaignReceiver.PATIENCE.toString())
+            .with("justonce.endpoints.longest-pause", CampaignReceiver.PATIENCE.toString())
             .with("justonce.outbox.claim", "PT3S")
             .with("justonce.order.reservation", "PT1M");
     for (var setting : without.map(Protection::settings).orElse(Map.of()).entrySet()) {

@@ -230,7 +230,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.open("order.xhtml?id=" + order);
     browser.awaitText("Under way");
-    assertServesEverybody("order-with-attempt.xhtml");
+    browser.assertServesEverybody("order-with-attempt.xhtml");
     browser.pressAndConfirm("End this attempt");
     browser.awaitText("Give a reason");
     browser.type("Reason for ending", "the provider shows none");
@@ -596,6 +596,10 @@ class ConsoleIT {
         "records.xhtml",
         "record.xhtml",
         "outbox.xhtml",
+        "endpoints.xhtml",
+        "endpoint.xhtml",
+        "delivery.xhtml",
+        "resends.xhtml",
         "outbox-event.xhtml",
         "inbox.xhtml",
         "message-failures.xhtml",
@@ -663,7 +667,7 @@ class ConsoleIT {
     new KeptPayments(site).lost();
     site.acme().order(TestArchive.sku(0), 1).key(key).send();
     browser.open("login.xhtml");
-    assertServesEverybody("login.xhtml");
+    browser.assertServesEverybody("login.xhtml");
     logInAsOperator();
     String order = site.acme().newOrder();
     site.acme().pay(Settlement.of(order)).send();
@@ -677,19 +681,8 @@ class ConsoleIT {
             "api-key.xhtml?id=" + idOf(Api.OPERATOR));
     for (String page : Stream.of(pages(), withContent).flatMap(List::stream).toList()) {
       browser.open(page);
-      assertServesEverybody(page);
+      browser.assertServesEverybody(page);
     }
     assertThat(browser.complaints()).isEmpty();
-  }
-
-  private void assertServesEverybody(String page) {
-    browser.assertAccessible();
-    browser.screenshot(page.isEmpty() ? "start" : page.replaceAll("\\.xhtml.*", ""));
-    browser.width(360);
-    assertThat(browser.isWiderThanItsWindow()).as(page + " at 360 pixels").isFalse();
-    browser.width(1280);
-    browser.prefer("dark");
-    browser.assertAccessible();
-    browser.prefer("light");
   }
 }

@@ -66,7 +66,8 @@ class DocumentedCommandsIT {
         "src/docs/api.md",
         "src/docs/messaging.md",
         "src/docs/monitoring.md",
-        "src/docs/operating.md"
+        "src/docs/operating.md",
+        "src/docs/webhooks.md"
       })
   void eachCommandDoesWhatStandsBelowIt(String page) throws Exception {
     String text = Files.readString(Path.of(page));

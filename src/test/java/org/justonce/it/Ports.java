@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * for itself, so that a server that is down for a while finds its port free again also when other
  * runs start servers on the machine; the first port of a block, held until the end, says so.
  */
-final class Ports {
+public final class Ports {
 
   private static final int LOWEST = 12_000;
   private static final int HIGHEST = 32_000;
@@ -40,7 +40,7 @@ final class Ports {
   }
 
   /** A port that nobody listens on now, and that nobody else was given. */
-  static int free() {
+  public static int free() {
     while (true) {
       int port = LAST.incrementAndGet();
       if (port >= BLOCK_OF_THIS_RUN.getLocalPort() + BLOCK) {

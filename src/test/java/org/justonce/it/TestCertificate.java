@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -20,7 +21,7 @@ import javax.net.ssl.TrustManagerFactory;
  * @param certificate as PEM
  * @param key as PEM, for nobody else to read
  */
-record TestCertificate(Path keystore, Path certificate, Path key) {
+public record TestCertificate(Path keystore, Path certificate, Path key) {
 
   static final String PASSWORD = "password-of-the-tests";
 
@@ -28,7 +29,7 @@ record TestCertificate(Path keystore, Path certificate, Path key) {
   private static final Base64.Encoder PEM = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
   /** Makes one, with the JDK's own tool. */
-  static TestCertificate create(String name) {
+  public static TestCertificate create(String name) {
     Path folder = ServerFolder.ofTests();
     TestCertificate made =
         new TestCertificate(
@@ -118,8 +119,22 @@ record TestCertificate(Path keystore, Path certificate, Path key) {
     return ServerFolder.ofTests().resolve("home");
   }
 
+  /** For a server that shows it. */
+  public SSLContext serving() {
+    try {
+      KeyManagerFactory keys =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      keys.init(load(), PASSWORD.toCharArray());
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(keys.getKeyManagers(), null, null);
+      return context;
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   /** For clients that trust the keystore's certificate and no other. */
-  static SSLContext trusting(Path keystore) {
+  public static SSLContext trusting(Path keystore) {
     try {
       KeyStore trusted = KeyStore.getInstance("PKCS12");
       KeyStore own = new TestCertificate(keystore, null, null).load();

@@ -1,0 +1,31 @@
+package org.justonce.admin;
+
+import org.justonce.application.RequestDocument;
+import org.justonce.endpoint.EventChoice;
+import org.justonce.platform.ProblemException;
+
+/**
+ * An operator's command to send events again.
+ *
+ * @param endpointId null for the topic
+ * @param reason in the operator's words, 1 to 1024 characters
+ */
+public record AskResend(String endpointId, EventChoice choice, String reason) {
+
+  /**
+   * Reads the command. It must name either an endpoint or the topic: every subscriber hears the
+   * topic, so a forgotten member must not mean it.
+   *
+   * @throws ProblemException 422 {@code validation-failed}
+   */
+  public static AskResend read(RequestDocument document) {
+    String endpointId = document.optionalText("endpointId");
+    if (document.optionalTruth("topic") == (endpointId != null) && document.errors().isEmpty()) {
+      document.note(
+          "endpointId",
+          endpointId == null ? "required" : "form",
+          "must be given, or else topic must be true; not both");
+    }
+    return new AskResend(endpointId, EventChoice.read(document), Reason.read(document).reason());
+  }
+}

@@ -1,0 +1,50 @@
+package org.justonce.admin;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.util.Objects;
+import org.justonce.endpoint.Endpoint;
+import org.justonce.endpoint.EndpointChange;
+import org.justonce.endpoint.EndpointService;
+import org.justonce.endpoint.Resend;
+import org.justonce.endpoint.Resends;
+
+/**
+ * Switches webhook endpoints and sends events again, and notes who has done so and why.
+ *
+ * <p>Transaction: required; both are in it.
+ */
+@ApplicationScoped
+@Transactional
+public class AuditedEndpoints {
+
+  @Inject private EndpointService endpoints;
+  @Inject private Resends resends;
+  @Inject private AuditLog log;
+
+  /** As {@link EndpointService#change}. */
+  public Endpoint setEnabled(String id, boolean enabled, String reason, String operator) {
+    Endpoint endpoint = endpoints.change(null, id, EndpointChange.switching(enabled));
+    log.record(
+        operator,
+        enabled ? AuditAction.ENDPOINT_ENABLED : AuditAction.ENDPOINT_DISABLED,
+        endpoint.id(),
+        reason);
+    return endpoint;
+  }
+
+  /** As {@link Resends#toEndpoint} or {@link Resends#toTopic}. */
+  public Resend resend(AskResend command, String operator) {
+    Resend resend =
+        command.endpointId() == null
+            ? resends.toTopic(command.choice())
+            : resends.toEndpoint(null, command.endpointId(), command.choice());
+    log.record(
+        operator,
+        AuditAction.EVENTS_RESENT,
+        Objects.requireNonNullElse(resend.endpointId(), resend.id()),
+        command.reason());
+    return resend;
+  }
+}

@@ -1,0 +1,41 @@
+package org.justonce.endpoint;
+
+import jakarta.json.JsonValue;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.justonce.application.NullableText;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StoredInstant;
+
+/** Instants on their way into rows, out of them, and into answers. Each may be null. */
+final class Columns {
+
+  private Columns() {}
+
+  static Timestamp of(Instant instant) {
+    return instant == null ? null : Timestamp.from(instant);
+  }
+
+  static Instant instant(ResultSet row, String column) throws SQLException {
+    return StoredInstant.of(row.getTimestamp(column));
+  }
+
+  static JsonValue json(Instant instant) {
+    return NullableText.of(Optional.ofNullable(instant).map(Instant::toString));
+  }
+
+  /** The database's clock, in whole microseconds. Transaction: mandatory. */
+  static Instant now(Database database) {
+    return database
+        .read(
+            new SqlQuery<>(
+                "VALUES (" + database.now() + ")", row -> row.getTimestamp(1).toInstant()))
+        .get(0)
+        .truncatedTo(ChronoUnit.MICROS);
+  }
+}

@@ -1,0 +1,116 @@
+package org.justonce.endpoint;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.EJB;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.metrics.Metadata;
+import org.eclipse.microprofile.metrics.Tag;
+import org.justonce.platform.Meters;
+import org.justonce.platform.PeriodicWork;
+
+/** Sends events to endpoints, on every node. It looks for work five times a second. */
+@Singleton
+@Startup
+@DependsOn("PeriodicWork")
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class DeliveryWork {
+
+  private static final Duration INTERVAL = Duration.ofMillis(200);
+
+  /** As long as there is no endpoint, it looks only each second. */
+  private static final int LOOKS_LEFT_OUT = 4;
+
+  /** With the one for failing endpoints, these are all connections that turns take. */
+  private static final int TURNS_AT_ONCE = 3;
+
+  private static final Metadata TRIES =
+      Metadata.builder()
+          .withName("justonce_endpoint_tries")
+          .withDescription("Tries of this node to send an event to a webhook endpoint.")
+          .build();
+
+  @EJB private PeriodicWork work;
+  @Resource private ManagedThreadFactory containersThreads;
+  @Inject private EndpointSettings settings;
+  @Inject private DeliveryTurns turns;
+  @Inject private Meters meters;
+
+  private final List<ExecutorService> executors = new ArrayList<>();
+  private EndpointClient client;
+  private Dispatcher dispatcher;
+  private int looksToLeaveOut;
+
+  @PostConstruct
+  void begin() {
+    DeliveryRules rules = settings.rules();
+    ScheduledThreadPoolExecutor deadlines =
+        keep(new ScheduledThreadPoolExecutor(1, containersThreads));
+    deadlines.setRemoveOnCancelPolicy(true);
+    client = new EndpointClient(settings.targets(), rules.timeout(), deadlines);
+    Stream.of("taken", "refused", "unanswered").forEach(this::counter);
+    dispatcher =
+        new Dispatcher(
+            (endpoint, done, room) -> turns.turn(endpoint, done, room, rules),
+            this::send,
+            new Dispatcher.Threads(
+                keep(Executors.newFixedThreadPool(TURNS_AT_ONCE, containersThreads)),
+                keep(Executors.newFixedThreadPool(1, containersThreads)),
+                keep(Executors.newCachedThreadPool(containersThreads))),
+            rules.maxConcurrent());
+    work.every(INTERVAL, "Deliveries to webhook endpoints", this::look);
+  }
+
+  private <E extends ExecutorService> E keep(E executor) {
+    executors.add(executor);
+    return executor;
+  }
+
+  private void look() {
+    if (looksToLeaveOut-- > 0) {
+      return;
+    }
+    looksToLeaveOut = LOOKS_LEFT_OUT;
+    List<DeliveryTurns.Work> found = turns.look();
+    if (!found.isEmpty()) {
+      looksToLeaveOut = 0;
+    }
+    dispatcher.dispatch(found);
+    client.closeOldConnections();
+  }
+
+  private Attempt send(Sending sending) {
+    Attempt attempt = client.send(sending);
+    String failure = attempt.status() == null ? "unanswered" : "refused";
+    counter(attempt.isTaken() ? "taken" : failure).accept(1);
+    return attempt;
+  }
+
+  private LongConsumer counter(String outcome) {
+    return meters.counter(TRIES, new Tag("outcome", outcome));
+  }
+
+  @PreDestroy
+  void end() {
+    executors.forEach(ExecutorService::shutdownNow);
+    client.close();
+  }
+}

@@ -1,0 +1,94 @@
+package org.justonce.endpoint;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * An address to which a tenant's events are sent.
+ *
+ * @param events the types that it hears of
+ * @param offSince null while it is enabled
+ * @param oldestWaitingSince since when its oldest event waits; null when none does
+ */
+public record Endpoint(
+    String id,
+    String tenant,
+    String url,
+    List<String> events,
+    State state,
+    Instant createdAt,
+    Instant offSince,
+    Health health,
+    Instant oldestWaitingSince) {
+
+  /** Whether it is sent anything, and why not. */
+  public enum State {
+    ENABLED,
+    /** By its tenant or an operator. */
+    DISABLED,
+    /** It has answered 410. */
+    GONE,
+    /** It has failed for days without one success. */
+    GIVEN_UP,
+    /** Nobody sees it any more. */
+    DELETED
+  }
+
+  /**
+   * How the last tries went.
+   *
+   * @param failures in a row
+   * @param failingSince the first of them; null when there is none
+   * @param pausedUntil before which nothing is tried; null for no pause
+   * @param lastTakenAt null when it has never taken an event
+   */
+  public record Health(
+      int failures, Instant failingSince, Instant pausedUntil, Instant lastTakenAt) {
+
+    Health afterSuccess(Instant now) {
+      return new Health(0, null, null, now);
+    }
+
+    Health afterFailure(Instant now, DeliveryRules rules) {
+      Duration pause = rules.pauseOfEndpoint(failures + 1);
+      return new Health(
+          failures + 1,
+          failingSince == null ? now : failingSince,
+          pause.isZero() ? null : now.plus(pause),
+          lastTakenAt);
+    }
+
+    /** Somebody has said that it works again. */
+    Health afresh() {
+      return new Health(0, null, null, lastTakenAt);
+    }
+
+    boolean isPausedAt(Instant now) {
+      return pausedUntil != null && pausedUntil.isAfter(now);
+    }
+  }
+
+  public boolean isEnabled() {
+    return state == State.ENABLED;
+  }
+
+  /** As the API shows it. */
+  public JsonObject json() {
+    return JSON.createObjectBuilder()
+        .add("id", id)
+        .add("tenant", tenant)
+        .add("url", url)
+        .add("events", JSON.createArrayBuilder(events))
+        .add("state", state.name())
+        .add("createdAt", createdAt.toString())
+        .add("offSince", Columns.json(offSince))
+        .add("failingSince", Columns.json(health.failingSince()))
+        .add("lastTakenAt", Columns.json(health.lastTakenAt()))
+        .add("oldestWaitingSince", Columns.json(oldestWaitingSince))
+        .build();
+  }
+}

@@ -1,0 +1,261 @@
+package org.justonce.endpoint;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.apache.hc.client5.http.ConnectTimeoutException;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Sends one event to one endpoint, once. No redirect is followed, no cookie kept, no proxy used.
+ *
+ * <p>A name is resolved once for a connection, and the connection is made to an address that was
+ * judged. So a name that changes its address gains nothing.
+ *
+ * <p>Source: Standard Webhooks 1.0, "Webhook headers".
+ */
+final class EndpointClient implements AutoCloseable {
+
+  static final int KEPT_BYTES = 1024;
+
+  private static final int MOST_HEADERS = 200;
+  private static final int LONGEST_HEADER = 16_000;
+  private static final TimeValue CONNECTION_LIFE = TimeValue.ofSeconds(30);
+  private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(100);
+
+  /** Finds the addresses of a host. */
+  interface Resolver {
+    InetAddress[] resolve(String host) throws UnknownHostException;
+  }
+
+  private final Targets targets;
+  private final Resolver resolver;
+  private final Duration timeout;
+  private final ScheduledExecutorService deadlines;
+  private final List<PoolingHttpClientConnectionManager> pools = new ArrayList<>();
+  private final CloseableHttpClient plain;
+  private final CloseableHttpClient secure;
+
+  /** Trusts the certificates that the JVM trusts. */
+  EndpointClient(Targets targets, Duration timeout, ScheduledExecutorService deadlines) {
+    this(
+        targets,
+        timeout,
+        deadlines,
+        InetAddress::getAllByName,
+        DefaultClientTlsStrategy.createDefault());
+  }
+
+  EndpointClient(
+      Targets targets,
+      Duration timeout,
+      ScheduledExecutorService deadlines,
+      Resolver resolver,
+      TlsSocketStrategy tls) {
+    this.targets = targets;
+    this.resolver = resolver;
+    this.timeout = timeout;
+    this.deadlines = deadlines;
+    this.plain = client(false, tls);
+    this.secure = client(true, tls);
+  }
+
+  /** The pool has no limits: endpoints on one host must not wait for each other. */
+  private CloseableHttpClient client(boolean isTls, TlsSocketStrategy tls) {
+    PoolingHttpClientConnectionManager pool =
+        PoolingHttpClientConnectionManagerBuilder.create()
+            .setDnsResolver(new PermittedAddresses(isTls))
+            .setTlsSocketStrategy(tls)
+            .setMaxConnPerRoute(Integer.MAX_VALUE)
+            .setMaxConnTotal(Integer.MAX_VALUE)
+            .setConnectionFactory(
+                ManagedHttpClientConnectionFactory.builder()
+                    .http1Config(
+                        Http1Config.custom()
+                            .setMaxHeaderCount(MOST_HEADERS)
+                            .setMaxLineLength(LONGEST_HEADER)
+                            .build())
+                    .build())
+            .setDefaultConnectionConfig(
+                ConnectionConfig.custom()
+                    // leaves time for a second address
+                    .setConnectTimeout(Timeout.of(timeout.dividedBy(2)))
+                    .setSocketTimeout(Timeout.of(timeout.multipliedBy(2)))
+                    .setTimeToLive(CONNECTION_LIFE)
+                    .setValidateAfterInactivity(CHECK_AFTER_IDLE)
+                    .build())
+            .build();
+    pools.add(pool);
+    return HttpClients.custom()
+        .setConnectionManager(pool)
+        .setRoutePlanner(new DefaultRoutePlanner(null))
+        .setDefaultRequestConfig(
+            RequestConfig.custom()
+                .setProtocolUpgradeEnabled(false)
+                .setAuthenticationEnabled(false)
+                .build())
+        .setUserAgent("Justonce")
+        .disableAutomaticRetries()
+        .disableRedirectHandling()
+        .disableCookieManagement()
+        .disableContentCompression()
+        .disableAuthCaching()
+        .build();
+  }
+
+  private final class PermittedAddresses implements DnsResolver {
+
+    private final boolean isTls;
+
+    PermittedAddresses(boolean isTls) {
+      this.isTls = isTls;
+    }
+
+    @Override
+    public InetAddress[] resolve(String host) throws UnknownHostException {
+      InetAddress[] permitted =
+          Stream.of(resolver.resolve(host))
+              .filter(address -> targets.permits(address, isTls))
+              .toArray(InetAddress[]::new);
+      if (permitted.length == 0) {
+        throw new RefusedTargetException();
+      }
+      return permitted;
+    }
+
+    @Override
+    public String resolveCanonicalHostname(String host) {
+      return host;
+    }
+  }
+
+  private static final class RefusedTargetException extends UnknownHostException {}
+
+  /** Ends within the timeout, unless the name server takes longer. Never throws. */
+  Attempt send(Sending sending) {
+    String id = Identifiers.next();
+    Instant now = StoredInstant.now();
+    long begin = System.nanoTime();
+    Answer answer;
+    try {
+      answer = exchange(request(sending, now), sending.url().startsWith("https:") ? secure : plain);
+    } catch (RuntimeException e) {
+      answer = new Answer(null, reason(e));
+    }
+    int millis = (int) Duration.ofNanos(System.nanoTime() - begin).toMillis();
+    return new Attempt(
+        id, sending.delivery().eventId(), now, millis, answer.status(), answer.text());
+  }
+
+  private record Answer(Integer status, String text) {}
+
+  private static HttpPost request(Sending sending, Instant now) {
+    String id = sending.delivery().eventId();
+    byte[] body = sending.delivery().payload().getBytes(StandardCharsets.UTF_8);
+    HttpPost post = new HttpPost(sending.url());
+    post.addHeader("Content-Type", "application/json");
+    post.addHeader("webhook-id", id);
+    post.addHeader("webhook-timestamp", now.getEpochSecond());
+    post.addHeader("webhook-signature", sending.secrets().sign(id, now, body));
+    post.setEntity(new ByteArrayEntity(body, null));
+    return post;
+  }
+
+  /** The status decides, whatever becomes of the body. */
+  private Answer exchange(HttpPost post, CloseableHttpClient http) {
+    Future<?> deadline =
+        deadlines.schedule(post::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    Integer status = null;
+    byte[] body = new byte[0];
+    try (ClassicHttpResponse response =
+        http.executeOpen(new HttpHost(post.getScheme(), post.getAuthority()), post, null)) {
+      status = response.getCode();
+      if (response.getEntity() != null) {
+        body = response.getEntity().getContent().readNBytes(KEPT_BYTES);
+      }
+      if (body.length == KEPT_BYTES) {
+        // or closing it would read the rest
+        post.cancel();
+      }
+    } catch (IOException | RuntimeException e) {
+      if (status == null) {
+        return new Answer(
+            null,
+            post.isCancelled() ? "No answer within " + timeout.toMillis() + " ms." : reason(e));
+      }
+    } finally {
+      deadline.cancel(false);
+    }
+    return new Answer(status, storable(new String(body, StandardCharsets.UTF_8)));
+  }
+
+  /** Names no address: the tenant reads it, and must not learn of the operator's network. */
+  private static String reason(Exception failure) {
+    if (failure instanceof RefusedTargetException) {
+      return "The host has a private address, which no operator has allowed.";
+    }
+    if (failure instanceof UnknownHostException) {
+      return "The host name is unknown.";
+    }
+    if (failure instanceof SSLException) {
+      return storable("TLS failed: " + failure.getMessage());
+    }
+    if (failure instanceof ConnectTimeoutException) {
+      return "No connection in time.";
+    }
+    if (failure instanceof ConnectException || failure instanceof NoRouteToHostException) {
+      return "The connection was refused, or the host is unreachable.";
+    }
+    return "The connection ended without an HTTP answer ("
+        + failure.getClass().getSimpleName()
+        + ").";
+  }
+
+  private static String storable(String text) {
+    return text.substring(0, Math.min(text.length(), KEPT_BYTES))
+        .replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]", " ");
+  }
+
+  /** Closes the connections whose time is over. */
+  void closeOldConnections() {
+    pools.forEach(PoolingHttpClientConnectionManager::closeExpired);
+  }
+
+  @Override
+  public void close() {
+    plain.close(CloseMode.IMMEDIATE);
+    secure.close(CloseMode.IMMEDIATE);
+  }
+}

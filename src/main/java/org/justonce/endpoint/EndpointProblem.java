@@ -1,0 +1,71 @@
+package org.justonce.endpoint;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import org.justonce.platform.ProblemCatalog;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.ProblemType;
+
+/** Why something cannot be done with a webhook endpoint. */
+public enum EndpointProblem implements ProblemType {
+  ENDPOINT_NOT_FOUND(
+      "endpoint-not-found",
+      404,
+      "Webhook endpoint not found",
+      "No webhook endpoint of yours has this id, or it was deleted.",
+      "List your endpoints to find the id."),
+  ENDPOINT_OFF(
+      "endpoint-off",
+      409,
+      "The webhook endpoint is switched off",
+      "Nothing is sent to an endpoint that is switched off.",
+      "Enable it, then ask again with a new key."),
+  ENDPOINT_LIMIT(
+      "endpoint-limit",
+      409,
+      "Too many at once",
+      "A tenant has up to 20 endpoints. An endpoint has up to 5 valid secrets and up to 5 running resends.",
+      "Delete an endpoint, rotate without an overlap, or wait for a resend to end. Use a new key."),
+  EVENT_NOT_FOUND(
+      "event-not-found",
+      404,
+      "Event not found",
+      "No event that could be sent again has this id. Events are deleted some days after they were sent.",
+      "Check the id. An endpoint gets only its tenant's events; the topic only those that it got before.");
+
+  private final String code;
+  private final int status;
+  private final String title;
+  private final String explanation;
+  private final String remedy;
+
+  EndpointProblem(String code, int status, String title, String explanation, String remedy) {
+    this.code = code;
+    this.status = status;
+    this.title = title;
+    this.explanation = explanation;
+    this.remedy = remedy;
+  }
+
+  @Override
+  public Description description() {
+    return new Description(code, status, title, explanation, remedy);
+  }
+
+  ProblemException exception(String detail) {
+    return new ProblemException(this, detail);
+  }
+
+  static ProblemException notFound() {
+    return ENDPOINT_NOT_FOUND.exception("No webhook endpoint has this id.");
+  }
+
+  /** The pages of these problems. */
+  @ApplicationScoped
+  public static class Catalog implements ProblemCatalog {
+    @Override
+    public List<EndpointProblem> types() {
+      return List.of(EndpointProblem.values());
+    }
+  }
+}

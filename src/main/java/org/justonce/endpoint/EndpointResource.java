@@ -1,0 +1,165 @@
+package org.justonce.endpoint;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.time.Duration;
+import org.justonce.application.Overlap;
+import org.justonce.application.RequestDocument;
+import org.justonce.application.RequestDocumentReader;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.idempotency.ShownOnce;
+import org.justonce.platform.CallerTenant;
+import org.justonce.security.Roles;
+
+/** The webhook endpoints of the caller's tenant. Each operation with an id may answer 404. */
+@Path("/v1/webhook-endpoints")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed(Roles.ORDERS)
+public class EndpointResource {
+
+  private static final String SECRET = "secret";
+  private static final Duration USUAL_OVERLAP = Duration.ofDays(1);
+
+  @Inject private EndpointService endpoints;
+  @Inject private EndpointQueries queries;
+  @Inject private EndpointLists lists;
+  @Inject private EndpointSettings settings;
+  @Inject private Resends resends;
+
+  @Context private HttpServletRequest request;
+
+  /** 201 with Location and the endpoint, whose secret is shown once; 409, 422. */
+  @POST
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response create(RequestDocument body) {
+    EndpointService.WithSecret made =
+        endpoints.create(tenant(), EndpointChange.readNew(body, settings.targets()));
+    return Response.status(Response.Status.CREATED)
+        .header(
+            HttpHeaders.LOCATION,
+            request.getContextPath() + "/api/v1/webhook-endpoints/" + made.endpoint().id())
+        .entity(shownOnce(made))
+        .build();
+  }
+
+  private static ShownOnce shownOnce(EndpointService.WithSecret made) {
+    return ShownOnce.of(
+        JSON.createObjectBuilder(made.endpoint().json())
+            .add(SECRET, made.secrets().newest())
+            .build(),
+        SECRET);
+  }
+
+  /** 200 with a page of endpoints, newest first; 400. */
+  @GET
+  public Response list(@Context UriInfo uri) {
+    return lists.endpoints(tenant(), uri);
+  }
+
+  /** 200 with the endpoint, without its secret. */
+  @GET
+  @Path("{id}")
+  public Response read(@PathParam("id") String id) {
+    return Response.ok(queries.get(tenant(), id).json()).build();
+  }
+
+  /** 200 with the endpoint as it is now; 422. */
+  @PATCH
+  @Path("{id}")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response change(@PathParam("id") String id, RequestDocument body) {
+    return Response.ok(
+            endpoints.change(tenant(), id, EndpointChange.read(body, settings.targets())).json())
+        .build();
+  }
+
+  /** 204. */
+  @DELETE
+  @Path("{id}")
+  @Idempotent
+  public Response delete(@PathParam("id") String id) {
+    endpoints.delete(tenant(), id);
+    return Response.noContent().build();
+  }
+
+  /** 200 with the endpoint and its new secret, which is shown once; 409, 422. */
+  @POST
+  @Path("{id}/rotation")
+  @Idempotent
+  public Response rotate(@PathParam("id") String id, byte[] body) {
+    String tenant = tenant();
+    RequestDocument document = RequestDocumentReader.optional(body);
+    String text = document.optionalText("overlap");
+    Duration overlap =
+        text == null || !document.errors().isEmpty() ? USUAL_OVERLAP : Overlap.read(document, text);
+    document.refuseUnknownMembers();
+    document.throwIfInvalid();
+    return Response.ok(shownOnce(endpoints.rotate(tenant, id, overlap))).build();
+  }
+
+  /** 202 with the delivery of a test event; 409. */
+  @POST
+  @Path("{id}/test")
+  @Idempotent
+  public Response test(@PathParam("id") String id) {
+    return Response.accepted(endpoints.test(tenant(), id).json()).build();
+  }
+
+  /** 200 with a page of what the endpoint was told or is to be told; 400. */
+  @GET
+  @Path("{id}/deliveries")
+  public Response deliveries(@PathParam("id") String id, @Context UriInfo uri) {
+    return lists.deliveries(queries.get(tenant(), id), uri);
+  }
+
+  /** 200 with a page of tries and their answers; 400. */
+  @GET
+  @Path("{id}/attempts")
+  public Response attempts(@PathParam("id") String id, @Context UriInfo uri) {
+    return lists.attempts(queries.get(tenant(), id), uri);
+  }
+
+  /** 202 with the resend; 409, 422. */
+  @POST
+  @Path("{id}/resends")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response resend(@PathParam("id") String id, RequestDocument body) {
+    String tenant = tenant();
+    EventChoice choice = EventChoice.read(body);
+    body.refuseUnknownMembers();
+    body.throwIfInvalid();
+    return Response.accepted(resends.toEndpoint(tenant, id, choice).json()).build();
+  }
+
+  /** 200 with a page of resends; 400. */
+  @GET
+  @Path("{id}/resends")
+  public Response resends(@PathParam("id") String id, @Context UriInfo uri) {
+    return lists.resends(queries.get(tenant(), id).id(), uri);
+  }
+
+  private String tenant() {
+    return CallerTenant.require(request);
+  }
+}

@@ -1,0 +1,160 @@
+package org.justonce.endpoint;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.transaction.Transactional;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.justonce.messaging.WaitingEvent;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ProblemException;
+
+/**
+ * Makes and changes endpoints. A tenant of null stands for an operator, who may touch any.
+ *
+ * <p>Transaction: required. Changes of one endpoint wait for each other. Each method that takes an
+ * id throws {@link ProblemException} 404 {@code endpoint-not-found} before it changes anything.
+ */
+@ApplicationScoped
+@Transactional
+public class EndpointService {
+
+  /** Each makes every order of the tenant write a row more. Requests at once may get a few more. */
+  static final int MOST_OF_A_TENANT = 20;
+
+  @Inject private Database database;
+
+  /** For the container. */
+  EndpointService() {}
+
+  EndpointService(Database database) {
+    this.database = database;
+  }
+
+  /** An endpoint with the secret that it has just got. */
+  record WithSecret(Endpoint endpoint, Secrets secrets) {}
+
+  /**
+   * Makes an endpoint. It hears of all that happens after the commit.
+   *
+   * @throws ProblemException 409 {@code endpoint-limit}
+   */
+  WithSecret create(String tenant, EndpointChange wanted) {
+    EndpointRows rows = new EndpointRows(database);
+    if (rows.where("e.tenant = ? AND e.state <> 'DELETED'", tenant).size() >= MOST_OF_A_TENANT) {
+      throw EndpointProblem.ENDPOINT_LIMIT.exception(
+          "You have " + MOST_OF_A_TENANT + " endpoints already.");
+    }
+    Secrets secrets = Secrets.first();
+    return new WithSecret(
+        asItIs(rows.add(tenant, wanted.url(), wanted.events(), secrets)), secrets);
+  }
+
+  /**
+   * Changes an endpoint. With a new URL, or told to be enabled, it starts afresh: what waits is
+   * tried at once.
+   */
+  public Endpoint change(String tenant, String id, EndpointChange change) {
+    EndpointRows rows = new EndpointRows(database);
+    Endpoint before = lock(database, tenant, id).endpoint();
+    DeliveryRows deliveries = new DeliveryRows(database, before.id());
+    String url = Objects.requireNonNullElse(change.url(), before.url());
+    List<String> events = Objects.requireNonNullElse(change.events(), before.events());
+    boolean isEnabled = Objects.requireNonNullElse(change.enabled(), before.isEnabled());
+    rows.setTarget(before.id(), url, events);
+    rows.subscribe(before.tenant(), before.id(), events);
+    if (change.enabled() != null && (isEnabled || before.state() != Endpoint.State.DISABLED)) {
+      rows.setState(
+          before.id(),
+          isEnabled ? Endpoint.State.ENABLED : Endpoint.State.DISABLED,
+          deliveries.now());
+    }
+    if (isEnabled && (change.enabled() != null || !url.equals(before.url()))) {
+      rows.setHealth(before.id(), before.health().afresh());
+      deliveries.endPauses();
+    }
+    return asItIs(before.id());
+  }
+
+  /** Forgets an endpoint and its secrets. What waits for it is not sent. */
+  void delete(String tenant, String id) {
+    EndpointRows rows = new EndpointRows(database);
+    Endpoint endpoint = lock(database, tenant, id).endpoint();
+    rows.subscribe(endpoint.tenant(), endpoint.id(), List.of());
+    rows.setSecrets(endpoint.id(), new Secrets(""));
+    rows.setState(endpoint.id(), Endpoint.State.DELETED, Columns.now(database));
+  }
+
+  /**
+   * Gives an endpoint a new secret. Its events carry the old signatures too until the overlap ends.
+   *
+   * @throws ProblemException 409 {@code endpoint-limit}
+   */
+  WithSecret rotate(String tenant, String id, Duration overlap) {
+    EndpointRows.Locked locked = lock(database, tenant, id);
+    Instant now = Columns.now(database);
+    Secrets secrets = locked.secrets().rotated(now, overlap);
+    if (secrets.countAt(now) > Secrets.MOST) {
+      throw EndpointProblem.ENDPOINT_LIMIT.exception(
+          Secrets.MOST
+              + " secrets are valid already. Wait until an overlap ends, or rotate with the overlap PT0S.");
+    }
+    new EndpointRows(database).setSecrets(locked.endpoint().id(), secrets);
+    return new WithSecret(asItIs(locked.endpoint().id()), secrets);
+  }
+
+  /**
+   * Puts a test event in line, and ends the endpoint's pause.
+   *
+   * @throws ProblemException 409 {@code endpoint-off}
+   */
+  Delivery test(String tenant, String id) {
+    Endpoint endpoint = requireEnabled(lock(database, tenant, id).endpoint());
+    DeliveryRows rows = new DeliveryRows(database, endpoint.id());
+    String eventId = Identifiers.next();
+    JsonObject body =
+        JSON.createObjectBuilder()
+            .add("id", eventId)
+            .add("type", Delivery.TEST)
+            .add("timestamp", rows.now().toString())
+            .add("sequence", 1)
+            .add("data", JSON.createObjectBuilder().add("endpointId", endpoint.id()))
+            .build();
+    rows.putInLine(new WaitingEvent(eventId, eventId, 1, Delivery.TEST, body.toString(), null));
+    Endpoint.Health health = endpoint.health();
+    new EndpointRows(database)
+        .setHealth(
+            endpoint.id(),
+            new Endpoint.Health(
+                health.failures(), health.failingSince(), null, health.lastTakenAt()));
+    return rows.find(eventId).orElseThrow();
+  }
+
+  static EndpointRows.Locked lock(Database database, String tenant, String id) {
+    return Optional.ofNullable(Identifiers.inSmallLetters(id))
+        .filter(Identifiers::isWellFormed)
+        .flatMap(new EndpointRows(database)::lock)
+        .filter(locked -> locked.endpoint().state() != Endpoint.State.DELETED)
+        .filter(locked -> tenant == null || locked.endpoint().tenant().equals(tenant))
+        .orElseThrow(EndpointProblem::notFound);
+  }
+
+  static Endpoint requireEnabled(Endpoint endpoint) {
+    if (!endpoint.isEnabled()) {
+      throw EndpointProblem.ENDPOINT_OFF.exception(
+          "The endpoint is switched off. Enable it first.");
+    }
+    return endpoint;
+  }
+
+  private Endpoint asItIs(String id) {
+    return new EndpointRows(database).where("e.id = ?", id).get(0);
+  }
+}

@@ -1,0 +1,47 @@
+package org.justonce.endpoint;
+
+import java.time.Instant;
+import org.justonce.application.RequestDocument;
+import org.justonce.application.TimeMember;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * One event, or those of a span of time.
+ *
+ * @param eventId null for a span
+ * @param from the first instant of the span
+ * @param to the first instant after it; null for now
+ */
+public record EventChoice(String eventId, Instant from, Instant to) {
+
+  /** Reads the members {@code eventId}, {@code from} and {@code to}; wrong ones are noted. */
+  public static EventChoice read(RequestDocument document) {
+    int before = document.errors().size();
+    EventChoice choice =
+        new EventChoice(
+            Identifiers.inSmallLetters(document.optionalText("eventId")),
+            TimeMember.optional(document, "from"),
+            TimeMember.optional(document, "to"));
+    if (document.errors().size() == before) {
+      choice.check(document);
+    }
+    return choice;
+  }
+
+  private void check(RequestDocument document) {
+    if (eventId != null) {
+      if (from != null || to != null) {
+        document.note("eventId", "form", "must not be given together with a span of time");
+      } else if (!Identifiers.isWellFormed(eventId)) {
+        document.note("eventId", "form", "must be a UUID");
+      }
+    } else if (from == null) {
+      document.note("from", "required", "is required, unless one event is named");
+    } else if (from.isAfter(StoredInstant.now())) {
+      document.note("from", "range", "must be in the past; times are in UTC");
+    } else if (to != null && !to.isAfter(from)) {
+      document.note("to", "range", "must be after the start");
+    }
+  }
+}

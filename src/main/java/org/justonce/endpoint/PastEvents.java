@@ -1,0 +1,108 @@
+package org.justonce.endpoint;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.justonce.messaging.WaitingEvent;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
+
+/** Reads events that the outbox still has. Transaction: mandatory. */
+final class PastEvents {
+
+  static final int PAGE = 200;
+
+  /** Ids are made by the clocks of nodes, which may be wrong by so much. */
+  private static final Duration CLOCKS = Duration.ofHours(1);
+
+  private static final String COLUMNS =
+      """
+      SELECT e.id, e.stream, e.sequence, e.type, e.payload, e.trace_context, e.created_at, e.sent_at,
+        (SELECT o.tenant FROM customer_order o WHERE o.id = e.stream) AS tenant
+      FROM outbox e WHERE\s""";
+
+  private final Database database;
+
+  PastEvents(Database database) {
+    this.database = database;
+  }
+
+  /** An event, whose order it tells of, and whether the topic has got it. */
+  record Past(WaitingEvent event, String tenant, boolean isSent) {}
+
+  /**
+   * A part of a span.
+   *
+   * @param place where the next part begins; null after the last
+   */
+  record Page(List<Past> events, String place) {}
+
+  /** Where the first page of a span begins. */
+  static String startOf(Instant from) {
+    return Identifiers.before(Collections.max(List.of(from.minus(CLOCKS), Instant.EPOCH)));
+  }
+
+  Optional<Past> find(String id) {
+    return read("e.id = ?", id).stream().findFirst();
+  }
+
+  /**
+   * The next events of a span. Those of one order come together and by their sequence, on the page
+   * that has the smallest of their ids: ids alone do not tell the order.
+   */
+  Page page(String place, Instant from, Instant to) {
+    record Entry(String id, String stream, Instant createdAt) {}
+    List<Entry> entries =
+        database.read(
+            new SqlQuery<>(
+                "SELECT id, stream, created_at FROM outbox WHERE id > ? AND id < ? ORDER BY id FETCH FIRST %d ROWS ONLY"
+                    .formatted(PAGE),
+                row ->
+                    new Entry(
+                        row.getString(1), row.getString(2), Columns.instant(row, "created_at"))),
+            place,
+            Identifiers.before(to.plus(CLOCKS)));
+    Predicate<Instant> inSpan = time -> !time.isBefore(from) && time.isBefore(to);
+    List<Past> events = new ArrayList<>();
+    for (String stream :
+        entries.stream()
+            .filter(one -> inSpan.test(one.createdAt()))
+            .map(Entry::stream)
+            .distinct()
+            .toList()) {
+      List<Past> ofOrder =
+          read("e.stream = ? ORDER BY e.sequence", stream).stream()
+              .filter(one -> inSpan.test(one.event().createdAt()))
+              .toList();
+      if (ofOrder.stream().allMatch(one -> one.event().id().compareTo(place) > 0)) {
+        events.addAll(ofOrder);
+      }
+    }
+    return new Page(events, entries.size() < PAGE ? null : entries.get(PAGE - 1).id());
+  }
+
+  private List<Past> read(String condition, String value) {
+    return database.read(new SqlQuery<>(COLUMNS + condition, PastEvents::of), value);
+  }
+
+  private static Past of(ResultSet row) throws SQLException {
+    return new Past(
+        new WaitingEvent(
+            row.getString("id"),
+            row.getString("stream"),
+            row.getInt("sequence"),
+            row.getString("type"),
+            row.getString("payload"),
+            row.getString("trace_context"),
+            Columns.instant(row, "created_at")),
+        row.getString("tenant"),
+        row.getTimestamp("sent_at") != null);
+  }
+}

@@ -1,0 +1,60 @@
+package org.justonce.endpoint;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import org.justonce.application.NullableText;
+
+/**
+ * Events that are sent again.
+ *
+ * @param endpointId null for the topic
+ * @param place the id in the outbox up to which it is done
+ * @param events how many the broker has taken so far, or were put in the endpoint's line
+ * @param endedAt null while it runs
+ */
+public record Resend(
+    String id,
+    String endpointId,
+    EventChoice choice,
+    String place,
+    long events,
+    Instant askedAt,
+    Instant endedAt) {
+
+  static final String COLUMNS =
+      """
+      SELECT id, endpoint_id, event_id, span_from, span_to, place, events, asked_at, ended_at
+      FROM event_resend WHERE\s""";
+
+  static Resend of(ResultSet row) throws SQLException {
+    return new Resend(
+        row.getString("id"),
+        row.getString("endpoint_id"),
+        new EventChoice(
+            row.getString("event_id"),
+            Columns.instant(row, "span_from"),
+            Columns.instant(row, "span_to")),
+        row.getString("place"),
+        row.getLong("events"),
+        Columns.instant(row, "asked_at"),
+        Columns.instant(row, "ended_at"));
+  }
+
+  /** As the API shows it. */
+  public JsonObject json() {
+    return JSON.createObjectBuilder()
+        .add("id", id)
+        .add("endpointId", NullableText.of(endpointId))
+        .add("eventId", NullableText.of(choice.eventId()))
+        .add("from", Columns.json(choice.from()))
+        .add("to", Columns.json(choice.to()))
+        .add("events", events)
+        .add("askedAt", askedAt.toString())
+        .add("endedAt", Columns.json(endedAt))
+        .build();
+  }
+}

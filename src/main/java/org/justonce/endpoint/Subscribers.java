@@ -1,0 +1,24 @@
+package org.justonce.endpoint;
+
+import org.justonce.messaging.WaitingEvent;
+import org.justonce.order.EventAudience;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.SqlChange;
+
+/** Puts each event in line for the endpoints that subscribe to it, in the event's transaction. */
+@NodeSingleton
+class Subscribers implements EventAudience {
+
+  private static final String KEEP =
+      DeliveryRows.INSERT
+          + """
+      SELECT endpoint_id, CAST(? AS VARCHAR(36)), CAST(? AS VARCHAR(64)), CAST(? AS INTEGER), type,
+        CAST(? AS VARCHAR(8000)), 'NEW', 0, 0, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP
+      FROM webhook_subscription WHERE tenant = ? AND type = ?""";
+
+  @Override
+  public SqlChange keeping(String tenant, WaitingEvent event) {
+    return SqlChange.of(
+        KEEP, event.id(), event.stream(), event.sequence(), event.payload(), tenant, event.type());
+  }
+}

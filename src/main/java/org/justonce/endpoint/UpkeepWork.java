@@ -1,0 +1,102 @@
+package org.justonce.endpoint;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.EJB;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.ToDoubleFunction;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.platform.Figures;
+import org.justonce.platform.MeasuredPurge;
+import org.justonce.platform.PeriodicWork;
+
+/**
+ * Gives up what has failed for too long, shows how the endpoints are, and purges; on every node.
+ */
+@Singleton
+@Startup
+@DependsOn("PeriodicWork")
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class UpkeepWork {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final int PURGE_BATCH = 1000;
+  private static final Duration PURGE_PAUSE = Duration.ofMillis(20);
+
+  @EJB private PeriodicWork work;
+  @Inject private EndpointSettings settings;
+  @Inject private Upkeep upkeep;
+  @Inject private Figures figures;
+  @Inject private MeasuredPurge purge;
+
+  @Inject
+  @ConfigProperty(name = "justonce.outbox.retention", defaultValue = "P7D")
+  private Duration retention;
+
+  @Inject
+  @ConfigProperty(name = "justonce.messages.purge-interval", defaultValue = "PT10M")
+  private Duration purgeInterval;
+
+  /** Null when it is not known. */
+  private volatile Upkeep.Survey last;
+
+  @PostConstruct
+  void begin() {
+    show(
+        "justonce_endpoint_oldest_waiting_seconds",
+        "Age of the oldest event that waits for an enabled webhook endpoint; 0 if none does.",
+        Upkeep.Survey::oldestWaitingSeconds);
+    show(
+        "justonce_endpoints_failing",
+        "Enabled webhook endpoints whose last try failed.",
+        Upkeep.Survey::failing);
+    show(
+        "justonce_endpoints_switched_off",
+        "Webhook endpoints that Justonce has switched off: after a 410, or days without a success.",
+        Upkeep.Survey::switchedOff);
+    Duration giveUpAfter = settings.rules().giveUpAfter();
+    work.every(INTERVAL, "Upkeep of webhook endpoints", () -> keepUp(giveUpAfter));
+    work.every(
+        purgeInterval,
+        "Purge of old deliveries",
+        () -> Upkeep.purges(retention).forEach(rule -> purge.run(rule, PURGE_BATCH, PURGE_PAUSE)));
+  }
+
+  private void show(String name, String description, ToDoubleFunction<Upkeep.Survey> figure) {
+    figures.show(
+        name,
+        description,
+        () -> Optional.ofNullable(last).map(figure::applyAsDouble).orElse(Double.NaN));
+  }
+
+  /** In turns, and for one interval at most: millions of one endpoint must not starve the rest. */
+  private void keepUp(Duration giveUpAfter) {
+    try {
+      last = upkeep.survey(giveUpAfter);
+    } catch (RuntimeException e) {
+      last = null;
+      throw e;
+    }
+    Queue<String> due = new ArrayDeque<>(last.due());
+    long end = System.nanoTime() + INTERVAL.toNanos();
+    while (!due.isEmpty()
+        && System.nanoTime() - end < 0
+        && !Thread.currentThread().isInterrupted()) {
+      String id = due.remove();
+      if (upkeep.giveUp(id, giveUpAfter)) {
+        due.add(id);
+      }
+    }
+  }
+}

@@ -1,0 +1,6 @@
+/**
+ * Events by HTTP: the webhook endpoints of tenants, their deliveries, and events that are sent
+ * again to an endpoint or to the topic. May use {@code order}, {@code messaging}, {@code security},
+ * {@code application}, {@code platform} and the annotation {@code Idempotent}.
+ */
+package org.justonce.endpoint;

@@ -1,0 +1,6 @@
+package org.justonce.endpoint;
+
+import org.justonce.platform.OnDerby;
+
+@OnDerby
+class DeliveriesDerbyTest extends DeliveriesContract {}

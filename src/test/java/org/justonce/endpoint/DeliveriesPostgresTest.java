@@ -1,0 +1,6 @@
+package org.justonce.endpoint;
+
+import org.justonce.platform.OnPostgres;
+
+@OnPostgres
+class DeliveriesPostgresTest extends DeliveriesContract {}

@@ -1,0 +1,122 @@
+package org.justonce.endpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The executors are queues that the test works off. */
+class DispatcherTest {
+
+  private final Deque<Runnable> ofWorking = new ArrayDeque<>();
+  private final Deque<Runnable> ofFailing = new ArrayDeque<>();
+  private final Deque<Runnable> requests = new ArrayDeque<>();
+  private final List<Attempt> recorded = new ArrayList<>();
+  private final AtomicInteger numbers = new AtomicInteger();
+  private final AtomicBoolean isStoreDown = new AtomicBoolean();
+  private final Dispatcher dispatcher =
+      new Dispatcher(
+          this::turn,
+          DispatcherTest::send,
+          new Dispatcher.Threads(ofWorking::add, ofFailing::add, requests::add),
+          16);
+
+  /** There is always more to send. */
+  private List<Sending> turn(String endpoint, List<Sending.Done> done, Room room) {
+    if (isStoreDown.get()) {
+      throw new IllegalStateException("the database is down");
+    }
+    done.forEach(one -> recorded.add(one.attempt()));
+    return Stream.generate(
+            () ->
+                new Delivery(
+                    "e" + numbers.incrementAndGet(),
+                    "o",
+                    1,
+                    "t",
+                    "",
+                    Delivery.Step.NEW,
+                    0,
+                    null,
+                    null,
+                    null))
+        .limit(room.inAll(0))
+        .map(delivery -> new Sending(endpoint, "", new Secrets(""), delivery))
+        .toList();
+  }
+
+  private static Attempt send(Sending sending) {
+    return new Attempt(
+        "a",
+        sending.delivery().eventId(),
+        Instant.EPOCH,
+        0,
+        sending.endpointId().equals("good") ? 200 : 500,
+        "");
+  }
+
+  private static void run(Deque<Runnable> queue) {
+    for (int i = queue.size(); i > 0; i--) {
+      queue.remove().run();
+    }
+  }
+
+  private void look(String... endpoints) {
+    dispatcher.dispatch(
+        Stream.of(endpoints).map(id -> new DeliveryTurns.Work(id, 0, true, false)).toList());
+  }
+
+  @Test
+  void anEndpointThatDoesNotAnswerKeepsItsFewRequestsAndCostsNoFurtherTurn() {
+    look("silent");
+    run(ofWorking);
+    look("silent");
+    assertThat(requests).hasSize(4);
+    assertThat(ofWorking).isEmpty();
+    assertThat(ofFailing).isEmpty();
+  }
+
+  @Test
+  void failuresAreRecordedApartFromSuccesses() {
+    look("bad", "good");
+    run(ofWorking);
+    run(requests);
+    run(ofWorking);
+    assertThat(recorded).hasSize(4).allMatch(Attempt::isTaken);
+    run(ofFailing);
+    assertThat(recorded).hasSize(8);
+  }
+
+  @Test
+  void successesWidenTheWindowUpToTheLargest() {
+    look("good");
+    List<Integer> windows = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      run(ofWorking);
+      windows.add(requests.size());
+      run(requests);
+    }
+    assertThat(windows).containsExactly(4, 8, 16, 16);
+  }
+
+  @Test
+  void triesThatTheDatabaseDidNotTakeAreRecordedAtALaterLookAlsoOfADisabledEndpoint() {
+    look("good");
+    run(ofWorking);
+    run(requests);
+    isStoreDown.set(true);
+    run(ofWorking);
+    assertThat(ofWorking.size() + ofFailing.size()).isZero();
+    isStoreDown.set(false);
+    look();
+    run(ofFailing);
+    assertThat(recorded).hasSize(4);
+  }
+}

@@ -1,0 +1,181 @@
+package org.justonce.endpoint;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.Receiver;
+import org.justonce.it.TestCertificate;
+
+/** With a resolver and servers of its own. Every address that it could connect to is loopback. */
+class EndpointClientTest {
+
+  private static final Targets ONE_ADDRESS = new Targets(Targets.networks("127.0.0.1"));
+  private static final Duration PATIENT = Duration.ofSeconds(50);
+  private static final String BODY = "{\"reference\":\"Bär 李\"}";
+
+  private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
+  private final Receiver receiver = new Receiver();
+  private final Secrets secrets = Secrets.first();
+  private final Queue<String> answersOfTheResolver = new ConcurrentLinkedQueue<>();
+
+  @AfterEach
+  void end() {
+    receiver.close();
+    deadlines.shutdownNow();
+  }
+
+  private InetAddress[] resolve(String host) throws UnknownHostException {
+    String answer = host.equals("shop.test") ? answersOfTheResolver.poll() : "127.0.0.1";
+    if (answer == null) {
+      throw new UnknownHostException(host);
+    }
+    return Stream.of(answer.split(" "))
+        .map(text -> Network.literal(text).orElseThrow())
+        .toArray(InetAddress[]::new);
+  }
+
+  private EndpointClient client(Targets targets, Duration timeout) {
+    return new EndpointClient(
+        targets, timeout, deadlines, this::resolve, DefaultClientTlsStrategy.createDefault());
+  }
+
+  private Sending to(String url) {
+    return new Sending(
+        "e",
+        url,
+        secrets,
+        new Delivery(
+            "event-1", "order", 1, "order.paid", BODY, Delivery.Step.NEW, 0, null, null, null));
+  }
+
+  private Attempt send(Duration timeout) {
+    try (EndpointClient client = client(ONE_ADDRESS, timeout)) {
+      return client.send(to(receiver.url() + "?a=b%2Fc"));
+    }
+  }
+
+  @Test
+  void theEventArrivesAsItIsWithItsIdAndSignature() {
+    assertThat(send(PATIENT).isTaken()).isTrue();
+    Receiver.Request request = receiver.requests().get(0);
+    assertThat(request.path()).isEqualTo("/events?a=b%2Fc");
+    assertThat(request.body()).isEqualTo(BODY);
+    assertThat(request.header("Content-Type")).isEqualTo("application/json");
+    assertThat(request.id()).isEqualTo("event-1");
+    Instant sent = Instant.ofEpochSecond(Long.parseLong(request.header("webhook-timestamp")));
+    assertThat(request.header("webhook-signature"))
+        .isEqualTo(secrets.sign("event-1", sent, BODY.getBytes(UTF_8)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {301, 302, 307, 308, 401, 429, 503})
+  void nothingIsFollowedOrRepeated(int status) {
+    receiver.behave(
+        (request, exchange) -> {
+          exchange.getResponseHeaders().add("Location", receiver.url() + "/elsewhere");
+          exchange.getResponseHeaders().add("Retry-After", "1");
+          Receiver.answering(status, "no\0t").answer(request, exchange);
+        });
+    Attempt attempt = send(PATIENT);
+    assertThat(attempt.status()).isEqualTo(status);
+    assertThat(attempt.isTaken()).isFalse();
+    assertThat(attempt.answer()).isEqualTo("no t");
+    assertThat(receiver.requests()).hasSize(1);
+  }
+
+  @Test
+  void ofAnAnswerWithoutEndTheFirstKilobyteIsKept() {
+    CountDownLatch cut = new CountDownLatch(1);
+    receiver.behave(
+        (request, exchange) -> {
+          exchange.sendResponseHeaders(200, 0);
+          try {
+            while (!Thread.currentThread().isInterrupted()) {
+              exchange.getResponseBody().write("x".repeat(5000).getBytes(UTF_8));
+            }
+          } finally {
+            cut.countDown();
+          }
+        });
+    Attempt attempt = send(Duration.ofDays(1));
+    assertThat(attempt.isTaken()).isTrue();
+    assertThat(attempt.answer()).isEqualTo("x".repeat(1024));
+    await().until(() -> cut.getCount() == 0);
+  }
+
+  @Test
+  void silenceAndARefusedConnectionAreToldInWords() {
+    receiver.behave(Receiver.silent());
+    Attempt silence = send(Duration.ofMillis(300));
+    assertThat(silence.status()).isNull();
+    assertThat(silence.answer()).isEqualTo("No answer within 300 ms.");
+    receiver.die();
+    assertThat(send(PATIENT).answer()).contains("refused").doesNotContain("127.0.0.1");
+  }
+
+  /** The receiver is at 127.0.0.1, which is forbidden here; nobody listens at 127.0.0.2. */
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "https"})
+  void aNameThatChangesItsAddressNeverLeadsToAForbiddenOne(String scheme) {
+    answersOfTheResolver.addAll(
+        List.of("127.0.0.2", "127.0.0.1", "127.0.0.2 127.0.0.1", "::ffff:127.0.0.1"));
+    Sending sending = to(scheme + "://shop.test:" + receiver.port());
+    try (EndpointClient client =
+        client(new Targets(Targets.networks("127.0.0.2")), Duration.ofSeconds(10))) {
+      assertThat(Stream.generate(() -> client.send(sending).answer()).limit(5))
+          .satisfiesExactly(
+              allowed -> assertThat(allowed).containsAnyOf("refused", "No connection"),
+              changed -> assertThat(changed).contains("private address"),
+              mixed -> assertThat(mixed).containsAnyOf("refused", "No connection"),
+              mapped -> assertThat(mapped).contains("private address"),
+              gone -> assertThat(gone).contains("unknown"));
+    }
+    assertThat(receiver.requests()).isEmpty();
+  }
+
+  @Test
+  void anAddressInTheUrlIsJudgedAtTheConnectionToo() {
+    try (EndpointClient client = new EndpointClient(new Targets(List.of()), PATIENT, deadlines)) {
+      assertThat(client.send(to(receiver.url())).answer()).contains("private address");
+    }
+    assertThat(receiver.requests()).isEmpty();
+  }
+
+  @Test
+  void tlsNeedsATrustedCertificateForTheNameInTheUrl() {
+    TestCertificate certificate = TestCertificate.create("receiver");
+    TlsSocketStrategy trusting =
+        new DefaultClientTlsStrategy(TestCertificate.trusting(certificate.keystore()));
+    answersOfTheResolver.add("127.0.0.1");
+    try (Receiver secure = new Receiver(Optional.of(certificate.serving()));
+        EndpointClient client =
+            new EndpointClient(ONE_ADDRESS, PATIENT, deadlines, this::resolve, trusting);
+        EndpointClient stranger = client(ONE_ADDRESS, PATIENT)) {
+      assertThat(stranger.send(to("https://localhost:" + secure.port())).answer())
+          .startsWith("TLS failed");
+      assertThat(client.send(to("https://shop.test:" + secure.port())).answer())
+          .startsWith("TLS failed");
+      assertThat(client.send(to("https://localhost:" + secure.port())).isTaken()).isTrue();
+      assertThat(secure.requests()).hasSize(1);
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package org.justonce.speed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.justonce.it.Ports;
+import org.justonce.it.Receiver;
+import org.justonce.it.Rows;
+import org.justonce.it.Site;
+
+/** Prints what hundreds of dead endpoints with millions of events cost one that works. */
+class EndpointsSpeed {
+
+  private static final int DEAD = Integer.getInteger("speed.endpoints", 300);
+  private static final int WAITING = Integer.getInteger("speed.waiting", 2_000_000);
+  private static final int BACKLOG = 20_000;
+
+  /** Beyond the timeout, so that the silent ones fail while it is measured. */
+  private static final Duration SLICE = Duration.ofSeconds(15);
+
+  private final SpeedSettings settings = SpeedSettings.given();
+
+  @Test
+  void oneEndpointThatWorksBesideManyThatDoNot() throws Exception {
+    try (Laboratory laboratory = new Laboratory();
+        Receiver good = new Receiver();
+        Receiver silent = new Receiver();
+        Receiver broken = new Receiver()) {
+      silent.behave(Receiver.silent());
+      broken.behave(Receiver.answering(500, "broken"));
+      Site site =
+          laboratory.start(
+              laboratory.createDatabase("endpoints"),
+              Map.of("justonce.endpoints.allowed-networks", "127.0.0.1"));
+      Rows rows = site.rows();
+      Shop shop = Shop.open(site);
+      List<String> urls = List.of(silent.url(), broken.url(), "http://127.0.0.1:" + Ports.free());
+      IntStream.range(0, DEAD)
+          .forEach(i -> add(rows, "dead-" + i, urls.get(i % urls.size()), WAITING / DEAD));
+      add(rows, "good", good.url(), 0);
+      rows.run(
+          "INSERT INTO webhook_subscription VALUES (?, 'order.placed', 'good')", shop.tenant());
+      rows.run("UPDATE webhook_endpoint SET state = 'ENABLED' WHERE id = 'good'");
+      rows.run("VACUUM ANALYZE");
+      Clients client = new Clients(shop, 1);
+      client.send(Slice.Limit.of(settings.warmUp().multipliedBy(3)), Kind.FIRST);
+
+      Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
+      subjects.put("alone", () -> beside("state = 'DISABLED'", rows, client, good));
+      subjects.put(
+          "as all others fail",
+          () -> beside("state = 'ENABLED', failures = 0, paused_until = NULL", rows, client, good));
+      subjects.put(
+          "others long dead",
+          () -> beside("state = 'ENABLED', failures = 1000", rows, client, good));
+      Rounds rounds = Rounds.of(settings.rounds(), subjects);
+      System.out.printf(
+          "%n== From an order to its event at an endpoint: 1 client; %d dead endpoints, %,d waiting events ==%n%s%n%s%n",
+          DEAD, WAITING, Laboratory.describe(rows), rounds.table());
+      subjects.keySet().stream()
+          .skip(1)
+          .forEach(name -> System.out.print(rounds.throughput(name, "alone").line()));
+      catchUp(rows, good);
+    }
+  }
+
+  /** A disabled endpoint with so many events, two of each order. */
+  private static void add(Rows rows, String id, String url, int events) {
+    rows.run(
+        """
+        INSERT INTO webhook_endpoint (id, tenant, url, events, secrets, state, created_at, failures)
+        VALUES (?, 'any', ?, 'order.placed', 'whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw@9999999999', 'DISABLED', now(), 0)""",
+        id,
+        url);
+    rows.run(
+        """
+        INSERT INTO webhook_delivery (endpoint_id, event_id, stream, sequence, type, payload, state, tries, sending, due_at, waiting_since)
+        SELECT '%1$s', lpad(n::text, 36, '0'), '%1$s-' || n / 2, 1 + mod(n, 2), 'order.placed', repeat('x', 250), 'NEW', 0, 0, at, at
+        FROM generate_series(0, %2$d - 1) n, LATERAL (SELECT now() - interval '1 day' + n * interval '1 second' AS at) time"""
+            .formatted(id, events));
+  }
+
+  /** Places orders for a while. The latencies are those from each order to its event's arrival. */
+  private static Slice beside(String others, Rows rows, Clients client, Receiver good) {
+    awaitAllTaken(rows, "good");
+    rows.run("UPDATE webhook_endpoint SET " + others + " WHERE id LIKE 'dead-%'");
+    int before = good.requests().size();
+    Slice orders = client.send(Slice.Limit.of(SLICE), Kind.FIRST);
+    awaitAllTaken(rows, "good");
+    long[] latencies =
+        good.requests().stream()
+            .skip(before)
+            .mapToLong(
+                one ->
+                    Duration.between(
+                            Instant.parse(one.event().getString("timestamp")), one.arrivedAt())
+                        .toNanos())
+            .toArray();
+    assertThat(latencies).hasSameSizeAs(orders.latenciesNs());
+    System.out.printf(
+        "%s: the slowest took %d ms%n",
+        others, LongStream.of(latencies).max().orElseThrow() / 1_000_000);
+    return Slice.of(orders.elapsed(), List.of(latencies));
+  }
+
+  private static void catchUp(Rows rows, Receiver good) {
+    rows.run(
+        "UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000 WHERE id LIKE 'dead-%'");
+    add(rows, "back", good.url(), BACKLOG);
+    int before = good.requests().size();
+    long begin = System.nanoTime();
+    rows.run("UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000 WHERE id = 'back'");
+    awaitAllTaken(rows, "back");
+    System.out.printf(
+        "a shop that is back takes %,d events at %.0f a second%n",
+        BACKLOG, BACKLOG * 1e9 / (System.nanoTime() - begin));
+    assertThat(good.requests().size() - before).isEqualTo(BACKLOG);
+  }
+
+  private static void awaitAllTaken(Rows rows, String id) {
+    await()
+        .atMost(Duration.ofMinutes(10))
+        .until(
+            () ->
+                rows.count(
+                        "SELECT COUNT(since) FROM (SELECT MIN(waiting_since) AS since FROM webhook_delivery WHERE endpoint_id = ?) oldest",
+                        id)
+                    == 0);
+  }
+}
