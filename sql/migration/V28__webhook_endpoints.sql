@@ -27,6 +27,7 @@ CREATE TABLE webhook_subscription (
 
 -- One event for one endpoint. No foreign key: each order would lock the endpoint.
 -- sending: 1 while a node has it, until due_at. Either waiting_since or ended_at is null.
+-- Each look at a line walks over what has left it since the last vacuum, however large the table is.
 CREATE TABLE webhook_delivery (
   endpoint_id   VARCHAR(36)   NOT NULL,
   event_id      VARCHAR(36)   NOT NULL,
@@ -41,7 +42,7 @@ CREATE TABLE webhook_delivery (
   waiting_since ${timestamp},
   ended_at      ${timestamp},
   CONSTRAINT webhook_delivery_pk PRIMARY KEY (endpoint_id, event_id)
-);
+) ${vacuumed_often};
 CREATE INDEX webhook_delivery_stream ON webhook_delivery (stream);
 CREATE INDEX webhook_delivery_due ON webhook_delivery (endpoint_id, state, due_at);
 CREATE INDEX webhook_delivery_waiting ON webhook_delivery (endpoint_id, waiting_since);

@@ -561,7 +561,7 @@ paths:
       tags: [webhook endpoints]
       summary: Change, disable or enable a webhook endpoint
       description: >-
-        Members that are left out stay. After a new `url` or `"enabled":true`, what waits is tried at once. Role `orders`.
+        Members that are left out stay. After `"enabled":true`, or a new `url` while it is enabled, what waits is tried at once. Role `orders`.
       x-problems: [malformed-request, validation-failed, endpoint-not-found]
       requestBody:
         required: true

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.justonce.admin.AuditedEndpoints;
 import org.justonce.application.QueryParameter;
 import org.justonce.endpoint.Attempt;
@@ -73,17 +74,25 @@ public class EndpointPage {
 
   /** What is wrong and what to do; null when all is well. */
   public String getAdvice() {
+    String since =
+        new Labels()
+            .time(
+                Optional.ofNullable(endpoint.health().failingSince()).orElse(endpoint.offSince()));
     return switch (endpoint.state()) {
       case ENABLED ->
           endpoint.health().failures() == 0
               ? null
               : "It has taken nothing since "
-                  + new Labels().time(endpoint.health().failingSince())
+                  + since
                   + ". Its events wait and are retried. Show the tenant the last answer.";
       case GONE ->
-          "It answered 410 Gone, so nothing is sent. Enable it when the tenant wants its events again.";
+          "It answered 410 Gone, and has taken nothing since "
+              + since
+              + ". Enable it when the tenant wants its events again.";
       case GIVEN_UP ->
-          "It failed for days, so nothing is sent. When it works again, enable it, then send the failed events again.";
+          "It has taken nothing since "
+              + since
+              + ", so nothing is sent. Note that time. When it works again, enable it, then send the events from that time again.";
       case DISABLED, DELETED ->
           "It was disabled, so nothing is sent. What waits is sent when it is enabled.";
     };

@@ -21,6 +21,11 @@ public record Attempt(
     return status != null && status / 100 == 2;
   }
 
+  /** No answer, or one that says nothing of the event: too many requests, or a proxy's error. */
+  boolean looksLikeAnOutage() {
+    return status == null || status == 429 || (status >= 502 && status <= 504);
+  }
+
   boolean isGone() {
     return Objects.equals(status, 410);
   }

@@ -62,16 +62,18 @@ final class DeliveryRows {
 
   /**
    * Those that have waited since the cutoff. One that has just come out from behind another keeps
-   * its turn for a minute.
+   * its turn for a minute, and a try under way may end.
    */
   List<Delivery> overdue(Instant cutoff, int limit) {
     return read(
         """
-        waiting_since <= ? AND CASE WHEN state = 'BEHIND' OR (state = 'NEW' AND due_at > ?) THEN 0 ELSE 1 END = 1
+        waiting_since <= ? AND CASE WHEN state = 'BEHIND' OR (state = 'NEW' AND due_at > ?)
+          OR (sending = 1 AND due_at > ?) THEN 0 ELSE 1 END = 1
         ORDER BY endpoint_id, waiting_since FETCH FIRST %d ROWS ONLY"""
             .formatted(limit),
         Columns.of(cutoff),
-        Columns.of(now.minusSeconds(60)));
+        Columns.of(now.minusSeconds(60)),
+        Columns.of(now));
   }
 
   private List<Delivery> read(String condition, Object... values) {
@@ -116,16 +118,17 @@ final class DeliveryRows {
     return true;
   }
 
-  /** After the try of this number has failed. Changes nothing when another try has begun since. */
-  void pause(String eventId, int number, Duration pause) {
-    database.execute(
-        "UPDATE webhook_delivery SET sending = 0, due_at = ?"
-            + ONE
-            + " AND sending = 1 AND tries = ?",
-        Columns.of(now.plus(pause)),
-        endpointId,
-        eventId,
-        number);
+  /** After the try of this number has failed. False when another try has begun or ended since. */
+  boolean pause(String eventId, int number, Duration pause) {
+    return database.execute(
+            "UPDATE webhook_delivery SET sending = 0, due_at = ?"
+                + ONE
+                + " AND sending = 1 AND tries = ?",
+            Columns.of(now.plus(pause)),
+            endpointId,
+            eventId,
+            number)
+        == 1;
   }
 
   /** Ends the pauses of all that were tried. */
@@ -154,27 +157,29 @@ final class DeliveryRows {
   /** Puts an event in line, also one that has ended before. One that waits is due at once. */
   void putInLine(WaitingEvent event) {
     Timestamp time = Columns.of(now);
-    if (!database.insertIfAbsent(
-        INSERT + "VALUES (?, ?, ?, ?, ?, ?, 'NEW', 0, 0, ?, ?)",
-        endpointId,
-        event.id(),
-        event.stream(),
-        event.sequence(),
-        event.type(),
-        event.payload(),
-        time,
-        time)) {
-      database.execute(
-          """
+    int changed =
+        database.execute(
+            """
           UPDATE webhook_delivery SET state = 'NEW', due_at = ?, ended_at = NULL,
             waiting_since = COALESCE(waiting_since, ?),
             tries = CASE WHEN ended_at IS NULL THEN tries ELSE 0 END"""
-              + ONE
-              + " AND sending = 0",
-          time,
-          time,
+                + ONE
+                + " AND sending = 0",
+            time,
+            time,
+            endpointId,
+            event.id());
+    if (changed == 0) {
+      database.insertIfAbsent(
+          INSERT + "VALUES (?, ?, ?, ?, ?, ?, 'NEW', 0, 0, ?, ?)",
           endpointId,
-          event.id());
+          event.id(),
+          event.stream(),
+          event.sequence(),
+          event.type(),
+          event.payload(),
+          time,
+          time);
     }
   }
 

@@ -16,8 +16,11 @@ import java.util.concurrent.ThreadLocalRandom;
 record DeliveryRules(
     Duration timeout, Duration longestPause, Duration giveUpAfter, int maxConcurrent) {
 
-  /** After so many failures in a row, an endpoint counts as down and gets only probes. */
-  static final int FAILURES_OF_AN_OUTAGE = 8;
+  /** After so many failures in a row an endpoint counts as down, if the last looks like that. */
+  private static final int FAILURES_OF_AN_OUTAGE = 8;
+
+  /** The same whatever it answers. Until then it may merely refuse one kind of events. */
+  private static final int REFUSALS_OF_AN_OUTAGE = 1000;
 
   private static final Duration LONGEST_ENDPOINT_PAUSE = Duration.ofSeconds(30);
   private static final Duration TO_RECORD = Duration.ofSeconds(10);
@@ -33,9 +36,9 @@ record DeliveryRules(
     return Duration.ofMillis(millis - ThreadLocalRandom.current().nextLong(millis / 5 + 1));
   }
 
-  /** After an endpoint has failed so often in a row: none at first, then from 1 s up to 30 s. */
-  Duration pauseOfEndpoint(int failures) {
-    if (failures < FAILURES_OF_AN_OUTAGE) {
+  /** After an endpoint has failed so often in a row: none until it is down, then 1 s to 30 s. */
+  Duration pauseOfEndpoint(int failures, Attempt last) {
+    if (failures < (last.looksLikeAnOutage() ? FAILURES_OF_AN_OUTAGE : REFUSALS_OF_AN_OUTAGE)) {
       return Duration.ZERO;
     }
     return doubled(

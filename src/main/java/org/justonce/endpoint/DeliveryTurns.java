@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.SqlQuery;
@@ -39,9 +40,10 @@ class DeliveryTurns {
   }
 
   /** What an enabled endpoint could be sent now. */
-  record Work(String endpointId, int failures, boolean hasFresh, boolean hasRetries) {}
+  record Work(
+      String endpointId, int failures, boolean isDown, boolean hasFresh, boolean hasRetries) {}
 
-  /** Of each enabled endpoint; two index entries are read for each. Transaction: a new one. */
+  /** Of each enabled endpoint. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   List<Work> look() {
     String sql =
@@ -63,6 +65,7 @@ class DeliveryTurns {
     return new Work(
         row.getString("id"),
         row.getInt("failures"),
+        pausedUntil != null,
         isOpen && row.getTimestamp("fresh") != null,
         isOpen && retry != null && !retry.isAfter(now));
   }
@@ -70,77 +73,90 @@ class DeliveryTurns {
   /**
    * Records tries that are over, and claims the next ones. Recording a try again changes nothing.
    *
-   * <p>Transaction: a new one. It waits for others that work on this endpoint.
+   * <p>Transaction: a new one.
+   *
+   * @return empty when another holds the endpoint, whose node may be paused; nothing was done
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<Sending> turn(String endpointId, List<Sending.Done> done, Room room, DeliveryRules rules) {
+  Optional<List<Sending>> turn(
+      String endpointId, List<Sending.Done> done, Room room, DeliveryRules rules) {
     EndpointRows endpoints = new EndpointRows(database);
-    EndpointRows.Locked locked = endpoints.lock(endpointId).orElse(null);
-    if (locked == null) {
-      return List.of();
+    Optional<EndpointRows.Locked> locked = endpoints.lockIfFree(endpointId);
+    if (locked.isEmpty() && endpoints.where("e.id = ?", endpointId).isEmpty()) {
+      return Optional.of(List.of());
     }
+    return locked.map(own -> turn(endpoints, own, done, room, rules));
+  }
+
+  private List<Sending> turn(
+      EndpointRows endpoints,
+      EndpointRows.Locked locked,
+      List<Sending.Done> done,
+      Room room,
+      DeliveryRules rules) {
     Endpoint endpoint = locked.endpoint();
-    DeliveryRows rows = new DeliveryRows(database, endpointId);
+    DeliveryRows rows = new DeliveryRows(database, endpoint.id());
     Endpoint.Health health = endpoint.health();
     boolean isGone = false;
     for (Sending.Done one : done) {
-      if (record(rows, one, rules) && one.sending().url().equals(endpoint.url())) {
-        health = after(one, health, rows.now(), rules);
-        isGone |= one.attempt().isGone();
+      if (rows.note(one.attempt())) {
+        boolean counts = settle(rows, one, rules);
+        if (one.sending().url().equals(endpoint.url())) {
+          health = counts ? after(one.attempt(), health, rows.now(), rules) : health;
+          isGone |= one.attempt().isGone();
+        }
       }
     }
     if (!health.equals(endpoint.health())) {
-      endpoints.setHealth(endpointId, health);
+      endpoints.setHealth(endpoint.id(), health);
     }
     if (isGone && endpoint.isEnabled()) {
-      endpoints.setState(endpointId, Endpoint.State.GONE, rows.now());
-      LOG.warn("Webhook endpoint " + endpointId + " answered 410 and is switched off");
+      endpoints.setState(endpoint.id(), Endpoint.State.GONE, rows.now());
+      LOG.warn("Webhook endpoint " + endpoint.id() + " answered 410 and is switched off");
     }
     if (isGone || !endpoint.isEnabled() || health.isPausedAt(rows.now())) {
       return List.of();
     }
-    return claim(rows, room, health.failures(), rules).stream()
-        .map(delivery -> new Sending(endpointId, endpoint.url(), locked.secrets(), delivery))
+    return claim(rows, room, health.isDown(), rules).stream()
+        .map(delivery -> new Sending(endpoint.id(), endpoint.url(), locked.secrets(), delivery))
         .toList();
   }
 
-  /** False when it was recorded before. */
-  private static boolean record(DeliveryRows rows, Sending.Done done, DeliveryRules rules) {
-    if (!rows.note(done.attempt())) {
-      return false;
-    }
+  /**
+   * Ends or pauses the delivery.
+   *
+   * @return whether the try counts for the endpoint's health. A failure that no retry follows does
+   *     not, since there might be no success for days: that of a test, or of an overtaken try
+   */
+  private static boolean settle(DeliveryRows rows, Sending.Done done, DeliveryRules rules) {
     Delivery delivery = done.sending().delivery();
     if (done.attempt().isTaken()) {
       rows.end(delivery, Delivery.Step.TAKEN);
-    } else if (delivery.isTest()) {
+      return true;
+    }
+    if (delivery.isTest()) {
       rows.end(delivery, Delivery.Step.FAILED);
-    } else {
-      int number = delivery.tries() + 1;
-      rows.pause(delivery.eventId(), number, rules.pauseOfEvent(number));
+      return false;
     }
-    return true;
+    int number = delivery.tries() + 1;
+    return rows.pause(delivery.eventId(), number, rules.pauseOfEvent(number));
   }
 
-  /** A failed test does not count: nothing retries it, so no success might follow for days. */
   private static Endpoint.Health after(
-      Sending.Done done, Endpoint.Health health, Instant now, DeliveryRules rules) {
-    if (done.attempt().isTaken()) {
-      return health.afterSuccess(now);
-    }
-    return done.sending().delivery().isTest() ? health : health.afterFailure(now, rules);
+      Attempt attempt, Endpoint.Health health, Instant now, DeliveryRules rules) {
+    return attempt.isTaken() ? health.afterSuccess(now) : health.afterFailure(attempt, now, rules);
   }
 
-  /** An endpoint that seems down gets its newest event: perhaps it only refuses the older ones. */
+  /** An endpoint that seems down gets its newest event: perhaps it only fails on the older ones. */
   private static List<Delivery> claim(
-      DeliveryRows rows, Room room, int failures, DeliveryRules rules) {
+      DeliveryRows rows, Room room, boolean isDown, DeliveryRules rules) {
     List<Delivery> claimed = new ArrayList<>();
-    if (room.forRetries(failures) > 0) {
-      claimUpTo(room.forRetries(failures), rows.due(rules.maxConcurrent()), rows, rules, claimed);
+    if (room.forRetries(isDown) > 0) {
+      claimUpTo(room.forRetries(isDown), rows.due(rules.maxConcurrent()), rows, rules, claimed);
     }
-    if (claimed.size() < room.inAll(failures)) {
-      boolean isDown = failures >= DeliveryRules.FAILURES_OF_AN_OUTAGE;
+    if (claimed.size() < room.inAll(isDown)) {
       claimUpTo(
-          room.inAll(failures),
+          room.inAll(isDown),
           rows.fresh(isDown, rules.maxConcurrent() + SPARE),
           rows,
           rules,

@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
@@ -25,9 +27,24 @@ final class Dispatcher {
   /** A lane's window begins here, grows with each success, and shrinks with each failure. */
   private static final int FIRST_WINDOW = 4;
 
+  /**
+   * Each request takes a thread and a socket. Beyond so many, each lane has the smallest window.
+   */
+  static final int MANY_REQUESTS = 1000;
+
+  private static final int SMALLEST_WINDOW = 2;
+
+  /** Where a lane's turn is. */
+  private enum Turn {
+    NONE,
+    AMONG_FAILING,
+    AMONG_WORKING,
+    RUNNING
+  }
+
   /** As {@link DeliveryTurns#turn}. */
   interface Turns {
-    List<Sending> turn(String endpointId, List<Sending.Done> done, Room room);
+    Optional<List<Sending>> turn(String endpointId, List<Sending.Done> done, Room room);
   }
 
   /**
@@ -42,6 +59,7 @@ final class Dispatcher {
   private final Threads threads;
   private final int largestWindow;
   private final Map<String, Lane> lanes = new HashMap<>();
+  private final AtomicInteger requests = new AtomicInteger();
   private final AtomicBoolean isStoreFailing = new AtomicBoolean();
 
   /** The client does not throw. */
@@ -70,7 +88,8 @@ final class Dispatcher {
     private final List<Sending> running = new ArrayList<>();
     private final List<Sending.Done> done = new ArrayList<>();
     private int window = Math.min(FIRST_WINDOW, largestWindow);
-    private boolean hasTurn;
+    private Turn turn = Turn.NONE;
+    private boolean isQueuedAmongFailing;
     private boolean lastTurnFailed;
 
     Lane(String endpointId) {
@@ -78,16 +97,16 @@ final class Dispatcher {
     }
 
     synchronized boolean isIdle() {
-      return !hasTurn && running.isEmpty() && done.isEmpty();
+      return turn == Turn.NONE && running.isEmpty() && done.isEmpty();
     }
 
     synchronized void offer(DeliveryTurns.Work work) {
       Room room = room();
-      if ((work.hasFresh() && room.inAll(work.failures()) > 0)
-          || (work.hasRetries() && room.forRetries(work.failures()) > 0)) {
-        askForTurn(
-            work.failures() == 0
-                || (work.hasFresh() && work.failures() < DeliveryRules.FAILURES_OF_AN_OUTAGE));
+      if ((work.hasFresh() && room.inAll(work.isDown()) > 0)
+          || (work.hasRetries() && room.forRetries(work.isDown()) > 0)) {
+        long failures =
+            work.failures() + done.stream().filter(one -> !one.attempt().isTaken()).count();
+        askForTurn(failures == 0 || (work.hasFresh() && failures < FIRST_WINDOW));
       }
     }
 
@@ -97,54 +116,72 @@ final class Dispatcher {
       }
     }
 
+    /** A lane that works after all leaves the queue of the failing ones. */
     private void askForTurn(boolean works) {
-      if (!hasTurn) {
-        hasTurn = true;
-        run(works && !lastTurnFailed ? threads.forWorking() : threads.forFailing(), this::turn);
+      Turn wanted = works && !lastTurnFailed ? Turn.AMONG_WORKING : Turn.AMONG_FAILING;
+      if (turn.compareTo(wanted) < 0) {
+        turn = wanted;
+        if (wanted == Turn.AMONG_WORKING) {
+          run(threads.forWorking(), () -> takeTurn(wanted));
+        } else if (!isQueuedAmongFailing) {
+          isQueuedAmongFailing = true;
+          run(threads.forFailing(), () -> takeTurn(wanted));
+        }
       }
     }
 
     private synchronized Room room() {
       return new Room(
-          window, running.size(), (int) running.stream().filter(Sending::isRetry).count());
+          requests.get() < MANY_REQUESTS ? window : SMALLEST_WINDOW,
+          running.size(),
+          (int) running.stream().filter(Sending::isRetry).count());
     }
 
-    private void turn() {
+    private void takeTurn(Turn queued) {
       List<Sending.Done> recorded;
       Room room;
       synchronized (this) {
+        isQueuedAmongFailing &= queued != Turn.AMONG_FAILING;
+        if (turn != queued) {
+          return;
+        }
+        turn = Turn.RUNNING;
         recorded = List.copyOf(done);
         room = room();
       }
       try {
-        List<Sending> claimed = turns.turn(endpointId, recorded, room);
+        turns
+            .turn(endpointId, recorded, room)
+            .ifPresentOrElse(
+                claimed -> begin(recorded.size(), claimed), () -> waitForTheNextLook(false));
         isStoreFailing.set(false);
-        begin(recorded.size(), claimed);
       } catch (RuntimeException | Error e) {
         if (!isStoreFailing.getAndSet(true)) {
           LOG.warn("Deliveries to webhook endpoint " + endpointId + " failed; retrying", e);
         }
-        waitForTheNextLook();
+        waitForTheNextLook(true);
       }
     }
 
     private synchronized void begin(int recorded, List<Sending> claimed) {
       done.subList(0, recorded).clear();
-      hasTurn = false;
-      lastTurnFailed = false;
       for (Sending one : claimed) {
         run(threads.forRequests(), () -> finish(one, client.apply(one)));
         running.add(one);
+        requests.incrementAndGet();
       }
+      turn = Turn.NONE;
+      lastTurnFailed = false;
       recordWhatIsDone();
     }
 
-    private synchronized void waitForTheNextLook() {
-      hasTurn = false;
-      lastTurnFailed = true;
+    private synchronized void waitForTheNextLook(boolean hasFailed) {
+      turn = Turn.NONE;
+      lastTurnFailed = hasFailed;
     }
 
     private synchronized void finish(Sending sending, Attempt attempt) {
+      requests.decrementAndGet();
       running.remove(sending);
       done.add(new Sending.Done(sending, attempt));
       window =

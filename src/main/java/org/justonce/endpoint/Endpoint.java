@@ -43,7 +43,7 @@ public record Endpoint(
    *
    * @param failures in a row
    * @param failingSince the first of them; null when there is none
-   * @param pausedUntil before which nothing is tried; null for no pause
+   * @param pausedUntil before which nothing is tried; null unless it counts as down
    * @param lastTakenAt null when it has never taken an event
    */
   public record Health(
@@ -53,8 +53,8 @@ public record Endpoint(
       return new Health(0, null, null, now);
     }
 
-    Health afterFailure(Instant now, DeliveryRules rules) {
-      Duration pause = rules.pauseOfEndpoint(failures + 1);
+    Health afterFailure(Attempt attempt, Instant now, DeliveryRules rules) {
+      Duration pause = rules.pauseOfEndpoint(failures + 1, attempt);
       return new Health(
           failures + 1,
           failingSince == null ? now : failingSince,
@@ -65,6 +65,15 @@ public record Endpoint(
     /** Somebody has said that it works again. */
     Health afresh() {
       return new Health(0, null, null, lastTakenAt);
+    }
+
+    /** Its pause is over; if it counted as down, it still does. */
+    Health woken(Instant now) {
+      return new Health(failures, failingSince, isDown() ? now : null, lastTakenAt);
+    }
+
+    boolean isDown() {
+      return pausedUntil != null;
     }
 
     boolean isPausedAt(Instant now) {

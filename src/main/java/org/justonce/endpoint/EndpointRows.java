@@ -35,9 +35,18 @@ final class EndpointRows {
 
   /** Locks an endpoint, also a deleted one; a rival that holds it is waited for. */
   Optional<Locked> lock(String id) {
+    return lockWhere("id = ?", id);
+  }
+
+  /** As {@link #lock}, but on PostgreSQL empty when a rival holds it. */
+  Optional<Locked> lockIfFree(String id) {
+    return lockWhere(database.unlocked("webhook_endpoint", "id", "id = ?"), id);
+  }
+
+  private Optional<Locked> lockWhere(String condition, String id) {
     SqlQuery<Locked> query =
         new SqlQuery<>(
-            COLUMNS + ", e.secrets FROM webhook_endpoint e WHERE e.id = ?",
+            COLUMNS + ", e.secrets FROM webhook_endpoint e WHERE " + condition,
             row -> new Locked(of(row, null), new Secrets(row.getString("secrets"))));
     return database.lock(query, id).stream().findFirst();
   }

@@ -128,12 +128,7 @@ public class EndpointService {
             .add("data", JSON.createObjectBuilder().add("endpointId", endpoint.id()))
             .build();
     rows.putInLine(new WaitingEvent(eventId, eventId, 1, Delivery.TEST, body.toString(), null));
-    Endpoint.Health health = endpoint.health();
-    new EndpointRows(database)
-        .setHealth(
-            endpoint.id(),
-            new Endpoint.Health(
-                health.failures(), health.failingSince(), null, health.lastTakenAt()));
+    new EndpointRows(database).setHealth(endpoint.id(), endpoint.health().woken(rows.now()));
     return rows.find(eventId).orElseThrow();
   }
 

@@ -22,11 +22,14 @@ final class PastEvents {
   /** Ids are made by the clocks of nodes, which may be wrong by so much. */
   private static final Duration CLOCKS = Duration.ofHours(1);
 
+  private static final String TENANT =
+      "(SELECT o.tenant FROM customer_order o WHERE o.id = e.stream) AS tenant";
+
   private static final String COLUMNS =
       """
       SELECT e.id, e.stream, e.sequence, e.type, e.payload, e.trace_context, e.created_at, e.sent_at,
-        (SELECT o.tenant FROM customer_order o WHERE o.id = e.stream) AS tenant
-      FROM outbox e WHERE\s""";
+        %s FROM outbox e WHERE\s"""
+          .formatted(TENANT);
 
   private final Database database;
 
@@ -56,24 +59,33 @@ final class PastEvents {
   /**
    * The next events of a span. Those of one order come together and by their sequence, on the page
    * that has the smallest of their ids: ids alone do not tell the order.
+   *
+   * @param tenant whose events; null for all
    */
-  Page page(String place, Instant from, Instant to) {
-    record Entry(String id, String stream, Instant createdAt) {}
+  Page page(String tenant, String place, Instant from, Instant to) {
+    record Entry(String id, String stream, Instant createdAt, String tenant) {}
     List<Entry> entries =
         database.read(
             new SqlQuery<>(
-                "SELECT id, stream, created_at FROM outbox WHERE id > ? AND id < ? ORDER BY id FETCH FIRST %d ROWS ONLY"
-                    .formatted(PAGE),
+                """
+                SELECT e.id, e.stream, e.created_at, %s FROM outbox e
+                WHERE e.id > ? AND e.id < ? ORDER BY e.id FETCH FIRST %d ROWS ONLY"""
+                    .formatted(TENANT, PAGE),
                 row ->
                     new Entry(
-                        row.getString(1), row.getString(2), Columns.instant(row, "created_at"))),
+                        row.getString(1),
+                        row.getString(2),
+                        Columns.instant(row, "created_at"),
+                        row.getString("tenant"))),
             place,
             Identifiers.before(to.plus(CLOCKS)));
     Predicate<Instant> inSpan = time -> !time.isBefore(from) && time.isBefore(to);
     List<Past> events = new ArrayList<>();
     for (String stream :
         entries.stream()
-            .filter(one -> inSpan.test(one.createdAt()))
+            .filter(
+                one ->
+                    inSpan.test(one.createdAt()) && (tenant == null || tenant.equals(one.tenant())))
             .map(Entry::stream)
             .distinct()
             .toList()) {

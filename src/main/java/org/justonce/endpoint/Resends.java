@@ -142,13 +142,21 @@ public class Resends {
     return Optional.empty();
   }
 
-  /** The next events of a resend, of all tenants. Transaction: a new one. */
+  /** The next events of a resend, of all types. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   PastEvents.Page next(Resend resend) {
     PastEvents past = new PastEvents(database);
     EventChoice choice = resend.choice();
+    String tenant =
+        resend.endpointId() == null
+            ? null
+            : new EndpointRows(database)
+                .where("e.id = ?", resend.endpointId()).stream()
+                    .map(Endpoint::tenant)
+                    .findFirst()
+                    .orElse("");
     return choice.eventId() == null
-        ? past.page(resend.place(), choice.from(), choice.to())
+        ? past.page(tenant, resend.place(), choice.from(), choice.to())
         : new PastEvents.Page(past.find(choice.eventId()).stream().toList(), null);
   }
 
@@ -169,7 +177,6 @@ public class Resends {
     }
     List<WaitingEvent> events =
         page.events().stream()
-            .filter(one -> endpoint.get().tenant().equals(one.tenant()))
             .map(PastEvents.Past::event)
             .filter(event -> endpoint.get().events().contains(event.type()))
             .toList();

@@ -13,16 +13,11 @@ record Room(int window, int running, int runningRetries) {
   /** Of an endpoint that is down: one retry, and one new event. */
   private static final int PROBES = 2;
 
-  /** For any events, after so many failures in a row. */
-  int inAll(int failures) {
-    return Math.max(0, windowAfter(failures) - running);
+  int inAll(boolean isDown) {
+    return Math.max(0, (isDown ? PROBES : window) - running);
   }
 
-  int forRetries(int failures) {
-    return Math.max(0, Math.min(inAll(failures), windowAfter(failures) / 2 - runningRetries));
-  }
-
-  private int windowAfter(int failures) {
-    return failures < DeliveryRules.FAILURES_OF_AN_OUTAGE ? window : PROBES;
+  int forRetries(boolean isDown) {
+    return Math.max(0, Math.min(inAll(isDown), (isDown ? PROBES : window) / 2 - runningRetries));
   }
 }

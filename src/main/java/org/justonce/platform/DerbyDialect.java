@@ -37,6 +37,8 @@ class DerbyDialect extends SqlDialect {
         "",
         "where_settled",
         "",
+        "vacuumed_often",
+        "",
         "not_checked_yet",
         "");
   }

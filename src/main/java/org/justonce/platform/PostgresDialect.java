@@ -50,6 +50,8 @@ class PostgresDialect extends SqlDialect {
         "WHERE resolved_at IS NOT NULL",
         "where_settled",
         "WHERE settled_as IS NOT NULL",
+        "vacuumed_often",
+        "WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 100000)",
         "not_checked_yet",
         "NOT VALID");
   }

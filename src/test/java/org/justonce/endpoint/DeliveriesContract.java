@@ -58,10 +58,29 @@ abstract class DeliveriesContract extends ResendsContract {
   void nodesThatClaimAtOnceNeverGetTheSameEvent() throws Exception {
     IntStream.range(0, 40).forEach(i -> line.tell("o" + i + "-", 1));
     try (Rivals nodes = new Rivals()) {
-      assertThat(nodes.race(4, () -> bodies(line.claim())).stream().flatMap(List::stream))
+      assertThat(nodes.race(4, this::claimAll).stream().flatMap(List::stream))
           .hasSize(40)
           .doesNotHaveDuplicates();
     }
+  }
+
+  private List<String> claimAll() {
+    List<String> claimed = new ArrayList<>();
+    while (line.hasWork()) {
+      claimed.addAll(bodies(line.claim()));
+    }
+    return claimed;
+  }
+
+  @Test
+  void manyEventsThatAreRefusedDoNotKeepAGoodOneWaiting() {
+    IntStream.range(0, 50).forEach(i -> line.tell("refused" + i + "-", 1));
+    line.tell("good", 1);
+    List<Sending> sent = line.claim();
+    while (!sent.isEmpty() && !bodies(sent).contains("good1")) {
+      sent = line.turn(answered(sent, 500));
+    }
+    assertThat(bodies(sent)).contains("good1");
   }
 
   @Test
@@ -74,6 +93,7 @@ abstract class DeliveriesContract extends ResendsContract {
     Instant claimedUntil = line.delivery(event).dueAt();
     line.turn(answered(ofTheFirst, 500));
     assertThat(line.delivery(event).dueAt()).isEqualTo(claimedUntil);
+    assertThat(line.endpoint().health().failingSince()).isNull();
   }
 
   @Test
@@ -159,6 +179,8 @@ abstract class DeliveriesContract extends ResendsContract {
     line.keepUp();
     assertThat(line.delivery(refused).state()).isEqualTo(Delivery.State.FAILED);
     assertThat(bodies(line.claim())).containsExactly("a2");
+    line.keepUp();
+    assertThat(line.endpoint().oldestWaitingSince()).as("its try may end").isNotNull();
   }
 
   @Test

@@ -18,8 +18,20 @@ class DeliveryRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0", "7, 0", "8, 1", "10, 2", "16, 16", "18, 30", "100000, 30"})
-  void anEndpointPausesOnlyAfterManyFailuresAndNeverForLong(int failures, long seconds) {
-    assertThat(USUAL.pauseOfEndpoint(failures)).hasSeconds(seconds);
+  @CsvSource({
+    "7, , 0",
+    "8, , 1",
+    "8, 429, 1",
+    "10, 502, 2",
+    "16, 504, 16",
+    "100000, , 30",
+    "999, 500, 0",
+    "999, 404, 0",
+    "1000, 500, 30"
+  })
+  void anEndpointPausesOnlyWhenItSeemsDownAndNeverForLong(
+      int failures, Integer status, long seconds) {
+    assertThat(USUAL.pauseOfEndpoint(failures, new Attempt("a", "e", null, 0, status, "")))
+        .hasSeconds(seconds);
   }
 }

@@ -7,8 +7,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -20,46 +22,43 @@ class DispatcherTest {
   private final Deque<Runnable> requests = new ArrayDeque<>();
   private final List<Attempt> recorded = new ArrayList<>();
   private final AtomicInteger numbers = new AtomicInteger();
+  private final AtomicBoolean failsOnce = new AtomicBoolean();
   private final AtomicBoolean isStoreDown = new AtomicBoolean();
   private final Dispatcher dispatcher =
       new Dispatcher(
           this::turn,
-          DispatcherTest::send,
+          this::send,
           new Dispatcher.Threads(ofWorking::add, ofFailing::add, requests::add),
           16);
 
   /** There is always more to send. */
-  private List<Sending> turn(String endpoint, List<Sending.Done> done, Room room) {
+  private Optional<List<Sending>> turn(String endpoint, List<Sending.Done> done, Room room) {
     if (isStoreDown.get()) {
       throw new IllegalStateException("the database is down");
     }
     done.forEach(one -> recorded.add(one.attempt()));
-    return Stream.generate(
-            () ->
-                new Delivery(
-                    "e" + numbers.incrementAndGet(),
-                    "o",
-                    1,
-                    "t",
-                    "",
-                    Delivery.Step.NEW,
-                    0,
-                    null,
-                    null,
-                    null))
-        .limit(room.inAll(0))
-        .map(delivery -> new Sending(endpoint, "", new Secrets(""), delivery))
-        .toList();
+    return Optional.of(
+        Stream.generate(
+                () ->
+                    new Delivery(
+                        "e" + numbers.incrementAndGet(),
+                        "o",
+                        1,
+                        "t",
+                        "",
+                        Delivery.Step.NEW,
+                        0,
+                        null,
+                        null,
+                        null))
+            .limit(room.inAll(false))
+            .map(delivery -> new Sending(endpoint, "", new Secrets(""), delivery))
+            .toList());
   }
 
-  private static Attempt send(Sending sending) {
-    return new Attempt(
-        "a",
-        sending.delivery().eventId(),
-        Instant.EPOCH,
-        0,
-        sending.endpointId().equals("good") ? 200 : 500,
-        "");
+  private Attempt send(Sending sending) {
+    boolean takes = sending.endpointId().equals("good") && !failsOnce.getAndSet(false);
+    return new Attempt("a", sending.delivery().eventId(), Instant.EPOCH, 0, takes ? 200 : 500, "");
   }
 
   private static void run(Deque<Runnable> queue) {
@@ -70,7 +69,7 @@ class DispatcherTest {
 
   private void look(String... endpoints) {
     dispatcher.dispatch(
-        Stream.of(endpoints).map(id -> new DeliveryTurns.Work(id, 0, true, false)).toList());
+        Stream.of(endpoints).map(id -> new DeliveryTurns.Work(id, 0, false, true, false)).toList());
   }
 
   @Test
@@ -92,6 +91,28 @@ class DispatcherTest {
     assertThat(recorded).hasSize(4).allMatch(Attempt::isTaken);
     run(ofFailing);
     assertThat(recorded).hasSize(8);
+  }
+
+  @Test
+  void oneFailureDoesNotPutAnEndpointThatWorksBehindTheFailingOnes() {
+    look("good");
+    run(ofWorking);
+    failsOnce.set(true);
+    run(requests);
+    run(ofWorking);
+    assertThat(recorded).hasSize(4);
+    run(ofFailing);
+    assertThat(recorded).hasSize(4);
+  }
+
+  @Test
+  void aNodeWithManyRequestsStillGivesEachEndpointTwo() {
+    look(
+        IntStream.range(0, Dispatcher.MANY_REQUESTS / 4 + 10)
+            .mapToObj(i -> "silent" + i)
+            .toArray(String[]::new));
+    run(ofWorking);
+    assertThat(requests).hasSize(Dispatcher.MANY_REQUESTS + 10 * 2);
   }
 
   @Test

@@ -54,7 +54,8 @@ final class Line {
   }
 
   List<Sending> turn(List<Sending.Done> done, Room room) {
-    return in(db -> new DeliveryTurns(db).turn(id, done, room, DeliveryRulesTest.USUAL));
+    return in(db -> new DeliveryTurns(db).turn(id, done, room, DeliveryRulesTest.USUAL))
+        .orElse(List.of());
   }
 
   List<Sending> claim() {

@@ -61,7 +61,9 @@ class EndpointsSpeed {
           () -> beside("state = 'ENABLED', failures = 0, paused_until = NULL", rows, client, good));
       subjects.put(
           "others long dead",
-          () -> beside("state = 'ENABLED', failures = 1000", rows, client, good));
+          () ->
+              beside(
+                  "state = 'ENABLED', failures = 1000, paused_until = now()", rows, client, good));
       Rounds rounds = Rounds.of(settings.rounds(), subjects);
       System.out.printf(
           "%n== From an order to its event at an endpoint: 1 client; %d dead endpoints, %,d waiting events ==%n%s%n%s%n",
@@ -114,11 +116,12 @@ class EndpointsSpeed {
 
   private static void catchUp(Rows rows, Receiver good) {
     rows.run(
-        "UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000 WHERE id LIKE 'dead-%'");
+        "UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000, paused_until = now() WHERE id LIKE 'dead-%'");
     add(rows, "back", good.url(), BACKLOG);
     int before = good.requests().size();
     long begin = System.nanoTime();
-    rows.run("UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000 WHERE id = 'back'");
+    rows.run(
+        "UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000, paused_until = now() WHERE id = 'back'");
     awaitAllTaken(rows, "back");
     System.out.printf(
         "a shop that is back takes %,d events at %.0f a second%n",
