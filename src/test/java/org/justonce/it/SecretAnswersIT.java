@@ -63,6 +63,9 @@ class SecretAnswersIT {
   @ParameterizedTest
   @CsvSource({"in-transaction, 201", "leased, 201", "rolled-back, 409"})
   void whoWaitsAndWhoComesLaterOnEitherNodeGetsTheAnswerWithoutIt(String operation, int status) {
+    // a rollback frees the key for a moment, in which a twin on another node may rightly win it
+    int elsewhere = operation.equals("rolled-back") ? 0 : 1;
+    List<Site> waitingAt = List.of(site, site, second).subList(0, 2 + elsewhere);
     CompletableFuture<Answer> first;
     List<CompletableFuture<Answer>> waiting = new ArrayList<>();
     try (Gate gate = bed.gate()) {
@@ -70,14 +73,15 @@ class SecretAnswersIT {
       await().until(() -> site.inside("after-effect", id) == 1);
       assertThat(call(site, operation).send().summary())
           .isEqualTo("409 idempotency-request-in-progress");
-      for (Site node : List.of(site, site, second)) {
+      for (Site node : waitingAt) {
         waiting.add(call(node, operation).header("Prefer", "wait=25").sendAsync());
       }
       await()
           .until(
               () ->
                   site.server().threadsIn("org.justonce.idempotency.Patience") == 2
-                      && second.server().threadsIn("org.justonce.idempotency.Patience") == 1);
+                      && second.server().threadsIn("org.justonce.idempotency.Patience")
+                          == elsewhere);
     }
     assertThat(first.join().status()).isEqualTo(status);
     String secret = secretOf(first.join());
