@@ -9,6 +9,7 @@ import org.justonce.endpoint.EndpointChange;
 import org.justonce.endpoint.EndpointService;
 import org.justonce.endpoint.Resend;
 import org.justonce.endpoint.Resends;
+import org.justonce.platform.ProblemException;
 
 /**
  * Switches webhook endpoints and sends events again, and notes who has done so and why.
@@ -16,7 +17,7 @@ import org.justonce.endpoint.Resends;
  * <p>Transaction: required; both are in it.
  */
 @ApplicationScoped
-@Transactional
+@Transactional(dontRollbackOn = ProblemException.class)
 public class AuditedEndpoints {
 
   @Inject private EndpointService endpoints;

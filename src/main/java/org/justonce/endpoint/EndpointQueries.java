@@ -18,7 +18,7 @@ import org.justonce.platform.SqlQuery;
  * <p>Transaction: required. Waits for nobody.
  */
 @ApplicationScoped
-@Transactional
+@Transactional(dontRollbackOn = ProblemException.class)
 public class EndpointQueries {
 
   @Inject private Database database;

@@ -23,7 +23,7 @@ import org.justonce.platform.ProblemException;
  * id throws {@link ProblemException} 404 {@code endpoint-not-found} before it changes anything.
  */
 @ApplicationScoped
-@Transactional
+@Transactional(dontRollbackOn = ProblemException.class)
 public class EndpointService {
 
   /** Each makes every order of the tenant write a row more. Requests at once may get a few more. */

@@ -43,7 +43,7 @@ public class Resends {
    * @throws ProblemException 404 {@code endpoint-not-found}, {@code event-not-found}; 409 {@code
    *     endpoint-off}, {@code endpoint-limit}
    */
-  @Transactional
+  @Transactional(dontRollbackOn = ProblemException.class)
   public Resend toEndpoint(String tenant, String endpointId, EventChoice choice) {
     Endpoint endpoint =
         EndpointService.requireEnabled(
@@ -79,7 +79,7 @@ public class Resends {
    *
    * @throws ProblemException 404 {@code event-not-found}
    */
-  @Transactional
+  @Transactional(dontRollbackOn = ProblemException.class)
   public Resend toTopic(EventChoice choice) {
     if (choice.eventId() != null && past(choice, PastEvents.Past::isSent).isEmpty()) {
       throw notFound();
