@@ -63,6 +63,7 @@ CREATE INDEX webhook_attempt_event ON webhook_attempt (event_id);
 CREATE INDEX webhook_attempt_tried ON webhook_attempt (tried_at);
 
 -- Events that are sent again: one, or those of a span of time. endpoint_id: null for the topic.
+-- too_old: 1 when the span begins before the retention of events.
 -- place: the id in the outbox up to which it is done. due_at: when a node may go on; null when it has ended.
 CREATE TABLE event_resend (
   id          VARCHAR(36)  NOT NULL,
@@ -70,6 +71,7 @@ CREATE TABLE event_resend (
   event_id    VARCHAR(36),
   span_from   ${timestamp},
   span_to     ${timestamp},
+  too_old     SMALLINT     NOT NULL,
   place       VARCHAR(36)  NOT NULL,
   events      BIGINT       NOT NULL,
   asked_at    ${timestamp} NOT NULL,

@@ -1351,6 +1351,19 @@ paths:
   /api/v1/admin/webhook-endpoints/{id}:
     parameters:
       - $ref: "#/components/parameters/endpointId"
+    get:
+      operationId: readAnyEndpoint
+      tags: [admin webhook endpoints]
+      summary: Read any webhook endpoint
+      description: Without its secret. Role `ops`.
+      x-problems: [endpoint-not-found]
+      responses:
+        "200":
+          description: The endpoint.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Endpoint"
     patch:
       operationId: switchEndpoint
       tags: [admin webhook endpoints]
@@ -2280,6 +2293,7 @@ components:
         eventId: {type: [string, "null"]}
         from: {type: [string, "null"], format: date-time}
         to: {type: [string, "null"], format: date-time}
+        beyondRetention: {type: boolean, description: whether the oldest events of the span may have been deleted before}
         events: {type: integer, format: int64, description: how many were queued for the endpoint or sent to the topic so far}
         askedAt: {type: string, format: date-time}
         endedAt: {type: [string, "null"], format: date-time}

@@ -41,6 +41,13 @@ public class AdminEndpointResource {
     return lists.endpoints(QueryParameter.text("tenant", tenant), uri);
   }
 
+  /** 200 with the endpoint; 404. */
+  @GET
+  @Path("{id}")
+  public Response read(@PathParam("id") String id) {
+    return Response.ok(queries.get(null, id).json()).build();
+  }
+
   /** 200 with the endpoint as it is now; 404, 422. */
   @PATCH
   @Path("{id}")

@@ -15,13 +15,14 @@ public final class Overlap {
     try {
       Duration overlap = Duration.parse(text);
       if (overlap.isNegative() || overlap.compareTo(LONGEST) > 0) {
-        document.note("overlap", "range", "must be from PT0S to " + LONGEST);
+        document.note("overlap", "range", "must be from PT0S to P" + LONGEST.toDays() + "D");
       } else if (overlap.toNanosPart() != 0) {
         document.note("overlap", "form", "must be a whole number of seconds");
       }
       return overlap;
     } catch (DateTimeException e) {
-      document.note("overlap", "form", "must be an ISO 8601 duration, for example PT1H");
+      document.note(
+          "overlap", "form", "must be an ISO 8601 duration in days or less, for example PT1H");
       return Duration.ZERO;
     }
   }

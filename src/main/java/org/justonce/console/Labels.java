@@ -36,6 +36,7 @@ public class Labels {
           entry("RECORD_EXPIRED", "Idempotency key expired"),
           entry("GONE", "Off: answered 410"),
           entry("GIVEN_UP", "Off: failed for days"),
+          entry("ENDPOINT_ENABLED", "Endpoint enabled or retried"),
           entry("EVENTS_RESENT", "Events sent again"),
           entry("API_KEY_CREATED", "API key created"),
           entry("API_KEY_ROTATED", "API key replaced"),

@@ -63,7 +63,7 @@ public record EndpointChange(String url, List<String> events, Boolean enabled) {
       return List.of();
     }
     if (events.isEmpty() || events.size() > EventAudience.TYPES.size()) {
-      document.note("events", "size", "must have 1 to " + EventAudience.TYPES.size() + " items");
+      document.note("events", "size", "must have one or more of " + EventAudience.TYPES);
       return List.of();
     }
     for (int i = 0; i < events.size(); i++) {

@@ -12,6 +12,7 @@ import org.justonce.application.NullableText;
  * Events that are sent again.
  *
  * @param endpointId null for the topic
+ * @param beyondRetention whether events of the span may have been deleted before it was asked for
  * @param place the id in the outbox up to which it is done
  * @param events how many the broker has taken so far, or were put in the endpoint's line
  * @param endedAt null while it runs
@@ -20,6 +21,7 @@ public record Resend(
     String id,
     String endpointId,
     EventChoice choice,
+    boolean beyondRetention,
     String place,
     long events,
     Instant askedAt,
@@ -27,7 +29,7 @@ public record Resend(
 
   static final String COLUMNS =
       """
-      SELECT id, endpoint_id, event_id, span_from, span_to, place, events, asked_at, ended_at
+      SELECT id, endpoint_id, event_id, span_from, span_to, too_old, place, events, asked_at, ended_at
       FROM event_resend WHERE\s""";
 
   static Resend of(ResultSet row) throws SQLException {
@@ -38,6 +40,7 @@ public record Resend(
             row.getString("event_id"),
             Columns.instant(row, "span_from"),
             Columns.instant(row, "span_to")),
+        row.getInt("too_old") == 1,
         row.getString("place"),
         row.getLong("events"),
         Columns.instant(row, "asked_at"),
@@ -52,6 +55,7 @@ public record Resend(
         .add("eventId", NullableText.of(choice.eventId()))
         .add("from", Columns.json(choice.from()))
         .add("to", Columns.json(choice.to()))
+        .add("beyondRetention", beyondRetention)
         .add("events", events)
         .add("askedAt", askedAt.toString())
         .add("endedAt", Columns.json(endedAt))

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -28,11 +29,16 @@ public class Resends {
 
   @Inject private Database database;
 
+  @Inject
+  @ConfigProperty(name = "justonce.outbox.retention", defaultValue = "P7D")
+  private Duration retention;
+
   /** For the container. */
   Resends() {}
 
-  Resends(Database database) {
+  Resends(Database database, Duration retention) {
     this.database = database;
+    this.retention = retention;
   }
 
   /**
@@ -104,13 +110,15 @@ public class Resends {
     Instant to = choice.to() == null || choice.to().isAfter(now) ? now : choice.to();
     database.execute(
         """
-        INSERT INTO event_resend (id, endpoint_id, event_id, span_from, span_to, place, events, asked_at, due_at, ended_at)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
+        INSERT INTO event_resend (id, endpoint_id, event_id, span_from, span_to, too_old, place,
+          events, asked_at, due_at, ended_at)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
         id,
         endpointId,
         choice.eventId(),
         Columns.of(choice.from()),
         isSpan ? Columns.of(to) : null,
+        isSpan && choice.from().isBefore(now.minus(retention)) ? 1 : 0,
         isSpan ? PastEvents.startOf(choice.from()) : "",
         isDone ? 1 : 0,
         Columns.of(now),

@@ -92,10 +92,13 @@ final class Targets {
     if (url.length() > LONGEST_URL || !url.matches("[!-~]+")) {
       return Optional.of("must have 1 to " + LONGEST_URL + " ASCII characters, without spaces");
     }
+    if (!url.matches("https?://.*")) {
+      return Optional.of("must begin with https://, in small letters");
+    }
     try {
       URI uri = new URI(url);
-      if (uri.getHost() == null || !String.valueOf(uri.getScheme()).matches("https?")) {
-        return Optional.of("must be an https URL, such as https://shop.example/events");
+      if (uri.getHost() == null) {
+        return Optional.of("must have a host name, as https://shop.example/events has");
       }
       if (uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
         return Optional.of("must have no user, password or fragment");

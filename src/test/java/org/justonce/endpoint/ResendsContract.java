@@ -20,6 +20,8 @@ import org.justonce.platform.TestDatabase;
 /** Events are sent again from the outbox, on any database. */
 abstract class ResendsContract {
 
+  private static final Duration RETENTION = Duration.ofDays(7);
+
   private final Instant noon = StoredInstant.now().minus(Duration.ofHours(5));
 
   TestDatabase database;
@@ -66,20 +68,21 @@ abstract class ResendsContract {
   }
 
   private Resend ask(EventChoice choice) {
-    return line.in(db -> new Resends(db).toEndpoint(line.tenant, line.id, choice));
+    return line.in(db -> new Resends(db, RETENTION).toEndpoint(line.tenant, line.id, choice));
   }
 
   /** Does one page, twice: as a node does that wakes after its claim has ended. */
   private boolean workOnePage() {
-    Optional<Resend> claimed = line.in(db -> new Resends(db).claim());
+    Optional<Resend> claimed = line.in(db -> new Resends(db, RETENTION).claim());
     claimed.ifPresent(
         resend -> {
-          Optional<Resend> ofAnother = line.in(db -> new Resends(db).claim());
+          Optional<Resend> ofAnother = line.in(db -> new Resends(db, RETENTION).claim());
           assertThat(ofAnother).isEmpty();
           for (int i = 0; i < 2; i++) {
             line.in(
                 db -> {
-                  new Resends(db).putInLine(resend, new Resends(db).next(resend));
+                  new Resends(db, RETENTION)
+                      .putInLine(resend, new Resends(db, RETENTION).next(resend));
                   return null;
                 });
           }
@@ -135,8 +138,14 @@ abstract class ResendsContract {
         new EventChoice(sent(order("another"), 1, "order.placed", 0, 0, "theirs"), null, null);
     assertThatThrownBy(() -> ask(theirs)).hasMessage("event-not-found");
     database.execute("UPDATE outbox SET sent_at = NULL");
-    assertThatThrownBy(() -> line.in(db -> new Resends(db).toTopic(theirs)))
+    assertThatThrownBy(() -> line.in(db -> new Resends(db, RETENTION).toTopic(theirs)))
         .hasMessage("event-not-found");
+  }
+
+  @Test
+  void aSpanThatBeginsBeforeTheRetentionSaysSo() {
+    assertThat(ask(new EventChoice(null, noon, null)).beyondRetention()).isFalse();
+    assertThat(ask(new EventChoice(null, noon.minus(RETENTION), null)).beyondRetention()).isTrue();
   }
 
   @Test

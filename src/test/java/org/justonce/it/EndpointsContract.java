@@ -137,6 +137,7 @@ abstract class EndpointsContract {
     assertThat(shop.api.post(ENDPOINTS + "/" + id + "/test").send().summary())
         .isEqualTo("409 endpoint-off");
     String all = Api.ADMIN + "/webhook-endpoints";
+    assertThat(operator.get(all + "/" + id).send().json().getString("state")).isEqualTo("GONE");
     assertThat(operator.get(all + "?troubled=true&tenant=" + shop.tenant).send().text())
         .contains(id);
     assertThat(
