@@ -129,6 +129,9 @@ class ArchitectureTest {
 
   private static final String ANNOTATION = ROOT + "idempotency.Idempotent";
 
+  /** It belongs to the annotation: any protected operation may answer with it. */
+  private static final String SECRET_ANSWER = ROOT + "idempotency.ShownOnce";
+
   private final JavaClasses main =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -407,6 +410,7 @@ class ArchitectureTest {
     return table.getOrDefault(usersRoom, Set.of()).contains(room)
         && (!room.equals(ANNOTATION_ONLY)
             || OPERATORS.contains(usersRoom)
+            || used.getFullName().equals(SECRET_ANSWER)
             || (used.getFullName() + "$").startsWith(ANNOTATION + "$"));
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.Receiver;
@@ -161,8 +163,8 @@ class EndpointClientTest {
   }
 
   @Test
-  void tlsNeedsATrustedCertificateForTheNameInTheUrl() {
-    TestCertificate certificate = TestCertificate.create("receiver");
+  void tlsNeedsATrustedCertificateForTheNameInTheUrl(@TempDir Path folder) {
+    TestCertificate certificate = TestCertificate.create("receiver", folder);
     TlsSocketStrategy trusting =
         new DefaultClientTlsStrategy(TestCertificate.trusting(certificate.keystore()));
     answersOfTheResolver.add("127.0.0.1");

@@ -28,9 +28,13 @@ public record TestCertificate(Path keystore, Path certificate, Path key) {
   private static final String ALIAS = "server";
   private static final Base64.Encoder PEM = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
+  /** Makes one beside the servers. */
+  static TestCertificate create(String name) {
+    return create(name, ServerFolder.ofTests());
+  }
+
   /** Makes one, with the JDK's own tool. */
-  public static TestCertificate create(String name) {
-    Path folder = ServerFolder.ofTests();
+  public static TestCertificate create(String name, Path folder) {
     TestCertificate made =
         new TestCertificate(
             folder.resolve(name + ".p12"),
