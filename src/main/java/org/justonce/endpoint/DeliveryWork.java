@@ -85,14 +85,12 @@ public class DeliveryWork {
   }
 
   private void look() {
-    if (looksToLeaveOut-- > 0) {
+    if (looksToLeaveOut > 0) {
+      looksToLeaveOut--;
       return;
     }
-    looksToLeaveOut = LOOKS_LEFT_OUT;
     List<DeliveryTurns.Work> found = turns.look();
-    if (!found.isEmpty()) {
-      looksToLeaveOut = 0;
-    }
+    looksToLeaveOut = found.isEmpty() ? LOOKS_LEFT_OUT : 0;
     dispatcher.dispatch(found);
     client.closeOldConnections();
   }
