@@ -12,9 +12,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.justonce.catalogue.StockLevel;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
 
 /**
  * Where the pieces of products are, by the orders for them.
@@ -111,11 +113,22 @@ public class OrderedPieces implements StockLevels {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   Map<String, Long> uncounted() {
-    database.connect();
+    // Derby has no snapshots. Holding the products keeps their sums still; holding the orders too
+    // would deadlock with payments
+    Set<String> held =
+        Set.copyOf(
+            database.read(
+                new SqlQuery<>(
+                    "SELECT sku FROM product WHERE opening IS NULL" + database.keepingRows(),
+                    row -> row.getString(1))));
+    if (held.isEmpty()) {
+      return Map.of();
+    }
     Map<String, Long> openings = new HashMap<>();
-    for (Object[] row : rows(entityManager.createNativeQuery(UNCOUNTED + database.ofOneMoment()))) {
+    for (Object[] row : rows(entityManager.createNativeQuery(UNCOUNTED))) {
       openings.put((String) row[0], number(row[1]));
     }
+    openings.keySet().retainAll(held);
     return openings;
   }
 

@@ -270,6 +270,14 @@ public class Database {
   }
 
   /**
+   * SQL for the end of a query whose rows nobody may change during a later query of the
+   * transaction. Empty on PostgreSQL, where each query has a snapshot. Transaction: mandatory.
+   */
+  public String keepingRows() {
+    return dialect().keepingRows();
+  }
+
+  /**
    * Whether a query that joins tables reads and sorts all its rows before it gives the first,
    * however few are asked for. Transaction: mandatory.
    */

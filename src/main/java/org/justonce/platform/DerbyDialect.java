@@ -79,6 +79,11 @@ class DerbyDialect extends SqlDialect {
     return " WITH RR";
   }
 
+  @Override
+  String keepingRows() {
+    return " WITH RS";
+  }
+
   /** Its optimizer leaves out the sort only when one table alone decides the order. */
   @Override
   boolean sortsBeforeLimit() {

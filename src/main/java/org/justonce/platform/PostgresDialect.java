@@ -88,6 +88,11 @@ class PostgresDialect extends SqlDialect {
   }
 
   @Override
+  String keepingRows() {
+    return "";
+  }
+
+  @Override
   boolean sortsBeforeLimit() {
     return false;
   }

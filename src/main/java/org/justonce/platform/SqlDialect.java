@@ -94,6 +94,9 @@ public abstract class SqlDialect {
   /** As {@link Database#ofOneMoment}. */
   abstract String ofOneMoment();
 
+  /** As {@link Database#keepingRows}. */
+  abstract String keepingRows();
+
   /** As {@link Database#sortsBeforeLimit}. */
   abstract boolean sortsBeforeLimit();
 

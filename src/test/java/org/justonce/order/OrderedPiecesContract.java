@@ -1,16 +1,21 @@
 package org.justonce.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.StockLevel;
+import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 
 /** Where pieces are that nobody has counted when they came, on any database. */
@@ -31,7 +36,7 @@ abstract class OrderedPiecesContract {
     order(4, "CANCELLED");
   }
 
-  private void order(int quantity, String status) {
+  private String order(int quantity, String status) {
     String id = Identifiers.next();
     database.run(
         em -> {
@@ -50,6 +55,7 @@ abstract class OrderedPiecesContract {
               .setParameter(2, id)
               .executeUpdate();
         });
+    return id;
   }
 
   private StockLevel level() {
@@ -83,6 +89,33 @@ abstract class OrderedPiecesContract {
     count();
     database.execute("UPDATE product SET available = 60 WHERE sku = '" + sku + "'");
     assertThat(level()).isEqualTo(new StockLevel(60, 3, 0));
+  }
+
+  /**
+   * A payment may need a lock on another order than its own: Derby locks an index key's neighbour.
+   */
+  @Test
+  void whileTheCountWaitsForOneOrderItHoldsNoOther() {
+    List<String> orders = Stream.generate(() -> order(1, "INVENTORY_RESERVED")).limit(3).toList();
+    String pay = "UPDATE customer_order SET status = 'PAID' WHERE id = ?";
+    try (Rivals rivals = new Rivals()) {
+      Future<Map<String, Long>> count =
+          database.commit(
+              em -> {
+                Database payments = new Database(em);
+                payments.execute(
+                    "UPDATE customer_order SET version = version + 1 WHERE id = ?", orders.get(1));
+                Future<Map<String, Long>> begun =
+                    rivals.start(
+                        () -> database.commit(other -> new OrderedPieces(other).uncounted()));
+                await().until(() -> begun.isDone() || database.someoneWaitsForALock());
+                orders.forEach(order -> payments.execute(pay, order));
+                return begun;
+              });
+      assertThat(Rivals.result(count).get(sku))
+          .as("each was paid before the count or after it")
+          .isBetween(13L, 16L);
+    }
   }
 
   @Test
