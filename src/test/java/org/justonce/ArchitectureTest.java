@@ -129,7 +129,7 @@ class ArchitectureTest {
 
   private static final String ANNOTATION = ROOT + "idempotency.Idempotent";
 
-  /** It belongs to the annotation: any protected operation may answer with it. */
+  /** The one class more that {@code endpoint} may use: it shows its secrets once. */
   private static final String SECRET_ANSWER = ROOT + "idempotency.ShownOnce";
 
   private final JavaClasses main =
@@ -410,7 +410,7 @@ class ArchitectureTest {
     return table.getOrDefault(usersRoom, Set.of()).contains(room)
         && (!room.equals(ANNOTATION_ONLY)
             || OPERATORS.contains(usersRoom)
-            || used.getFullName().equals(SECRET_ANSWER)
+            || (usersRoom.equals("endpoint") && used.getFullName().equals(SECRET_ANSWER))
             || (used.getFullName() + "$").startsWith(ANNOTATION + "$"));
   }
 }

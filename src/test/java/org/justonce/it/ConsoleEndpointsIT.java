@@ -17,11 +17,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ConsoleEndpointsIT {
 
   private final Receiver receiver = new Receiver();
+  private final Site site;
   private final Subscriber shop;
   private final Browser browser;
 
   ConsoleEndpointsIT(TestBed bed) {
-    Site site = bed.onPostgres();
+    this.site = bed.onPostgres();
     this.shop = new Subscriber(site);
     this.browser = new Browser(site.server().uri("/admin/"));
   }
@@ -71,6 +72,23 @@ class ConsoleEndpointsIT {
     sendAgain("Sending again has begun");
     await().until(() -> receiver.steps(order).size() == 4);
     browser.assertServesEverybody("resends-to-endpoint");
+
+    String event = receiver.requests().get(0).id();
+    await()
+        .until(
+            () -> site.rows().count("SELECT COUNT(sent_at) FROM outbox WHERE id = ?", event) == 1);
+    browser.open("outbox-event.xhtml?id=" + event);
+    browser.follow("Send it to the topic again");
+    browser.awaitText("Every subscriber");
+    sendAgain("Sending again has begun");
+    await()
+        .until(
+            () ->
+                site.rows()
+                        .count(
+                            "SELECT COUNT(*) FROM event_resend WHERE event_id = ? AND endpoint_id IS NULL AND events = 1",
+                            event)
+                    == 1);
     assertThat(browser.complaints()).isEmpty();
   }
 

@@ -99,6 +99,30 @@ class SecretAnswersIT {
     assertIsNowhere(secret);
   }
 
+  /** Whichever of the two wins the key after the rollback, the other is shown no secret. */
+  @Test
+  void ofARolledBackRefusalAndItsTwinOnAnotherNodeExactlyOneShowsASecret() {
+    List<CompletableFuture<Answer>> calls = new ArrayList<>();
+    try (Gate gate = bed.gate()) {
+      calls.add(call(site, "rolled-back").pausing("after-effect", gate.file()).sendAsync());
+      await().until(() -> site.inside("after-effect", id) == 1);
+      calls.add(call(second, "rolled-back").header("Prefer", "wait=25").sendAsync());
+      await().until(() -> second.server().threadsIn("org.justonce.idempotency.Patience") == 1);
+    }
+    List<Answer> answers = new ArrayList<>(calls.stream().map(CompletableFuture::join).toList());
+    List<Answer> showing = answers.stream().filter(one -> one.text().contains("secret-")).toList();
+    assertThat(showing).hasSize(1);
+    Answer winner = showing.get(0);
+    answers.remove(winner);
+    assertThat(answers.get(0))
+        .satisfiesAnyOf(
+            other -> assertRedacted(winner, other),
+            other -> assertThat(other.summary()).isEqualTo("409 idempotency-request-in-progress"));
+    assertRedacted(winner, call(site, "rolled-back").send());
+    assertRedacted(winner, call(second, "rolled-back").send());
+    assertIsNowhere(secretOf(winner));
+  }
+
   @Test
   void theSearchFindsWhatIsStored() {
     Answer order = site.acme().order(TestArchive.sku(0), 1).key(id).send();
