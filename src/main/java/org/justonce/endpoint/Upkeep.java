@@ -15,7 +15,7 @@ import org.justonce.platform.PurgeRule;
 @ApplicationScoped
 class Upkeep {
 
-  static final int BATCH = 100;
+  private static final int BATCH = 100;
 
   private static final Log LOG = Log.of(Upkeep.class);
 

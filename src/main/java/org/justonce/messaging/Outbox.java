@@ -61,18 +61,9 @@ public class Outbox {
    * The statement that does what {@link #append} does, for a caller that runs it in this
    * transaction together with others.
    *
-   * <p>Transaction: mandatory; otherwise as {@link #append}.
-   */
-  @Transactional(Transactional.TxType.MANDATORY)
-  public SqlChange appending(
-      String stream, int sequence, String type, Instant occurredAt, JsonObject data) {
-    return appending(event(stream, sequence, type, occurredAt, data));
-  }
-
-  /**
-   * The statement that appends an event made by {@link #event}, for a caller that needs its id.
-   *
    * <p>Transaction: mandatory.
+   *
+   * @param event made by {@link #event}
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public SqlChange appending(WaitingEvent event) {
