@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestBedExtension.class)
 class ClientGenerationIT {
 
-  private static final int MAX_LENGTH = 230_000;
+  private static final int MAX_LENGTH = 215_000;
   private static final String NAMED_SCHEMA = "/components/schemas/[^/]+";
 
   private final OpenApiDocument document;
