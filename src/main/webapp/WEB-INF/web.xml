@@ -86,6 +86,10 @@
     <param-name>jakarta.faces.INTERPRET_EMPTY_STRING_SUBMITTED_VALUES_AS_NULL</param-name>
     <param-value>true</param-value>
   </context-param>
+  <context-param>
+    <param-name>jakarta.faces.FACELETS_LIBRARIES</param-name>
+    <param-value>/WEB-INF/console/parts.taglib.xml</param-value>
+  </context-param>
   <!-- a page is whole before it leaves, or else fails as a whole -->
   <context-param>
     <param-name>jakarta.faces.FACELETS_BUFFER_SIZE</param-name>

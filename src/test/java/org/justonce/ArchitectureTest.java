@@ -102,9 +102,12 @@ class ArchitectureTest {
                   "security",
                   "application",
                   "platform")),
+          entry("inquiry", Set.of("order", "application", "platform")),
           entry(
               "console",
               Set.of(
+                  "inquiry",
+                  "spreadsheet",
                   "productfiles",
                   "endpoint",
                   "admin",

@@ -28,6 +28,7 @@ import org.justonce.order.MoneyDays;
 import org.justonce.order.MoneyMovement;
 import org.justonce.platform.PageLimit;
 import org.justonce.security.Roles;
+import org.justonce.spreadsheet.TableFormat;
 
 /** The money of all tenants by day, to be compared with what providers have settled. */
 @Path("/v1/admin/money")
@@ -69,9 +70,9 @@ public class AdminMoneyResource {
       throws IOException {
     MoneyDays days = MoneyDays.read(from, to);
     return FileAnswer.of(
-        files.ofDays(days, FirstLanguage.of(languages)),
-        MoneyFiles.MEDIA_TYPE,
-        MoneyFiles.nameOf(days));
+        files.ofDays(days, TableFormat.CSV, FirstLanguage.of(languages)),
+        TableFormat.CSV.mediaType(),
+        TableFormat.CSV.fileName(MoneyFiles.nameOf(days)));
   }
 
   /** 200 with the sums over all time beside those of all orders. */
@@ -122,12 +123,13 @@ public class AdminMoneyResource {
       throws IOException {
     LocalDate wanted = QueryParameter.day("day", day);
     return FileAnswer.of(
-        files.ofDay(
-            wanted,
+        files.ofMovements(
+            new MoneyDays(wanted, wanted),
             QueryParameter.text("provider", provider),
             QueryParameter.text("currency", currency),
+            TableFormat.CSV,
             FirstLanguage.of(languages)),
-        MoneyFiles.MEDIA_TYPE,
-        MoneyFiles.nameOf(wanted));
+        TableFormat.CSV.mediaType(),
+        TableFormat.CSV.fileName(MoneyFiles.nameOf(wanted)));
   }
 }

@@ -1,7 +1,7 @@
 package org.justonce.admin;
 
 /** What operators do. */
-enum AuditAction {
+public enum AuditAction {
   FAIL_FAST_CLOSED,
   FAIL_FAST_AUTOMATIC,
   ORDER_MARKED_PAID,
@@ -10,6 +10,8 @@ enum AuditAction {
   PAYMENT_DISMISSED,
   DEAD_LETTER_REDRIVEN,
   DEAD_LETTERS_REDRIVEN,
+  DEAD_LETTER_DISCARDED,
+  FAILURE_ACKNOWLEDGED,
   OUTBOX_EVENT_RETRIED,
   OUTBOX_EVENT_PARKED,
   KEY_RELEASED,

@@ -1,6 +1,8 @@
 package org.justonce.admin;
 
 import jakarta.annotation.PostConstruct;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
 import jakarta.ejb.DependsOn;
 import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
@@ -9,11 +11,15 @@ import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.platform.Figures;
 import org.justonce.platform.PeriodicWork;
+import org.justonce.platform.ProblemException;
 
 /**
  * Shows how many dead letters there are at the broker of this node: {@code justonce_dead_letters}.
@@ -23,11 +29,14 @@ import org.justonce.platform.PeriodicWork;
 @Singleton
 @Startup
 @DependsOn("PeriodicWork")
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class DeadLetterFigures {
 
   private static final Duration INTERVAL = Duration.ofSeconds(15);
-  private static final int MOST = 100;
+
+  /** Of each queue, so many are counted. */
+  public static final int MOST = 100;
 
   @EJB private PeriodicWork work;
 
@@ -35,6 +44,15 @@ public class DeadLetterFigures {
   @Inject private DeadLetters letters;
 
   private volatile double dead = Double.NaN;
+  private volatile boolean isAway;
+  private volatile List<Dead> queues = List.of();
+
+  /**
+   * The dead letters of one queue.
+   *
+   * @param since when the first was sent; null if that is not known
+   */
+  public record Dead(ConsumedQueue queue, int count, Instant since) {}
 
   @PostConstruct
   void show() {
@@ -45,12 +63,37 @@ public class DeadLetterFigures {
     work.every(INTERVAL, "Dead letter count", this::count);
   }
 
-  private void count() {
+  /** The queues that had dead letters at the last count. */
+  public List<Dead> queues() {
+    return queues;
+  }
+
+  /** False when the broker has not answered the last count. */
+  public boolean isKnown() {
+    return !isAway;
+  }
+
+  /** Counts now. Transaction: none is used. */
+  public synchronized void count() {
     double sum = 0;
+    List<Dead> found = new ArrayList<>();
     for (ConsumedQueue queue : ConsumedQueues.ALL) {
       OptionalInt counted = letters.count(queue, MOST);
       sum += counted.isPresent() ? counted.getAsInt() : Double.NaN;
+      if (counted.orElse(0) > 0) {
+        found.add(new Dead(queue, counted.getAsInt(), firstSentAt(queue)));
+      }
     }
     dead = sum;
+    isAway = Double.isNaN(sum);
+    queues = List.copyOf(found);
+  }
+
+  private Instant firstSentAt(ConsumedQueue queue) {
+    try {
+      return letters.firstSentAt(queue).orElse(null);
+    } catch (ProblemException e) {
+      return null;
+    }
   }
 }

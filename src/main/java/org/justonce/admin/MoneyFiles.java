@@ -17,18 +17,15 @@ import org.justonce.order.MoneyDays;
 import org.justonce.order.MoneyFigure;
 import org.justonce.order.MoneyMovement;
 import org.justonce.order.MoneyOfDay;
-import org.justonce.spreadsheet.TableFile;
+import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TableWriter;
 
 /**
- * The money of days in CSV files, to lay beside those of providers: amounts are decimal numbers, as
- * the given language writes them.
+ * The money of days in files, to lay beside those of providers: amounts are decimal numbers, as the
+ * given language writes them.
  */
 @ApplicationScoped
 public class MoneyFiles {
-
-  /** Of the files. */
-  public static final String MEDIA_TYPE = "text/csv; charset=UTF-8";
 
   private static final int PAGE = 5000;
 
@@ -52,10 +49,11 @@ public class MoneyFiles {
    *
    * @return a temporary file, to be deleted by the caller
    */
-  public Path ofDays(MoneyDays days, Locale language) throws IOException {
+  public Path ofDays(MoneyDays days, TableFormat format, Locale language) throws IOException {
     List<MoneyOfDay> found = days.list(money);
-    return TableFile.write(
-        out -> TableWriter.csv(out, language),
+    return format.write(
+        "Days",
+        language,
         table -> {
           List<String> titles = new ArrayList<>(List.of("day", "provider", "currency"));
           for (MoneyFigure figure : MoneyFigure.values()) {
@@ -71,7 +69,7 @@ public class MoneyFiles {
 
   private static List<Object> row(MoneyOfDay one) {
     List<Object> cells = new ArrayList<>();
-    cells.add(one.day().toString());
+    cells.add(one.day());
     cells.add(one.provider());
     cells.add(one.currency());
     for (MoneyFigure figure : MoneyFigure.values()) {
@@ -82,7 +80,7 @@ public class MoneyFiles {
   }
 
   /**
-   * All movements of a day, as {@link MoneyByDay#ofDay}.
+   * All movements of the days, the first ones first, as {@link MoneyByDay#ofDay}.
    *
    * <p>Transaction: none; each page of movements has its own.
    *
@@ -90,26 +88,35 @@ public class MoneyFiles {
    * @param currency null for any
    * @return a temporary file, to be deleted by the caller
    */
-  public Path ofDay(LocalDate day, String provider, String currency, Locale language)
+  public Path ofMovements(
+      MoneyDays days, String provider, String currency, TableFormat format, Locale language)
       throws IOException {
-    return TableFile.write(
-        out -> TableWriter.csv(out, language),
+    return format.write(
+        "Movements",
+        language,
         table -> {
           table.write(MOVEMENT);
-          List<MoneyMovement> page = money.ofDay(day, provider, currency, null, PAGE);
-          while (!page.isEmpty()) {
-            for (MoneyMovement one : page) {
-              table.write(row(one));
-            }
-            MoneyMovement last = page.get(page.size() - 1);
-            page = money.ofDay(day, provider, currency, last.cursor(), PAGE);
+          for (LocalDate day : days.from().datesUntil(days.to().plusDays(1)).toList()) {
+            writeDay(table, day, provider, currency);
           }
         });
   }
 
+  private void writeDay(TableWriter table, LocalDate day, String provider, String currency)
+      throws IOException {
+    List<MoneyMovement> page = money.ofDay(day, provider, currency, null, PAGE);
+    while (!page.isEmpty()) {
+      for (MoneyMovement one : page) {
+        table.write(row(one));
+      }
+      MoneyMovement last = page.get(page.size() - 1);
+      page = money.ofDay(day, provider, currency, last.cursor(), PAGE);
+    }
+  }
+
   private static List<Object> row(MoneyMovement one) {
     return Arrays.asList(
-        one.at().toString(),
+        one.at(),
         one.state().type(),
         one.state().name(),
         one.countsAs(),
@@ -123,14 +130,14 @@ public class MoneyFiles {
             : amount(BigInteger.valueOf(one.amountMinor()), one.currency()));
   }
 
-  /** How a file with the sums of days is called. */
+  /** How a file with the sums of days is called, without its extension. */
   public static String nameOf(MoneyDays days) {
-    return "money-%s-%s.csv".formatted(days.from(), days.to());
+    return "money-%s-%s".formatted(days.from(), days.to());
   }
 
-  /** How a file with the movements of a day is called. */
+  /** How a file with the movements of a day is called, without its extension. */
   public static String nameOf(LocalDate day) {
-    return "money-%s.csv".formatted(day);
+    return "money-%s".formatted(day);
   }
 
   /** Null without a currency. */

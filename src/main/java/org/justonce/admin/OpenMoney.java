@@ -8,6 +8,7 @@ import jakarta.persistence.Query;
 import jakarta.transaction.Transactional;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.justonce.order.Refund;
@@ -53,9 +54,12 @@ public class OpenMoney {
     return found;
   }
 
-  /** How many refunds no provider will end. Transaction: required. */
+  /**
+   * When each refund was asked for that no provider will end, the oldest first. Transaction:
+   * required.
+   */
   @Transactional
-  public long refunds() {
+  public List<Instant> refunds() {
     database.connect();
     return entityManager
         .createQuery(
@@ -66,7 +70,9 @@ public class OpenMoney {
             Refund.class)
         .setMaxResults(MOST_REFUNDS)
         .getResultStream()
-        .filter(refund -> refund.json().getBoolean("needsOperator"))
-        .count();
+        .map(Refund::json)
+        .filter(refund -> refund.getBoolean("needsOperator"))
+        .map(refund -> Instant.parse(refund.getString("askedAt")))
+        .toList();
   }
 }

@@ -41,8 +41,8 @@ public class OrderSearch {
   /** Of the API, which fills it from the request. */
   public OrderSearch() {}
 
-  /** What somebody has typed in; each may be null. */
-  public OrderSearch(
+  /** With these values; each may be null. */
+  OrderSearch(
       String tenant,
       String status,
       String reference,

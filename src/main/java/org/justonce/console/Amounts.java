@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Amounts of money as operators read and type them: with the decimals of their currency, where the
- * API has minor units. A point and a comma both stand before the decimals, and nothing stands
+ * API has minor units. A point and a comma both stand before the decimals, and nothing is typed
  * between thousands.
  */
 @Named("amounts")
@@ -32,7 +32,7 @@ public class Amounts {
   private static final int USUAL_DIGITS = 2;
 
   /**
-   * For example {@code 50.69 EUR}; a dash for none.
+   * For example {@code €50.69} or {@code CHF 1,290.00}; a dash for none.
    *
    * @param minor an integer of any type, in minor units
    */
@@ -45,20 +45,36 @@ public class Amounts {
     return written(json.get(member), json.getString("currency", null));
   }
 
-  /** As {@link #text}, for where the currency stands beside it. */
-  public String number(Object minor, String currency) {
-    return writtenNumber(minor, currency);
+  /** As {@link #of}, but a dash for 0. */
+  public String any(JsonObject json, String member) {
+    return json.get(member).toString().equals("0") ? NONE : of(json, member);
   }
 
   static String written(Object minor, String currency) {
-    String number = writtenNumber(minor, currency);
-    return number.equals(NONE) ? NONE : number + " " + currency;
+    BigDecimal amount = decimal(minor, currency);
+    if (amount == null) {
+      return NONE;
+    }
+    String sign = known(currency).map(one -> one.getSymbol(Locale.ENGLISH)).orElse(currency);
+    return String.format(
+        Locale.ENGLISH,
+        "%s%s%s%,." + amount.scale() + "f",
+        amount.signum() < 0 ? "-" : "",
+        sign,
+        Character.isLetter(sign.charAt(sign.length() - 1)) ? " " : "",
+        amount.abs());
+  }
+
+  /** With the decimals of its currency; null for none. */
+  static BigDecimal decimal(Object minor, String currency) {
+    return minor == null || minor == JsonValue.NULL || currency == null
+        ? null
+        : new BigDecimal(new BigInteger(minor.toString()), digits(currency));
   }
 
   static String writtenNumber(Object minor, String currency) {
-    return minor == null || minor == JsonValue.NULL || currency == null
-        ? NONE
-        : new BigDecimal(new BigInteger(minor.toString()), digits(currency)).toPlainString();
+    BigDecimal amount = decimal(minor, currency);
+    return amount == null ? NONE : amount.toPlainString();
   }
 
   /**
@@ -109,7 +125,10 @@ public class Amounts {
             one ->
                 INTEGER
                     .matcher(detail)
-                    .replaceAll(number -> written(number.group(), one.getCurrencyCode())))
+                    .replaceAll(
+                        number ->
+                            Matcher.quoteReplacement(
+                                written(number.group(), one.getCurrencyCode()))))
         .orElse(detail);
   }
 

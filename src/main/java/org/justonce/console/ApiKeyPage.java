@@ -55,6 +55,15 @@ public class ApiKeyPage {
     return key.orElse(null);
   }
 
+  /** The key whose place this one has just taken; null for none. */
+  public ApiKeyView getReplaced() {
+    return Optional.ofNullable(ConsolePage.request().getParameter("replaces"))
+        .flatMap(keys::find)
+        .filter(old -> old.expiresAt() != null && !old.id().equals(id))
+        .filter(old -> key.map(ApiKeyView::client).equals(Optional.of(old.client())))
+        .orElse(null);
+  }
+
   /** The key itself; null but for the first time. */
   public String getText() {
     return text;
@@ -103,7 +112,7 @@ public class ApiKeyPage {
     if (done.before()) {
       ConsolePage.done("The form was sent twice, but only one key was created. This is it.");
     }
-    return place(done.result());
+    return place(done.result()) + "&replaces=" + id;
   }
 
   /** Disables the key for good. */

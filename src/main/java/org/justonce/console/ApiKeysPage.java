@@ -3,6 +3,7 @@ package org.justonce.console;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -81,13 +82,15 @@ public class ApiKeysPage {
     return String.join(", ", key.roles());
   }
 
-  /** When it ends or has ended, the first of the two if it was replaced and disabled. */
-  public String end(ApiKeyView key) {
+  /**
+   * When it ends or has ended, the first of the two if it was replaced and disabled; null for
+   * never.
+   */
+  public Instant end(ApiKeyView key) {
     return Stream.of(key.disabledAt(), key.expiresAt())
         .filter(Objects::nonNull)
         .min(Comparator.naturalOrder())
-        .map(new Labels()::time)
-        .orElse("no end date");
+        .orElse(null);
   }
 
   /** Whether the key is taken, in a word. */

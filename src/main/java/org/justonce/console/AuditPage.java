@@ -4,58 +4,97 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import java.util.Optional;
-import org.justonce.admin.AuditEntry;
-import org.justonce.admin.AuditLog;
-import org.justonce.application.QueryParameter;
-import org.justonce.platform.Identifiers;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.justonce.admin.AuditAction;
+import org.justonce.idempotency.RecordId;
+import org.justonce.inquiry.AuditList;
+import org.justonce.inquiry.Sort;
 
 /** The audit log in the console. */
 @Named("audit")
 @RequestScoped
-public class AuditPage {
+public class AuditPage extends ListPage<AuditList.Row> {
 
-  @Inject private AuditLog log;
+  @Inject private AuditList log;
 
-  private String target;
-  private String after;
-  private ListedPage<AuditEntry> found = ListedPage.empty();
+  private List<String> actors;
 
-  /** Reads the page that the parameters name. */
-  public void load() {
-    found =
-        ListedPage.read(
-            limit ->
-                log.page(
-                    QueryParameter.text("target", target),
-                    QueryParameter.cursor(
-                        after, text -> Optional.of(text).filter(Identifiers::isWellFormed)),
-                    limit),
-            AuditEntry::id);
+  @Override
+  protected List<AuditList.Row> read(String after, int limit) {
+    return log.page(
+        new AuditList.Filter(
+            Asked.text("operator"), Asked.text("action"), Asked.text("target"), Asked.span("done")),
+        Asked.page(after, limit));
   }
 
-  public List<AuditEntry> getItems() {
-    return found.items();
+  @Override
+  protected String cursor(AuditList.Row row) {
+    return Asked.sort().cursor(row);
   }
 
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
+  @Override
+  protected List<FileColumn<AuditList.Row>> columns() {
+    return List.of(
+        new FileColumn<>("Time (UTC)", AuditList.Row::at),
+        new FileColumn<>("Operator", AuditList.Row::actor),
+        new FileColumn<>("Action", row -> new Labels().of(row.action())),
+        new FileColumn<>("Target", AuditList.Row::target),
+        new FileColumn<>("Reason", AuditList.Row::reason));
   }
 
-  public String getTarget() {
-    return target;
+  /** All who have done something. */
+  public List<String> getActors() {
+    if (actors == null) {
+      actors = log.actors();
+    }
+    return actors;
   }
 
-  public void setTarget(String target) {
-    this.target = target;
+  public AuditAction[] getActions() {
+    return AuditAction.values();
   }
 
-  public String getAfter() {
-    return after;
+  public List<Sort> getSorts() {
+    return List.of(Sort.NEWEST, Sort.OLDEST);
   }
 
-  public void setAfter(String after) {
-    this.after = after;
+  /** The page of what was changed; a search for it after an action of a later release. */
+  public String address(AuditList.Row row) {
+    String target = Objects.toString(row.target(), "");
+    return Stream.of(AuditAction.values())
+        .filter(action -> action.name().equals(row.action()))
+        .map(action -> pageOf(action, target))
+        .findFirst()
+        .orElse(Address.of("search", "q", target));
+  }
+
+  private static String pageOf(AuditAction action, String target) {
+    return switch (action) {
+      case FAIL_FAST_CLOSED, FAIL_FAST_AUTOMATIC -> "fail-fast.xhtml";
+      case ORDER_MARKED_PAID -> Address.of("order", "id", target);
+      case PAYMENT_APPLIED, PAYMENT_REFUNDED, PAYMENT_DISMISSED ->
+          Address.of("payment", "id", target);
+      case DEAD_LETTER_REDRIVEN -> Address.of("search", "q", target);
+      case DEAD_LETTERS_REDRIVEN -> "dead-letters.xhtml";
+      case DEAD_LETTER_DISCARDED, FAILURE_ACKNOWLEDGED ->
+          Address.of("closed-message", "id", target);
+      case OUTBOX_EVENT_RETRIED, OUTBOX_EVENT_PARKED -> Address.of("outbox-event", "id", target);
+      case KEY_RELEASED, RECORD_EXPIRED -> pageOfKey(target);
+      case API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED -> Address.of("api-key", "id", target);
+      case ENDPOINT_ENABLED, ENDPOINT_DISABLED -> Address.of("endpoint", "id", target);
+      case EVENTS_RESENT -> "resends.xhtml";
+    };
+  }
+
+  /** Of a tenant, a blank and a key. */
+  private static String pageOfKey(String target) {
+    int blank = target.indexOf(' ');
+    return blank < 0
+        ? "records.xhtml"
+        : Address.of(
+            "record",
+            "id",
+            new RecordId(target.substring(0, blank), target.substring(blank + 1)).encode());
   }
 }

@@ -1,54 +1,131 @@
 package org.justonce.console;
 
-import java.util.Arrays;
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonValue;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The course of a figure, as a line to draw and in words.
+ * Courses of a figure, to be drawn and to be read as a table.
  *
- * @param title what it is, with its unit
- * @param values oldest first, one or more; {@code NaN} where it was not known
+ * @param summary what is worth knowing of them, in words
+ * @param axis what the labels are
+ * @param courses the first is the main one; none has more values than there are labels
  */
-public record Chart(String title, double... values) {
+public record Chart(
+    String title, String summary, String axis, List<String> labels, List<Course> courses) {
 
-  /** How wide and high the line is drawn at most. */
-  public static final int WIDTH = 240;
+  private static final int HOURS = 24;
 
-  public static final int HEIGHT = 60;
+  /**
+   * One line of a chart.
+   *
+   * @param values {@code NaN} where it was not known
+   */
+  public record Course(String name, List<Double> values) {
 
-  /** So that the line is whole at its highest and lowest. */
-  private static final int MARGIN = 2;
-
-  /** The data of an SVG path; what is not known is left out. The newest value is at the right. */
-  public String line() {
-    double top = Math.max(1, highestValue());
-    StringBuilder path = new StringBuilder();
-    boolean drawing = false;
-    for (int i = 0; i < values.length; i++) {
-      boolean known = !Double.isNaN(values[i]);
-      if (known) {
-        double x = WIDTH - (double) WIDTH * (values.length - 1 - i) / (RecentFigures.SAMPLES - 1);
-        double y = HEIGHT - MARGIN - values[i] / top * (HEIGHT - 2 * MARGIN);
-        path.append(drawing ? " L" : " M").append(number(x)).append(' ').append(number(y));
-        path.append(drawing ? "" : " h0");
-      }
-      drawing = known;
+    private String textAt(int place) {
+      return place < values.size() ? number(values.get(place)) : "–";
     }
-    return path.toString().strip();
+
+    private String sumOfFirst(int places) {
+      return number(values.stream().limit(places).mapToDouble(Double::doubleValue).sum());
+    }
   }
 
-  /** The newest value. */
-  public String latest() {
-    return number(values[values.length - 1]);
+  /**
+   * Of values that were taken up to now.
+   *
+   * @param step between two of them
+   * @param values one or more, the oldest first
+   */
+  static Chart ofMinutes(String title, Duration step, List<Double> values) {
+    double peak =
+        values.stream()
+            .mapToDouble(Double::doubleValue)
+            .filter(Double::isFinite)
+            .max()
+            .orElse(Double.NaN);
+    return new Chart(
+        title,
+        "%s now, peak %s".formatted(number(values.get(values.size() - 1)), number(peak)),
+        "Minutes ago",
+        IntStream.range(0, values.size())
+            .mapToObj(place -> step.multipliedBy(values.size() - 1L - place))
+            .map(ago -> String.format(Locale.ROOT, "%d:%02d", ago.toMinutes(), ago.toSecondsPart()))
+            .toList(),
+        List.of(new Course("Value", values)));
   }
 
-  /** The highest of the values. */
-  public String highest() {
-    return number(highestValue());
+  /**
+   * Of days by hour. They are compared in the hours that are over on the first of them.
+   *
+   * @param isRunning whether the last hour of the first day has not ended
+   */
+  static Chart ofDays(String title, List<Course> days, boolean isRunning) {
+    Course first = days.get(0);
+    int whole = first.values().size() - (isRunning ? 1 : 0);
+    String sums =
+        days.stream()
+            .map(day -> day.name().toLowerCase(Locale.ROOT) + " " + day.sumOfFirst(whole))
+            .collect(Collectors.joining(", "));
+    String summary = sums;
+    if (isRunning) {
+      summary =
+          first.textAt(whole)
+              + " in this hour"
+              + (whole == 0 ? "" : "; until %s %s".formatted(hour(whole), sums));
+    }
+    return new Chart(
+        title,
+        summary,
+        "Hour (UTC)",
+        IntStream.range(0, HOURS).mapToObj(Chart::hour).toList(),
+        days);
   }
 
-  private double highestValue() {
-    return Arrays.stream(values).filter(value -> !Double.isNaN(value)).max().orElse(Double.NaN);
+  private static String hour(int hour) {
+    return String.format(Locale.ROOT, "%02d:00", hour);
+  }
+
+  /** For each label: the label, then the value of each course. */
+  public List<List<String>> rows() {
+    return IntStream.range(0, labels.size())
+        .mapToObj(
+            place ->
+                Stream.concat(
+                        Stream.of(labels.get(place)),
+                        courses.stream().map(course -> course.textAt(place)))
+                    .toList())
+        .toList();
+  }
+
+  /** As Chart.js takes it; the console's script adds the colours. */
+  public String json() {
+    JsonArrayBuilder datasets = JSON.createArrayBuilder();
+    for (Course course : courses) {
+      JsonArrayBuilder data = JSON.createArrayBuilder();
+      course
+          .values()
+          .forEach(value -> data.add(value.isNaN() ? JsonValue.NULL : JSON.createValue(value)));
+      datasets.add(JSON.createObjectBuilder().add("label", course.name()).add("data", data));
+    }
+    return JSON.createObjectBuilder()
+        .add("type", "line")
+        .add("axis", axis)
+        .add(
+            "data",
+            JSON.createObjectBuilder()
+                .add("labels", JSON.createArrayBuilder(labels))
+                .add("datasets", datasets))
+        .build()
+        .toString();
   }
 
   /** With up to one decimal. */
@@ -56,8 +133,6 @@ public record Chart(String title, double... values) {
     if (Double.isNaN(value)) {
       return "unknown";
     }
-    return value == Math.rint(value)
-        ? String.valueOf((long) value)
-        : String.format(Locale.ROOT, "%.1f", value);
+    return String.format(Locale.ENGLISH, value == Math.rint(value) ? "%,.0f" : "%,.1f", value);
   }
 }

@@ -43,6 +43,7 @@ public class ConsoleFilter extends HttpFilter {
   private static final String FINDS_THE_VIEW = "RestoreView";
 
   @Inject private transient Database database;
+  @Inject private transient RecentConcerns concerns;
 
   @Override
   protected void doFilter(
@@ -86,6 +87,9 @@ public class ConsoleFilter extends HttpFilter {
       }
       answer(request, response, e);
     } finally {
+      if (!KeyHeader.isSafe(request.getMethod())) {
+        concerns.forget();
+      }
       served.send();
     }
   }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
 import org.justonce.order.Refusal;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
+import org.justonce.spreadsheet.TableFormat;
+import org.justonce.spreadsheet.TooManyRowsException;
 
 /** What all pages of the console need of the request that they serve. */
 final class ConsolePage {
@@ -47,6 +50,10 @@ final class ConsolePage {
 
   static void done(String text) {
     tell(FacesMessage.SEVERITY_INFO, text);
+  }
+
+  static void warn(String text) {
+    tell(FacesMessage.SEVERITY_WARN, text);
   }
 
   static void refused(String text) {
@@ -114,14 +121,15 @@ final class ConsolePage {
   /**
    * Answers with a file to save, in place of a page, and deletes it.
    *
-   * @param name under which browsers save it
+   * @param name under which browsers save it, without its extension
    */
-  static void send(Path file, String mediaType, String name) throws IOException {
+  static void send(Path file, TableFormat format, String name) throws IOException {
     FacesContext faces = FacesContext.getCurrentInstance();
     ExternalContext answer = faces.getExternalContext();
     answer.responseReset();
-    answer.setResponseContentType(mediaType);
-    answer.setResponseHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
+    answer.setResponseContentType(format.mediaType());
+    answer.setResponseHeader(
+        "Content-Disposition", "attachment; filename=\"" + format.fileName(name) + "\"");
     try {
       Files.copy(file, answer.getResponseOutputStream());
     } finally {
@@ -130,19 +138,67 @@ final class ConsolePage {
     faces.responseComplete();
   }
 
+  /** Writes a temporary file. */
+  interface FileSource {
+    Path write() throws IOException;
+  }
+
+  /**
+   * As {@link #send}; false, with a message on this page, when the file would have too many rows.
+   */
+  static boolean sendOrTell(FileSource file, TableFormat format, String name) throws IOException {
+    try {
+      send(file.write(), format, name);
+      return true;
+    } catch (TooManyRowsException e) {
+      refusedHere(e.getMessage() + " Choose fewer days, or save it as CSV.");
+      return false;
+    }
+  }
+
+  /** Whether something was ticked; if not, the operator is told, on this page. */
+  static boolean isSomeChosen(List<?> chosen) {
+    if (chosen.isEmpty()) {
+      refusedHere("Tick at least one message. Nothing was changed.");
+    }
+    return !chosen.isEmpty();
+  }
+
+  /** Tells to how many of the ticked ones it was done. */
+  static void doneWith(String what, int done, int chosen) {
+    done(
+        "%s: %d.%s"
+            .formatted(
+                what,
+                done,
+                done == chosen
+                    ? ""
+                    : " Gone before, or held by somebody else: %d.".formatted(chosen - done)));
+  }
+
+  /** Whether {@link #orTell} has told the operator. */
+  static boolean isSearchRefused() {
+    return request().getAttribute("refusedSearch") != null;
+  }
+
+  /** What was ticked in a list before its form was sent. */
+  static List<String> chosen() {
+    String[] chosen = request().getParameterValues("ticked");
+    return chosen == null ? List.of() : List.of(chosen);
+  }
+
   /** Whether a form of the page was sent. */
   static boolean isPostback() {
     return FacesContext.getCurrentInstance().isPostback();
   }
 
-  /** A member as people read it, times without fractions of seconds; a dash when there is none. */
+  /** A member as text; a dash when there is none. */
   static String show(JsonObject of, String member) {
     JsonValue value = of.getOrDefault(member, JsonValue.NULL);
     if (value == JsonValue.NULL) {
       return "–";
     }
-    String text = value instanceof JsonString string ? string.getString() : value.toString();
-    return member.equals("at") || member.endsWith("At") ? Labels.timeOf(text) : text;
+    return value instanceof JsonString string ? string.getString() : value.toString();
   }
 
   /** Whether the reason can be kept; if not, the operator is told, on this page. */

@@ -1,16 +1,14 @@
 package org.justonce.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.justonce.admin.AuditedRedrives;
+import org.justonce.admin.ClosedMessages;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.NamedOrder;
 import org.justonce.application.QueryParameter;
@@ -18,24 +16,20 @@ import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.DeadLetters;
-import org.justonce.messaging.Redrive;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.ProblemException;
 
-/** The dead letters in the console: list, read, send again. */
+/** The dead letters in the console: list and read. */
 @Named("deadLetters")
 @RequestScoped
 public class DeadLettersPage {
 
-  private static final int MOST_AT_ONCE = 200;
-  private static final int MAX_REASON = 1024;
   private static final int MOST_COUNTED = 99;
 
   /** The broker has no index of orders. */
-  private static final int MOST_SEARCHED = 1000;
+  static final int MOST_SEARCHED = 1000;
 
   @Inject private DeadLetters letters;
-  @Inject private AuditedRedrives redrives;
+  @Inject private ClosedMessages closed;
 
   private String id;
   private String queue;
@@ -43,7 +37,6 @@ public class DeadLettersPage {
   private String order;
   private boolean searchedAll = true;
   private String after;
-  private String reason;
   private ListedPage<DeadLetter> found = ListedPage.empty();
   private DeadLetter letter;
   private List<Choice> queues;
@@ -125,56 +118,28 @@ public class DeadLettersPage {
     return NamedOrder.in(one.message().text()).orElse(null);
   }
 
-  /** Sends the dead letter that the page has shown again. */
-  public String redrive() {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
-      return null;
-    }
-    try {
-      Redrive outcome =
-          DeadLetterId.decode(id)
-              .map(
-                  name ->
-                      redrives.redrive(
-                          ConsumedQueues.named(queue), name, reason, ConsolePage.operator()))
-              .orElse(Redrive.UNKNOWN);
-      switch (outcome) {
-        case REDRIVEN -> ConsolePage.done("The message was sent again.");
-        case NOT_DEAD ->
-            ConsolePage.done("The message is no longer a dead letter. Nothing was sent.");
-        case UNKNOWN -> ConsolePage.refused("This dead letter does not exist.");
-        default -> throw new IllegalStateException(outcome.name());
-      }
-    } catch (ProblemException e) {
-      ConsolePage.refusedHere(e.problem().detail());
-      return null;
-    }
-    return list();
+  /** Why it failed last, also if an operator has acknowledged that. */
+  public String reasonOf(DeadLetter one) {
+    return one.failure()
+        .map(DeadLetter.Failure::reason)
+        .or(
+            () ->
+                closed.named(one.message().id().name()).stream()
+                    .map(ClosedMessages.Closed::failure)
+                    .filter(Objects::nonNull)
+                    .findFirst())
+        .orElse(one.message().expiredAt() == null ? "Not known" : "It expired before it was taken");
   }
 
-  /** Sends the dead letters that there are again, those that died first first. */
-  public String redriveAll() {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
-      return null;
-    }
-    try {
-      Redrive.OfMany done =
-          redrives.redriveAll(
-              ConsumedQueues.named(queue), MOST_AT_ONCE, reason, ConsolePage.operator());
-      ConsolePage.done(
-          "Messages sent again: %d.%s"
-              .formatted(done.redriven(), done.more() ? " More are left." : ""));
-      return list();
-    } catch (ProblemException e) {
-      ConsolePage.refusedHere(e.problem().detail());
-      return null;
-    }
+  /** Of its page. */
+  public String address(DeadLetter one) {
+    return addressOf(one);
   }
 
-  /** The list that the letter was in. */
-  private String list() {
-    return "/admin/dead-letters.xhtml?faces-redirect=true"
-        + (queue == null || queue.isEmpty() ? "" : "&queue=" + URLEncoder.encode(queue, UTF_8));
+  static String addressOf(DeadLetter one) {
+    return Address.of("dead-letter", "id", one.message().id().encode())
+        + "&"
+        + Address.pair("queue", one.message().queue());
   }
 
   public String getId() {
@@ -245,13 +210,5 @@ public class DeadLettersPage {
 
   public void setAfter(String after) {
     this.after = after;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

@@ -51,13 +51,12 @@ public class DeliveryPage {
     if (delivery.state() == Delivery.State.WAITING && !endpoint.isEnabled()) {
       return "It waits until the endpoint is enabled.";
     }
-    Labels labels = new Labels();
     return switch (delivery.step()) {
       case NEW -> "It waits for its turn.";
-      case TRIED -> "The next try is not before " + labels.time(delivery.nextTryAt()) + ".";
+      case TRIED -> "The next try is not before " + Times.exactly(delivery.nextTryAt()) + ".";
       case BEHIND -> "It waits for an earlier event of its order.";
-      case TAKEN -> "The endpoint took it at " + labels.time(delivery.endedAt()) + ".";
-      case FAILED -> "It was given up at " + labels.time(delivery.endedAt()) + ".";
+      case TAKEN -> "The endpoint took it at " + Times.exactly(delivery.endedAt()) + ".";
+      case FAILED -> "It was given up at " + Times.exactly(delivery.endedAt()) + ".";
     };
   }
 

@@ -75,9 +75,8 @@ public class EndpointPage {
   /** What is wrong and what to do; null when all is well. */
   public String getAdvice() {
     String since =
-        new Labels()
-            .time(
-                Optional.ofNullable(endpoint.health().failingSince()).orElse(endpoint.offSince()));
+        Times.exactly(
+            Optional.ofNullable(endpoint.health().failingSince()).orElse(endpoint.offSince()));
     return switch (endpoint.state()) {
       case ENABLED ->
           endpoint.health().failures() == 0

@@ -4,90 +4,44 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import org.justonce.admin.MessageSearch;
+import org.justonce.application.QueryParameter;
+import org.justonce.inquiry.Span;
+import org.justonce.messaging.MessageCursor;
+import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
 
-/** The console's search for messages that have taken effect. */
+/** The messages that have taken effect, in the console. */
 @Named("inbox")
 @RequestScoped
-public class InboxPage {
+public class InboxPage extends ListPage<TakenMessage> {
 
   @Inject private MessageQueries messages;
 
-  private String consumer;
-  private String messageId;
-  private String receivedAfter;
-  private String receivedBefore;
-  private String after;
-  private ListedPage<TakenMessage> found = ListedPage.empty();
-
-  /** Reads the page that the parameters name. */
-  public void load() {
-    found =
-        ListedPage.read(
-            limit -> {
-              MessageSearch.Page page =
-                  new MessageSearch(
-                          "received",
-                          consumer,
-                          messageId,
-                          receivedAfter,
-                          receivedBefore,
-                          String.valueOf(ListedPage.SIZE),
-                          after)
-                      .read();
-              return messages.taken(page.filter(), page.after(), limit);
-            },
-            last -> last.cursor().encode());
+  @Override
+  protected List<TakenMessage> read(String after, int limit) {
+    return messages.taken(
+        filter("received"), QueryParameter.cursor(after, MessageCursor::decode), limit);
   }
 
-  public List<TakenMessage> getItems() {
-    return found.items();
+  /** The messages that the address asks for; the verb is as of {@link Asked#span}. */
+  static MessageFilter filter(String verb) {
+    Span span = Asked.span(verb);
+    return new MessageFilter(
+        Asked.text("consumer"), Asked.text("messageId"), span.after(), span.before());
   }
 
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
+  @Override
+  protected String cursor(TakenMessage row) {
+    return row.cursor().encode();
   }
 
-  public String getConsumer() {
-    return consumer;
-  }
-
-  public void setConsumer(String consumer) {
-    this.consumer = consumer;
-  }
-
-  public String getMessageId() {
-    return messageId;
-  }
-
-  public void setMessageId(String messageId) {
-    this.messageId = messageId;
-  }
-
-  public String getReceivedAfter() {
-    return receivedAfter;
-  }
-
-  public void setReceivedAfter(String receivedAfter) {
-    this.receivedAfter = receivedAfter;
-  }
-
-  public String getReceivedBefore() {
-    return receivedBefore;
-  }
-
-  public void setReceivedBefore(String receivedBefore) {
-    this.receivedBefore = receivedBefore;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
+  @Override
+  protected List<FileColumn<TakenMessage>> columns() {
+    return List.of(
+        new FileColumn<>("Received (UTC)", TakenMessage::receivedAt),
+        new FileColumn<>("Consumer", TakenMessage::consumer),
+        new FileColumn<>("Message", TakenMessage::messageId),
+        new FileColumn<>("SHA-256 of the body", TakenMessage::bodyHash));
   }
 }

@@ -6,14 +6,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Named;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** Shows the names of states, actions and problem codes as words. Filters and the API keep them. */
 @Named("labels")
 @ApplicationScoped
 public class Labels {
-
-  private static final Pattern FRACTION = Pattern.compile("\\.[0-9]+Z$");
 
   /** Where the name itself does not say enough. */
   private static final Map<String, String> OWN =
@@ -25,6 +22,12 @@ public class Labels {
           entry("OVER", "Expired"),
           entry("NEWEST", "Newest first"),
           entry("OLDEST", "Oldest first"),
+          entry("LARGEST", "Largest amount first"),
+          entry("SMALLEST", "Smallest amount first"),
+          entry("API_KEY", "API key"),
+          entry("CLOSED_MESSAGE", "Discarded or acknowledged message"),
+          entry("order-not-found", "No such order"),
+          entry("order-state-conflict", "Order not awaiting payment"),
           entry("FAIL_FAST_CLOSED", "Orders and payments stopped"),
           entry("FAIL_FAST_AUTOMATIC", "Orders and payments resumed"),
           entry("ORDER_MARKED_PAID", "Order marked as paid"),
@@ -66,12 +69,22 @@ public class Labels {
     return LAYERS.getOrDefault(layer, layer);
   }
 
-  /** A moment, or its text, without fractions of seconds; a dash for none. */
-  public String time(Object moment) {
-    return moment == null ? "–" : timeOf(moment.toString());
-  }
-
-  static String timeOf(String moment) {
-    return FRACTION.matcher(moment).replaceFirst("Z");
+  /** How a state is coloured: {@code good}, {@code bad}, {@code open} or {@code plain}. */
+  public String tone(Object state) {
+    return switch (String.valueOf(state)) {
+      case "PAID", "APPLIED", "DONE", "COMPLETED", "SENT", "TAKEN", "ENABLED", "WON", "ON_SALE" ->
+          "good";
+      case "UNAPPLIED", "FAILED", "FAILING", "GONE", "GIVEN_UP", "PARKED", "ABANDONED", "LOST" ->
+          "bad";
+      case "INVENTORY_RESERVED",
+          "PENDING",
+          "RUNNING",
+          "WAITING",
+          "BEING_SENT",
+          "OPEN",
+          "REPLACED" ->
+          "open";
+      default -> "plain";
+    };
   }
 }

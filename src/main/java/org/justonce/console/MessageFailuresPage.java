@@ -4,90 +4,80 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import org.justonce.admin.MessageSearch;
+import java.util.Optional;
+import org.justonce.admin.ClosedMessages;
+import org.justonce.admin.ConsumedQueues;
+import org.justonce.application.QueryParameter;
 import org.justonce.messaging.FailedMessage;
+import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageQueries;
 
-/** The console's search for messages that have failed and not taken effect since. */
+/** The messages that have failed and not taken effect since, in the console: list, acknowledge. */
 @Named("failures")
 @RequestScoped
-public class MessageFailuresPage {
+public class MessageFailuresPage extends ListPage<FailedMessage> {
+
+  private static final int MAX_REASON = 1024;
 
   @Inject private MessageQueries messages;
+  @Inject private ClosedMessages closed;
 
-  private String consumer;
-  private String messageId;
-  private String failedAfter;
-  private String failedBefore;
-  private String after;
-  private ListedPage<FailedMessage> found = ListedPage.empty();
+  private String reason;
 
-  /** Reads the page that the parameters name. */
-  public void load() {
-    found =
-        ListedPage.read(
-            limit -> {
-              MessageSearch.Page page =
-                  new MessageSearch(
-                          "failed",
-                          consumer,
-                          messageId,
-                          failedAfter,
-                          failedBefore,
-                          String.valueOf(ListedPage.SIZE),
-                          after)
-                      .read();
-              return messages.failed(page.filter(), page.after(), limit);
-            },
-            last -> last.cursor().encode());
+  @Override
+  protected List<FailedMessage> read(String after, int limit) {
+    return messages.failed(
+        InboxPage.filter("failed"), QueryParameter.cursor(after, MessageCursor::decode), limit);
   }
 
-  public List<FailedMessage> getItems() {
-    return found.items();
+  @Override
+  protected String cursor(FailedMessage row) {
+    return row.cursor().encode();
   }
 
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
+  @Override
+  protected List<FileColumn<FailedMessage>> columns() {
+    return List.of(
+        new FileColumn<>("Failed (UTC)", FailedMessage::failedAt),
+        new FileColumn<>("Consumer", FailedMessage::consumer),
+        new FileColumn<>("Message", FailedMessage::messageId),
+        new FileColumn<>("Deliveries", FailedMessage::deliveryCount),
+        new FileColumn<>("Reason", FailedMessage::reason));
   }
 
-  public String getConsumer() {
-    return consumer;
+  /** Where it is among the dead letters, if it has died; null for a callback. */
+  public String amongDeadLetters(FailedMessage row) {
+    return ConsumedQueues.ALL.stream()
+        .filter(queue -> queue.consumer().equals(row.consumer()))
+        .map(
+            queue ->
+                Address.of("dead-letters", "queue", queue.queue())
+                    + "&"
+                    + Address.pair("messageId", row.messageId()))
+        .findFirst()
+        .orElse(null);
   }
 
-  public void setConsumer(String consumer) {
-    this.consumer = consumer;
+  /** Takes the ticked ones off the list. */
+  public String acknowledge() {
+    List<MessageCursor> chosen =
+        ConsolePage.chosen().stream().map(MessageCursor::decode).flatMap(Optional::stream).toList();
+    if (!ConsolePage.isSomeChosen(chosen) || !ConsolePage.isReason(reason, MAX_REASON)) {
+      return null;
+    }
+    int done = 0;
+    for (MessageCursor one : chosen) {
+      done += closed.acknowledge(one, reason, ConsolePage.operator()) ? 1 : 0;
+    }
+    ConsolePage.doneWith("Failures acknowledged", done, chosen.size());
+    return ConsolePage.leadTo(new Address().behind(null));
   }
 
-  public String getMessageId() {
-    return messageId;
+  public String getReason() {
+    return reason;
   }
 
-  public void setMessageId(String messageId) {
-    this.messageId = messageId;
-  }
-
-  public String getFailedAfter() {
-    return failedAfter;
-  }
-
-  public void setFailedAfter(String failedAfter) {
-    this.failedAfter = failedAfter;
-  }
-
-  public String getFailedBefore() {
-    return failedBefore;
-  }
-
-  public void setFailedBefore(String failedBefore) {
-    this.failedBefore = failedBefore;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
+  public void setReason(String reason) {
+    this.reason = reason;
   }
 }

@@ -6,56 +6,56 @@ import jakarta.inject.Named;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.justonce.admin.MoneyFiles;
 import org.justonce.application.ListCursor;
 import org.justonce.application.QueryParameter;
 import org.justonce.order.MoneyByDay;
+import org.justonce.order.MoneyDays;
 import org.justonce.order.MoneyMovement;
+import org.justonce.spreadsheet.TableFormat;
 
 /** Each payment, refund and dispute of a day in the console. */
 @Named("moneyDay")
 @RequestScoped
 public class MoneyDayPage {
 
-  private static final String CSV = "csv";
-
   @Inject private MoneyByDay money;
   @Inject private MoneyFiles files;
 
-  private String day;
-  private String provider;
-  private String currency;
-  private String after;
-  private String format;
   private ListedPage<MoneyMovement> found = ListedPage.empty();
 
-  /** Reads the page that the parameters name, or gives the whole day as a file. */
+  /** Reads the page that the address names, or gives the whole day as a file. */
   public void load() throws IOException {
-    LocalDate wanted = ConsolePage.orTell(() -> QueryParameter.day("day", day), null);
-    if (wanted == null) {
-      return;
-    }
-    if (CSV.equals(format)) {
-      ConsolePage.send(
-          files.ofDay(wanted, orNull(provider), orNull(currency), ConsolePage.language()),
-          MoneyFiles.MEDIA_TYPE,
-          MoneyFiles.nameOf(wanted));
-      return;
-    }
     found =
         ListedPage.read(
             limit ->
                 money.ofDay(
-                    wanted,
-                    orNull(provider),
-                    orNull(currency),
-                    QueryParameter.cursor(after, ListCursor::decode),
+                    day(),
+                    Asked.text("provider"),
+                    Asked.text("currency"),
+                    QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
                     limit),
             last -> last.cursor().encode());
+    Optional<TableFormat> format = Asked.format();
+    if (format.isPresent() && !ConsolePage.isSearchRefused()) {
+      LocalDate day = day();
+      ConsolePage.sendOrTell(
+          () ->
+              files.ofMovements(
+                  new MoneyDays(day, day),
+                  Asked.text("provider"),
+                  Asked.text("currency"),
+                  format.get(),
+                  ConsolePage.language()),
+          format.get(),
+          MoneyFiles.nameOf(day));
+    }
   }
 
-  private static String orNull(String text) {
-    return text == null || text.isEmpty() ? null : text;
+  private static LocalDate day() {
+    return Objects.requireNonNullElseGet(Asked.day("day"), Times::today);
   }
 
   public List<MoneyMovement> getItems() {
@@ -65,45 +65,5 @@ public class MoneyDayPage {
   /** The cursor of the next page; null on the last. */
   public String getNext() {
     return found.next();
-  }
-
-  public String getDay() {
-    return day;
-  }
-
-  public void setDay(String day) {
-    this.day = day;
-  }
-
-  public String getProvider() {
-    return provider;
-  }
-
-  public void setProvider(String provider) {
-    this.provider = provider;
-  }
-
-  public String getCurrency() {
-    return currency;
-  }
-
-  public void setCurrency(String currency) {
-    this.currency = currency;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
-  }
-
-  public String getFormat() {
-    return format;
-  }
-
-  public void setFormat(String format) {
-    this.format = format;
   }
 }

@@ -6,50 +6,67 @@ import jakarta.inject.Named;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.justonce.admin.MoneyFiles;
 import org.justonce.order.MoneyByDay;
 import org.justonce.order.MoneyCheck;
 import org.justonce.order.MoneyDays;
 import org.justonce.order.MoneyFigure;
 import org.justonce.order.MoneyOfDay;
+import org.justonce.spreadsheet.TableFormat;
 
 /** The money by day in the console, its totals, and the comparison with the orders. */
 @Named("money")
 @RequestScoped
 public class MoneyPage {
 
-  private static final String CSV = "csv";
-
   @Inject private MoneyByDay money;
   @Inject private MoneyFiles files;
 
-  private String from;
-  private String to;
-  private String format;
-  private boolean check;
-
+  private MoneyDays days;
   private List<MoneyOfDay> items = List.of();
-  private List<MoneyCheck> checks = List.of();
+  private List<MoneyCheck> checks;
 
-  /** Reads the days that the parameters name, or gives them as a file. */
+  /** Reads the days that the address names, or gives their sums or their movements as a file. */
   public void load() throws IOException {
-    MoneyDays days = ConsolePage.orTell(() -> MoneyDays.read(from, to), null);
+    days = ConsolePage.orTell(() -> MoneyDays.read(Asked.text("from"), Asked.text("to")), null);
     if (days == null) {
       return;
     }
-    if (CSV.equals(format)) {
-      ConsolePage.send(
-          files.ofDays(days, ConsolePage.language()),
-          MoneyFiles.MEDIA_TYPE,
-          MoneyFiles.nameOf(days));
+    Optional<TableFormat> format = Asked.format();
+    if (format.isPresent() && sendFile(format.get())) {
       return;
     }
-    from = days.from().toString();
-    to = days.to().toString();
     items = days.list(money);
-    if (check) {
+    if (isAskedFor("check")) {
       checks = money.check();
     }
+  }
+
+  private boolean sendFile(TableFormat format) throws IOException {
+    Locale language = ConsolePage.language();
+    return isAskedFor("movements")
+        ? ConsolePage.sendOrTell(
+            () -> files.ofMovements(days, null, null, format, language),
+            format,
+            MoneyFiles.nameOf(days) + "-movements")
+        : ConsolePage.sendOrTell(
+            () -> files.ofDays(days, format, language), format, MoneyFiles.nameOf(days));
+  }
+
+  private static boolean isAskedFor(String name) {
+    return Boolean.parseBoolean(ConsolePage.request().getParameter(name));
+  }
+
+  /** Null when the address is not understood. */
+  public MoneyDays getDays() {
+    return days;
+  }
+
+  /** Of this page with these days alone. */
+  public String getAddress() {
+    return Address.of("money", "from", days.from()) + "&" + Address.pair("to", days.to());
   }
 
   public List<MoneyOfDay> getItems() {
@@ -65,6 +82,7 @@ public class MoneyPage {
     return MoneyFigure.values();
   }
 
+  /** Null unless they were asked for. */
   public List<MoneyCheck> getChecks() {
     return checks;
   }
@@ -72,37 +90,5 @@ public class MoneyPage {
   /** Whether the sums of all days and of all orders agree. */
   public boolean isRight() {
     return checks.stream().map(MoneyCheck::difference).allMatch(BigInteger.ZERO::equals);
-  }
-
-  public String getFrom() {
-    return from;
-  }
-
-  public void setFrom(String from) {
-    this.from = from;
-  }
-
-  public String getTo() {
-    return to;
-  }
-
-  public void setTo(String to) {
-    this.to = to;
-  }
-
-  public String getFormat() {
-    return format;
-  }
-
-  public void setFormat(String format) {
-    this.format = format;
-  }
-
-  public boolean isCheck() {
-    return check;
-  }
-
-  public void setCheck(boolean check) {
-    this.check = check;
   }
 }

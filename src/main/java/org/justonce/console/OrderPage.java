@@ -6,10 +6,7 @@ import jakarta.inject.Named;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.justonce.admin.AuditedOrders;
 import org.justonce.admin.KnownProviders;
 import org.justonce.admin.MarkOrderPaid;
@@ -57,10 +54,17 @@ public class OrderPage {
   private String currency;
   private String reason;
 
-  /** Reads the order that the parameter names, and the page of its history. */
+  /**
+   * Reads the order that the parameter names, and the page of its history. Proposes what is due as
+   * the amount to pay.
+   */
   public void load() {
     found = Optional.ofNullable(id).flatMap(one -> orders.find(null, one));
     if (found.isPresent()) {
+      if (!ConsolePage.isPostback()) {
+        currency = currencyOfOrder();
+        amount = Amounts.writtenNumber(getOrder().get("dueMinor"), currency);
+      }
       payments = ledger.ofOrder(id, LIMIT + 1);
       history =
           ConsolePage.orTell(
@@ -109,34 +113,14 @@ public class OrderPage {
     return payments.size() > LIMIT;
   }
 
-  public List<JsonObject> getHistory() {
-    return history.stream().limit(LIMIT).map(HistoryView::json).toList();
-  }
-
   /** The cursor of the next page of the history; null on the last. */
   public String getNext() {
     return history.size() > LIMIT ? HistoryPage.cursor(history.get(LIMIT - 1)) : null;
   }
 
-  /** What has come of an entry of the history, in words; a dash when there is nothing to say. */
-  public String result(JsonObject entry) {
-    Labels labels = new Labels();
-    return joined(
-        entry.containsKey("outcome") ? labels.of(entry.getString("outcome")) : null,
-        entry.containsKey("reason") ? labels.of(entry.getString("reason")) : null,
-        entry.containsKey("stoppedBy") ? labels.ofLayer(entry.getString("stoppedBy")) : null);
-  }
-
-  /** By which way it has come, and from which operator. */
-  public String source(JsonObject entry) {
-    return joined(
-        entry.containsKey("door") ? new Labels().of(entry.getString("door")) : null,
-        entry.getString("actor", null));
-  }
-
-  private static String joined(String... words) {
-    String all = Stream.of(words).filter(Objects::nonNull).collect(Collectors.joining(" · "));
-    return all.isEmpty() ? "–" : all;
+  /** What has happened, one sentence for each entry of this page of the history. */
+  public List<Timeline.Entry> getHistory() {
+    return history.stream().limit(LIMIT).map(HistoryView::json).map(Timeline::entry).toList();
   }
 
   /** What stands in place of refunds that were asked for here, when there are none. */

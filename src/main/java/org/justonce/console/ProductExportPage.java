@@ -6,6 +6,7 @@ import jakarta.inject.Named;
 import java.io.IOException;
 import java.util.Locale;
 import org.justonce.productfiles.ProductExport;
+import org.justonce.spreadsheet.TableFormat;
 
 /** Gives all products as a file to save. */
 @Named("productExport")
@@ -16,16 +17,16 @@ public class ProductExportPage {
 
   /** For Excel and others. */
   public void xlsx() throws IOException {
-    send(ProductExport.Format.XLSX);
+    send(TableFormat.XLSX);
   }
 
   /** As the browser's language writes numbers. */
   public void csv() throws IOException {
-    send(ProductExport.Format.CSV);
+    send(TableFormat.CSV);
   }
 
-  private void send(ProductExport.Format format) throws IOException {
+  private void send(TableFormat format) throws IOException {
     Locale language = ConsolePage.language();
-    ConsolePage.send(export.write(format, language), format.mediaType(), format.fileName());
+    ConsolePage.send(export.write(format, language), format, "products");
   }
 }

@@ -43,8 +43,6 @@ public class ProviderEventsPage {
   @Inject private ProviderEvents events;
 
   private String id;
-  private String provider;
-  private String after;
   private ListedPage<ProviderEvent> found = ListedPage.empty();
   private Optional<JsonObject> event = Optional.empty();
 
@@ -54,8 +52,8 @@ public class ProviderEventsPage {
         ListedPage.read(
             limit ->
                 events.list(
-                    QueryParameter.text("provider", provider),
-                    QueryParameter.cursor(after, ListCursor::decode),
+                    Asked.text("provider"),
+                    QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
                     limit),
             last -> last.cursor().encode());
   }
@@ -100,21 +98,5 @@ public class ProviderEventsPage {
 
   public void setId(String id) {
     this.id = id;
-  }
-
-  public String getProvider() {
-    return provider;
-  }
-
-  public void setProvider(String provider) {
-    this.provider = provider;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
   }
 }

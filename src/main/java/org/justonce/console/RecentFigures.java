@@ -34,9 +34,9 @@ import org.justonce.platform.PeriodicWork;
 public class RecentFigures {
 
   /** How many values of a figure are kept. */
-  static final int SAMPLES = 120;
+  private static final int SAMPLES = 60;
 
-  static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private static final Map<String, String> REPEATS =
       titles(
@@ -102,9 +102,7 @@ public class RecentFigures {
   public synchronized List<Chart> charts() {
     List<Chart> charts = new ArrayList<>();
     courses.forEach(
-        (title, course) ->
-            charts.add(
-                new Chart(title, course.stream().mapToDouble(Double::doubleValue).toArray())));
+        (title, course) -> charts.add(Chart.ofMinutes(title, INTERVAL, List.copyOf(course))));
     return charts;
   }
 }

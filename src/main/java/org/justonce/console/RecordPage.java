@@ -3,10 +3,13 @@ package org.justonce.console;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.admin.AuditedRecords;
+import org.justonce.admin.KeyRefusals;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ReleaseRecord;
 import org.justonce.idempotency.IdempotencyRecords;
@@ -20,11 +23,16 @@ import org.justonce.idempotency.StoredRecord;
 public class RecordPage {
 
   private static final int MAX_REASON = 1024;
+
+  /** The record has the time of the database, a refusal that of its node. */
+  private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
+
   private static final Pattern ORDER = Pattern.compile("/api/v1/orders/([0-9a-f-]{36})$");
 
   @Inject private IdempotencyRecords records;
   @Inject private KeyRules rules;
   @Inject private AuditedRecords changes;
+  @Inject private KeyRefusals refusals;
 
   private String id;
 
@@ -57,12 +65,42 @@ public class RecordPage {
               + " but on an at-most-once route of the gateway it gets effect-unknown until the key"
               + " expires. Any other request with this key is refused: the client needs a new key.";
       case COMPLETED ->
-          "The same request gets the stored answer. Any other request with this key is refused: the"
-              + " client needs a new key.";
+          "The same request gets the stored answer. Any other request with this key is refused: the client needs a new key.";
       case EXPIRED ->
           rules.tombstones().isPresent()
               ? "The answer has expired. If the key has a tombstone, each request with it gets 410, and the client needs a new key."
               : "The key can be used again.";
+    };
+  }
+
+  /** Method and path of its first use; null if they were not kept. */
+  public String getFirstRequest() {
+    return found.map(StoredRecord::id).flatMap(records::request).orElse(null);
+  }
+
+  /** Of the requests with this key, since its record was made. */
+  public List<KeyRefusals.Refusals> getRefusals() {
+    return found.map(StoredRecord::id).map(refusals::of).orElse(List.of()).stream()
+        .filter(
+            refused -> refused.last().isAfter(found.orElseThrow().createdAt().minus(CLOCKS_DIFFER)))
+        .toList();
+  }
+
+  /** Why requests were refused, and what their client has to do. */
+  public String why(KeyRefusals.Refusals refused) {
+    String first = getFirstRequest();
+    return switch (refused.code()) {
+      case "idempotency-request-in-progress" ->
+          "The first request was still running. The client should wait, then retry.";
+      case "idempotency-key-expired" ->
+          "The answer was no longer stored. The client needs a new key.";
+      default ->
+          (first == null
+                  ? "It was another request than the first"
+                  : first.equals(refused.request())
+                      ? "Its body or query was not that of the first request"
+                      : "Its method or path was not that of the first request")
+              + ". The client needs a new key for it.";
     };
   }
 

@@ -9,74 +9,44 @@ import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.StoredRecord;
 import org.justonce.security.KeyScopes;
 
-/** The console's search for idempotency records. */
+/** The idempotency records in the console. */
 @Named("records")
 @RequestScoped
-public class RecordsPage {
+public class RecordsPage extends ListPage<StoredRecord> {
 
   @Inject private IdempotencyRecords records;
   @Inject private KeyScopes scopes;
 
-  private String tenant;
-  private String key;
-  private String state;
-  private String after;
-  private ListedPage<StoredRecord> found = ListedPage.empty();
-
-  /** Reads the page that the parameters name. */
-  public void load() {
-    found =
-        ListedPage.read(
-            limit -> {
-              RecordSearch.Page page =
-                  new RecordSearch(tenant, key, state, after, ListedPage.SIZE).read(scopes);
-              return records.list(page.filter(), page.after(), limit);
-            },
-            last -> last.cursor().encode());
+  @Override
+  protected List<StoredRecord> read(String after, int limit) {
+    RecordSearch.Page page =
+        new RecordSearch(
+                Asked.text("tenant"),
+                Asked.text("key"),
+                Asked.text("state"),
+                after,
+                ListedPage.SIZE)
+            .read(scopes);
+    return records.list(page.filter(), page.after(), limit);
   }
 
-  public List<StoredRecord> getItems() {
-    return found.items();
+  @Override
+  protected String cursor(StoredRecord row) {
+    return row.cursor().encode();
   }
 
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
+  @Override
+  protected List<FileColumn<StoredRecord>> columns() {
+    return List.of(
+        new FileColumn<>("Created (UTC)", StoredRecord::createdAt),
+        new FileColumn<>("Tenant", row -> row.id().tenant()),
+        new FileColumn<>("Key", row -> row.id().key()),
+        new FileColumn<>("State", row -> new Labels().of(row.state())),
+        new FileColumn<>("Answer status", StoredRecord::status),
+        new FileColumn<>("Expires (UTC)", StoredRecord::expiresAt));
   }
 
   public StoredRecord.State[] getStates() {
     return StoredRecord.State.values();
-  }
-
-  public String getTenant() {
-    return tenant;
-  }
-
-  public void setTenant(String tenant) {
-    this.tenant = tenant;
-  }
-
-  public String getKey() {
-    return key;
-  }
-
-  public void setKey(String key) {
-    this.key = key;
-  }
-
-  public String getState() {
-    return state;
-  }
-
-  public void setState(String state) {
-    this.state = state;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
   }
 }

@@ -6,7 +6,6 @@ import jakarta.inject.Named;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.application.ListParameters;
 import org.justonce.order.Decision;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundAnswers;
@@ -15,7 +14,7 @@ import org.justonce.order.RefundService;
 import org.justonce.order.RefundStatus;
 import org.justonce.platform.StoredText;
 
-/** The refunds in the console: list, read, end those that their providers do not end. */
+/** One refund in the console: read it, and end it if its provider does not. */
 @Named("refunds")
 @RequestScoped
 public class RefundsPage {
@@ -27,43 +26,14 @@ public class RefundsPage {
   @Inject private RefundAnswers answers;
 
   private String id;
-  private String status = RefundStatus.PENDING.name();
-  private String after;
   private String reason;
   private String refundRef;
 
-  private ListedPage<Refund> found = ListedPage.empty();
   private Optional<Refund> refund = Optional.empty();
-
-  /** Reads the page that the parameters name. */
-  public void load() {
-    found =
-        ListedPage.read(
-            limit -> {
-              ListParameters<RefundStatus> page =
-                  ListParameters.read(
-                      RefundStatus.class, status, String.valueOf(ListedPage.SIZE), after);
-              return refunds.list(page.status(), page.after(), limit);
-            },
-            last -> last.cursor().encode());
-  }
 
   /** Reads the refund that the parameter names. */
   public void loadOne() {
     refund = Optional.ofNullable(id).flatMap(refunds::find);
-  }
-
-  public List<JsonObject> getItems() {
-    return found.items().stream().map(Refund::json).toList();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
-  }
-
-  public RefundStatus[] getStatuses() {
-    return RefundStatus.values();
   }
 
   /** Null when there is none. */
@@ -145,22 +115,6 @@ public class RefundsPage {
 
   public void setId(String id) {
     this.id = id;
-  }
-
-  public String getStatus() {
-    return status;
-  }
-
-  public void setStatus(String status) {
-    this.status = status;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
   }
 
   public String getReason() {

@@ -11,7 +11,8 @@ final class SearchWords {
   private static final Pattern PARAMETER = Pattern.compile("^'([a-zA-Z]+)'");
 
   /** The fields whose label is not made of the parameter's own words. */
-  private static final Map<String, String> LABELS = Map.of("providerRef", "Payment reference");
+  private static final Map<String, String> LABELS =
+      Map.of("providerRef", "Payment reference", "q", "The search");
 
   private SearchWords() {}
 

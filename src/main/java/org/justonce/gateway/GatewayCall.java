@@ -77,6 +77,15 @@ final class GatewayCall {
    *     {@code effect-unknown} on a route that sends nothing twice
    */
   StoredAnswer withKey(KeyClaim wanted, ServiceRequest forService) {
+    try {
+      return replayOrRun(wanted, forService);
+    } catch (ProblemException e) {
+      rules.note(wanted, e);
+      throw e;
+    }
+  }
+
+  private StoredAnswer replayOrRun(KeyClaim wanted, ServiceRequest forService) {
     KeyClaim claim = wanted.takingNothingOver();
     ClaimResult result = claim(claim);
     if (result instanceof ClaimResult.Abandoned && !service.route().atMostOnce()) {

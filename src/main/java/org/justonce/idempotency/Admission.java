@@ -1,5 +1,6 @@
 package org.justonce.idempotency;
 
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
@@ -23,6 +24,7 @@ class Admission {
   @Inject private WaitingCallers waiting;
   @Inject private ProtectedCalls calls;
   @Inject private OperationTimes times;
+  @Inject private Event<KeyRefused> refusals;
 
   /** 409, or 422 as the draft of the key header has it. */
   @Inject
@@ -75,7 +77,14 @@ class Admission {
           throw inProgress(operation, Duration.ZERO);
         }
       }
+    } catch (ProblemException e) {
+      note(claim, e);
+      throw e;
     }
+  }
+
+  void note(KeyClaim claim, ProblemException refusal) {
+    KeyRefused.of(claim, refusal).ifPresent(refusals::fire);
   }
 
   /** Returns when there is something new to be known about the key. */

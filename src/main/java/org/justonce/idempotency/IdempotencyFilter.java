@@ -68,14 +68,15 @@ public class IdempotencyFilter implements ContainerRequestFilter {
     RecordId key =
         new RecordId(CallerTenant.keyScope(request), IdempotencyKey.require(fields).value());
     CallContext.current().tenant(key.tenant()).key(key.key());
+    String path = rawPath();
     Fingerprint fingerprint =
         fingerprints.of(
-            context.getMethod(),
-            rawPath(),
-            request.getQueryString(),
-            RequestBody.received(context));
+            context.getMethod(), path, request.getQueryString(), RequestBody.received(context));
     admission
-        .admit(request, operation, operations.claim(operation, key, fingerprint))
+        .admit(
+            request,
+            operation,
+            operations.claim(operation, key, fingerprint, context.getMethod(), path))
         .ifPresent(answer -> replay(context, answer));
   }
 

@@ -206,6 +206,17 @@ public class IdempotencyRecords {
   }
 
   /**
+   * Method and path of the request that has claimed the key; empty if they were not kept. Only for
+   * tables with the column {@code first_request}. Transaction: required.
+   *
+   * @throws jakarta.persistence.PersistenceException 503, when the store fails
+   */
+  @Transactional
+  public Optional<String> request(RecordId id) {
+    return RecordRows.request(database, id);
+  }
+
+  /**
    * Takes a leased key from the run that holds it, as if its lease were over: that run can neither
    * complete nor renew nor release, and its transaction rolls back; what it has done elsewhere
    * stays done. The next retry of the same request runs the operation anew, and any other request

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
 import org.justonce.platform.NodeSingleton;
@@ -26,6 +27,10 @@ class JpaIdempotencyStore implements IdempotencyStore {
       INSERT INTO idempotency_record
         (tenant, idempotency_key, fingerprint, state, owner, lease_until, created_at, expires_at)
       VALUES (?, ?, ?, 'PROCESSING', ?,\s""";
+
+  /** The same with the request. */
+  private static final String NAMING_INSERT =
+      INSERT.replace("(tenant,", "(first_request, tenant,").replace("VALUES (", "VALUES (?, ");
 
   /** Up to the time of completion. */
   private static final String COMPLETE =
@@ -90,7 +95,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
 
   private Claim insert(KeyClaim claim, Duration wait) {
     return database.claimByInsert(
-        INSERT
+        (claim.request() == null ? INSERT : NAMING_INSERT)
             + leaseUntil(claim)
             + ", "
             + database.now()
@@ -98,10 +103,18 @@ class JpaIdempotencyStore implements IdempotencyStore {
             + database.nowPlus(claim.retention())
             + ")",
         wait,
-        claim.id().tenant(),
-        claim.id().key(),
-        claim.fingerprint().value(),
-        claim.owner());
+        behindRequest(
+            claim,
+            claim.id().tenant(),
+            claim.id().key(),
+            claim.fingerprint().value(),
+            claim.owner()));
+  }
+
+  private static Object[] behindRequest(KeyClaim claim, Object... values) {
+    return claim.request() == null
+        ? values
+        : Stream.concat(Stream.of(claim.request()), Stream.of(values)).toArray();
   }
 
   private String leaseUntil(KeyClaim claim) {
@@ -124,18 +137,26 @@ class JpaIdempotencyStore implements IdempotencyStore {
     return database.claimByUpdate(
         """
         UPDATE idempotency_record
-        SET fingerprint = ?, state = 'PROCESSING', owner = ?, lease_until = %1$s, status = NULL,
+        SET %4$sfingerprint = ?, state = 'PROCESSING', owner = ?, lease_until = %1$s, status = NULL,
           headers = NULL, body = NULL, created_at = %2$s, completed_at = NULL, expires_at = %3$s
         WHERE tenant = ? AND idempotency_key = ?
           AND (lease_until <= %2$s AND fingerprint = ?
             OR expires_at <= %2$s AND (lease_until IS NULL OR lease_until <= %2$s))"""
-            .formatted(leaseUntil(claim), database.now(), database.nowPlus(claim.retention())),
+            .formatted(
+                leaseUntil(claim),
+                database.now(),
+                database.nowPlus(claim.retention()),
+                claim.request() == null ? "" : "first_request = ?, "),
         wait,
-        claim.fingerprint().value(),
-        claim.owner(),
-        claim.id().tenant(),
-        claim.id().key(),
-        claim.takesOver() ? claim.fingerprint().inVersionOf(found.value()).orElse(NONE) : NONE);
+        behindRequest(
+            claim,
+            claim.fingerprint().value(),
+            claim.owner(),
+            claim.id().tenant(),
+            claim.id().key(),
+            claim.takesOver()
+                ? claim.fingerprint().inVersionOf(found.value()).orElse(NONE)
+                : NONE));
   }
 
   /** What the operation has left to JPA is written first, so that it fails before the commit. */

@@ -2,6 +2,7 @@ package org.justonce.idempotency;
 
 import java.time.Duration;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Log;
 
 /**
  * One attempt to hold a key. Whatever completes, renews or releases a claim names its owner, so
@@ -16,6 +17,8 @@ import org.justonce.platform.Identifiers;
  *     on; whole seconds
  * @param takesOver whether it gets a key whose lease has ended without an answer, so that the
  *     request runs again
+ * @param request its method and path, up to 255 characters, for operators; null where the store
+ *     keeps none
  */
 public record KeyClaim(
     RecordId id,
@@ -23,7 +26,21 @@ public record KeyClaim(
     String owner,
     Duration lease,
     Duration retention,
-    boolean takesOver) {
+    boolean takesOver,
+    String request) {
+
+  private static final int MAX_REQUEST = 255;
+
+  /** One that names no request. */
+  public KeyClaim(
+      RecordId id,
+      Fingerprint fingerprint,
+      String owner,
+      Duration lease,
+      Duration retention,
+      boolean takesOver) {
+    this(id, fingerprint, owner, lease, retention, takesOver, null);
+  }
 
   /** One that takes over. */
   public KeyClaim(
@@ -36,14 +53,27 @@ public record KeyClaim(
     return new KeyClaim(id, fingerprint, Identifiers.next(), lease, retention);
   }
 
+  /** The same, naming its request; of a long path, the beginning. */
+  KeyClaim naming(String method, String rawPath) {
+    String named = Log.line(method + " " + rawPath);
+    return new KeyClaim(
+        id,
+        fingerprint,
+        owner,
+        lease,
+        retention,
+        takesOver,
+        named.substring(0, Math.min(named.length(), MAX_REQUEST)));
+  }
+
   /** The same, for a request that must not run again. */
   public KeyClaim takingNothingOver() {
-    return new KeyClaim(id, fingerprint, owner, lease, retention, false);
+    return new KeyClaim(id, fingerprint, owner, lease, retention, false, request);
   }
 
   /** The same with a lease of no length: renewing it ends the lease. */
   public KeyClaim ending() {
-    return new KeyClaim(id, fingerprint, owner, Duration.ZERO, retention, takesOver);
+    return new KeyClaim(id, fingerprint, owner, Duration.ZERO, retention, takesOver, request);
   }
 
   boolean isLeased() {

@@ -49,7 +49,14 @@ public class KeyRules {
     Fingerprint fingerprint =
         fingerprints.of(
             request.getMethod(), request.getRequestURI(), request.getQueryString(), body);
-    return Optional.of(operations.claim(operation, key, fingerprint));
+    return Optional.of(
+        operations.claim(
+            operation, key, fingerprint, request.getMethod(), request.getRequestURI()));
+  }
+
+  /** Tells operators of a refusal, if it is about what the key was used for before. */
+  public void note(KeyClaim claim, ProblemException refusal) {
+    admission.note(claim, refusal);
   }
 
   /**

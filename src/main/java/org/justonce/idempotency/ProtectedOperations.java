@@ -26,6 +26,11 @@ class ProtectedOperations {
   @ConfigProperty(name = "justonce.idempotency.retention", defaultValue = "PT24H")
   private Duration retention;
 
+  /** Only the tables of Justonce itself have a column for them. */
+  @Inject
+  @ConfigProperty(name = "justonce.idempotency.keep-requests", defaultValue = "false")
+  private boolean keepsRequests;
+
   private final ConcurrentMap<Method, ProtectedOperation> known = new ConcurrentHashMap<>();
 
   /** The operation that the request was routed to. */
@@ -60,11 +65,18 @@ class ProtectedOperations {
   }
 
   /** A claim of the key for a request to the operation, with a new owner. */
-  KeyClaim claim(ProtectedOperation operation, RecordId key, Fingerprint fingerprint) {
-    return KeyClaim.of(
-        key,
-        fingerprint,
-        operation.hold() == Idempotent.Hold.LEASED ? lease(operation) : null,
-        retention(operation));
+  KeyClaim claim(
+      ProtectedOperation operation,
+      RecordId key,
+      Fingerprint fingerprint,
+      String method,
+      String rawPath) {
+    KeyClaim claim =
+        KeyClaim.of(
+            key,
+            fingerprint,
+            operation.hold() == Idempotent.Hold.LEASED ? lease(operation) : null,
+            retention(operation));
+    return keepsRequests ? claim.naming(method, rawPath) : claim;
   }
 }

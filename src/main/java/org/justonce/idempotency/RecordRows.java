@@ -42,7 +42,17 @@ final class RecordRows {
       new SqlQuery<>(
           "SELECT headers" + OF_KEY + " AND headers IS NOT NULL", row -> row.getString(1));
 
+  private static final SqlQuery<String> REQUEST =
+      new SqlQuery<>(
+          "SELECT first_request" + OF_KEY + " AND first_request IS NOT NULL",
+          row -> row.getString(1));
+
   private RecordRows() {}
+
+  /** Method and path of the request that has claimed the key; empty if they were not kept. */
+  static Optional<String> request(Database database, RecordId id) {
+    return first(database, REQUEST, id);
+  }
 
   /** The columns that {@link StandingRecord#of} takes. */
   static Optional<Object[]> standing(Database database, RecordId id) {

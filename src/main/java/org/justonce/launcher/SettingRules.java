@@ -147,7 +147,11 @@ final class SettingRules {
         matching(HEADER + "(," + HEADER + ")*", "header names, separated by commas"),
         "idempotency.header-names",
         "idempotency.stored-headers");
-    add(TRUTH, "idempotency.key-required", "idempotency.effects-in-transactions");
+    add(
+        TRUTH,
+        "idempotency.key-required",
+        "idempotency.effects-in-transactions",
+        "idempotency.keep-requests");
     add(oneOf("409", "422"), "idempotency.reused-status");
     add(
         duration("PT1S", TEN_YEARS).inWholeSeconds(),

@@ -193,6 +193,18 @@ class DeadLetterQueue {
     }
   }
 
+  /** Takes a message from the dead letters for good; otherwise as {@link #redrive}. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  boolean discard(ConsumedQueue from, DeadLetterId id) {
+    try (BrokerSession jms = BrokerSession.open(broker());
+        MessageConsumer consumer =
+            jms.consume(from.deadLetters(deadLetterQueue), selector(from, id))) {
+      return consumer.receive(TAKE_MS) != null;
+    } catch (JMSException | JMSRuntimeException e) {
+      throw unavailable(e);
+    }
+  }
+
   private static String selector(ConsumedQueue from) {
     return "(%1$s = %3$s OR %1$s IS NULL AND (%2$s = %3$s OR %2$s IS NULL))"
         .formatted(ORIGINAL_QUEUE, PROBLEM_DESTINATION, literal(from.queue()));

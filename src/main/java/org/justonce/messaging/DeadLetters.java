@@ -6,6 +6,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.transaction.TransactionalException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,6 +149,41 @@ public class DeadLetters {
     return new Redrive.OfMany(redriven, tried < dead.size());
   }
 
+  /**
+   * Deletes a dead letter at the broker, and then the record of its failure.
+   *
+   * <p>Transaction: as {@link #redrive}. Of rivals one deletes or sends it.
+   *
+   * @return false when the broker did not give it: it is gone, or a rival holds it
+   * @throws ProblemException 503 {@code broker-unavailable}: it may still be there
+   */
+  public boolean discard(ConsumedQueue from, DeadLetter letter) {
+    try {
+      boolean taken = queue.discard(from, letter.message().id());
+      if (taken) {
+        forget(from.consumer(), letter.message().identity());
+      }
+      return taken;
+    } catch (TransactionalException e) {
+      LOG.warn("Lost the broker connection while discarding a dead letter", e);
+      throw new ProblemException(
+          MessagingProblem.BROKER_UNAVAILABLE,
+          "The connection to the broker was lost. The message may or may not have been discarded.");
+    }
+  }
+
+  /**
+   * When the first of the dead letters was sent; empty without one. Transaction: none is used.
+   *
+   * @throws ProblemException 503 {@code broker-unavailable}
+   */
+  public Optional<Instant> firstSentAt(ConsumedQueue from) {
+    return queue.browse(from, null, null, 1, 1).stream()
+        .map(DeadLetter.DeadMessage::sentAt)
+        .filter(Instant.EPOCH::isBefore)
+        .findFirst();
+  }
+
   /** One that cannot be sent must not keep those behind it. */
   private boolean takeOrStepOver(ConsumedQueue from, DeadLetter.DeadMessage letter) {
     try {
@@ -177,12 +213,12 @@ public class DeadLetters {
     }
   }
 
-  /** It goes on under a new id, and nothing would find its old reason again. */
-  private void forget(String consumer, MessageIdentity nameless) {
+  /** It is gone, or goes on under a new id: nothing would find its old reason again. */
+  private void forget(String consumer, MessageIdentity message) {
     try {
-      failures.forget(consumer, nameless);
+      failures.forget(consumer, message);
     } catch (RuntimeException e) {
-      LOG.warn("Cannot delete the failure record of a message that was sent again", e);
+      LOG.warn("Cannot delete the failure record of a message that is no longer dead", e);
     }
   }
 

@@ -87,7 +87,10 @@ public class MessageFailures {
     delete(delivery.consumer(), MessageIdentity.of(delivery));
   }
 
-  /** Forgets the failures of a message that goes on under another id. Transaction: a new one. */
+  /**
+   * Forgets the failures of a message that is gone, or goes on under another id. Transaction: a new
+   * one.
+   */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void forget(String consumer, MessageIdentity message) {
     delete(consumer, message);

@@ -12,7 +12,17 @@ import org.justonce.platform.Database;
 public class PaymentQueries {
 
   @Inject private PaymentLedger payments;
+  @Inject private MoneyBackLedger moneyBack;
   @Inject private Database database;
+
+  /**
+   * How much of a payment was given back or is disputed, in minor units; 0 for one that is unknown.
+   * Transaction: required.
+   */
+  public long missingMinor(String paymentId) {
+    database.connect();
+    return payments.find(paymentId).filter(Payment::isReadable).map(moneyBack::missing).orElse(0L);
+  }
 
   /** The payment with this id, with the event that was received. Transaction: required. */
   public Optional<PaymentView> find(String paymentId) {

@@ -15,6 +15,7 @@ import org.justonce.application.FirstLanguage;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.Roles;
+import org.justonce.spreadsheet.TableFormat;
 
 /** All products as a file for spreadsheets. */
 @Path("/v1/products/export")
@@ -29,18 +30,18 @@ public class ExportResource {
   public Response write(
       @QueryParam("format") String format, @HeaderParam("Accept-Language") String languages)
       throws IOException {
-    ProductExport.Format kind = kind(format);
+    TableFormat kind = kind(format);
     Locale language = FirstLanguage.of(languages);
     java.nio.file.Path file = export.write(kind, language);
-    return FileAnswer.of(file, kind.mediaType(), kind.fileName());
+    return FileAnswer.of(file, kind.mediaType(), kind.fileName("products"));
   }
 
-  private static ProductExport.Format kind(String format) {
+  private static TableFormat kind(String format) {
     if (format == null || format.isEmpty() || format.equals("csv")) {
-      return ProductExport.Format.CSV;
+      return TableFormat.CSV;
     }
     if (format.equals("xlsx")) {
-      return ProductExport.Format.XLSX;
+      return TableFormat.XLSX;
     }
     throw new ProblemException(CommonProblem.INVALID_PARAMETER, "'format' must be csv or xlsx.");
   }

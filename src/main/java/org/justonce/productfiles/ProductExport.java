@@ -13,7 +13,7 @@ import java.util.Locale;
 import org.justonce.catalogue.ProductFilter;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.catalogue.ProductView;
-import org.justonce.spreadsheet.TableFile;
+import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TableWriter;
 
 /**
@@ -39,28 +39,6 @@ public class ProductExport {
 
   @Inject private ProductQueries products;
 
-  /** The kind of a file. */
-  public enum Format {
-    CSV("text/csv; charset=UTF-8"),
-    XLSX("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
-
-    private final String mediaType;
-
-    Format(String mediaType) {
-      this.mediaType = mediaType;
-    }
-
-    /** With its charset. */
-    public String mediaType() {
-      return mediaType;
-    }
-
-    /** How a file of the kind is called. */
-    public String fileName() {
-      return "products." + name().toLowerCase(Locale.ROOT);
-    }
-  }
-
   /**
    * Writes the file, whole or not at all.
    *
@@ -69,13 +47,8 @@ public class ProductExport {
    * @param language tells how numbers in a CSV file look
    * @return a temporary file, to be deleted by the caller
    */
-  public Path write(Format format, Locale language) throws IOException {
-    return TableFile.write(
-        out ->
-            format == Format.CSV
-                ? TableWriter.csv(out, language)
-                : TableWriter.xlsx(out, "Products"),
-        this::writeTo);
+  public Path write(TableFormat format, Locale language) throws IOException {
+    return format.write("Products", language, this::writeTo);
   }
 
   private void writeTo(TableWriter file) throws IOException {

@@ -170,9 +170,11 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
     statement.execute("DROP TABLE order_reference, idempotency_tombstone, event_resend");
     statement.execute(
         "DROP TABLE webhook_attempt, webhook_delivery, webhook_endpoint, webhook_subscription");
+    statement.execute("DROP TABLE hourly_figure, key_refusal, closed_message");
+    statement.execute("ALTER TABLE idempotency_record DROP first_request");
     statement.execute("DROP INDEX payment_resolved, payment_settled");
     statement.execute(
-        "DELETE FROM schema_history WHERE version IN ('17', '18', '19', '20', '21', '22', '23', '24', '25', '26', '27', '28')");
+        "DELETE FROM schema_history WHERE version IN ('17', '18', '19', '20', '21', '22', '23', '24', '25', '26', '27', '28', '29')");
   }
 
   private static boolean isWaitedFor(Statement statement) throws Exception {

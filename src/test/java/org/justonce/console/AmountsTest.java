@@ -14,16 +14,18 @@ class AmountsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "5069, EUR, 50.69 EUR",
-    "15000, JPY, 15000 JPY",
-    "12345, KWD, 12.345 KWD",
-    "7, EUR, 0.07 EUR",
-    "-490, EUR, -4.90 EUR",
-    "0, EUR, 0.00 EUR"
+    "5069, EUR, €50.69",
+    "15000, JPY, '¥15,000'",
+    "12345, KWD, KWD 12.345",
+    "129000, CHF, 'CHF 1,290.00'",
+    "9223372036854775807, USD, '$92,233,720,368,547,758.07'",
+    "7, EUR, €0.07",
+    "-490, EUR, -€4.90",
+    "0, EUR, €0.00"
   })
   void anAmountIsShownWithTheDecimalsOfItsCurrency(long minor, String currency, String text) {
     assertThat(amounts.text(minor, currency)).isEqualTo(text);
-    assertThat(text).startsWith(amounts.number(BigInteger.valueOf(minor), currency));
+    assertThat(Amounts.decimal(minor, currency).unscaledValue()).isEqualTo(minor);
   }
 
   @Test
@@ -81,13 +83,15 @@ class AmountsTest {
   @Test
   void aSentenceOfTheApiIsShownWithoutMinorUnits() {
     assertThat(Amounts.inWords("The order's total is 5069 EUR in minor units."))
-        .isEqualTo("The order's total is 50.69 EUR.");
+        .isEqualTo("The order's total is €50.69.");
     assertThat(Amounts.inWords("Of the order 500 JPY are due, in minor units."))
-        .isEqualTo("Of the order 500 JPY are due.");
+        .isEqualTo("Of the order ¥500 are due.");
+    assertThat(Amounts.inWords("The total is 100 USD in minor units."))
+        .isEqualTo("The total is $1.00.");
     assertThat(
             Amounts.inWords(
                 "At most 30 EUR in minor units can be given back at once, and 60 in several refunds."))
-        .isEqualTo("At most 0.30 EUR can be given back at once, and 0.60 EUR in several refunds.");
+        .isEqualTo("At most €0.30 can be given back at once, and €0.60 in several refunds.");
     assertThat(Amounts.inWords("Of 'A4' at most 1 can come back."))
         .isEqualTo("Of 'A4' at most 1 can come back.");
   }

@@ -1,53 +1,58 @@
 package org.justonce.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.platform.SharedJson.JSON;
 
-import java.util.Locale;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ChartTest {
 
-  private static final int STEPS = RecentFigures.SAMPLES - 1;
+  private static final Duration STEP = Duration.ofSeconds(40);
 
   @Test
-  void theNewestIsAtTheRightAndTheHighestAtTheTop() {
-    Chart chart = new Chart("x", 0, 5, 10);
-    assertThat(chart.line()).isEqualTo("M%s 58 h0 L%s 30 L240 2".formatted(x(2), x(1)));
-    assertThat(chart.latest()).isEqualTo("10");
-    assertThat(chart.highest()).isEqualTo("10");
-  }
+  void theLastMinutesEndNowAndNameTheirPeak() {
+    Chart chart = Chart.ofMinutes("x", STEP, List.of(0.0, 1200.0, 2.449));
 
-  private static String x(int stepsBack) {
-    return String.format(Locale.ROOT, "%.1f", 240 - 240.0 * stepsBack / STEPS);
-  }
-
-  @Test
-  void aFullCourseBeginsAtTheLeft() {
-    assertThat(new Chart("x", new double[RecentFigures.SAMPLES]).line()).startsWith("M0 58 h0 L");
-  }
-
-  @Test
-  void whatIsSmallIsNotDrawnAsIfItWereLarge() {
-    assertThat(new Chart("x", 0.5).line()).isEqualTo("M240 30 h0");
+    assertThat(chart.summary()).isEqualTo("2.4 now, peak 1,200");
+    assertThat(chart.rows())
+        .containsExactly(List.of("1:20", "0"), List.of("0:40", "1,200"), List.of("0:00", "2.4"));
   }
 
   @Test
   void whatWasNotKnownIsAGapAndSaidToBe() {
-    Chart chart = new Chart("x", 1, Double.NaN, 1, Double.NaN);
-    assertThat(chart.line()).isEqualTo("M%s 2 h0 M%s 2 h0".formatted(x(3), x(1)));
-    assertThat(chart.latest()).isEqualTo("unknown");
-    assertThat(chart.highest()).isEqualTo("1");
+    Chart chart = Chart.ofMinutes("x", STEP, List.of(1.0, Double.NaN));
+
+    assertThat(chart.summary()).isEqualTo("unknown now, peak 1");
+    try (JsonReader json = JSON.createReader(new StringReader(chart.json()))) {
+      assertThat(json.readObject().getValue("/data/datasets/0/data")).hasToString("[1.0,null]");
+    }
+    assertThat(Chart.ofMinutes("x", STEP, List.of(Double.NaN)).summary()).endsWith("peak unknown");
   }
 
   @Test
-  void ofNothingThatIsKnownNothingIsDrawn() {
-    Chart chart = new Chart("x", Double.NaN, Double.NaN);
-    assertThat(chart.line()).isEmpty();
-    assertThat(chart.highest()).isEqualTo("unknown");
+  void todayIsComparedInItsWholeHoursAlone() {
+    Chart chart =
+        Chart.ofDays(
+            "x",
+            List.of(
+                new Chart.Course("Today", List.of(1.0, 2.0, 4.0)),
+                new Chart.Course("Yesterday", Collections.nCopies(24, 10.0))),
+            true);
+
+    assertThat(chart.summary()).isEqualTo("4 in this hour; until 02:00 today 3, yesterday 20");
+    assertThat(chart.rows())
+        .hasSize(24)
+        .contains(List.of("02:00", "4", "10"), List.of("03:00", "–", "10"));
   }
 
   @Test
-  void fractionsHaveOneDecimal() {
-    assertThat(new Chart("x", 2.449).latest()).isEqualTo("2.4");
+  void inTheFirstHourNothingIsCompared() {
+    assertThat(Chart.ofDays("x", List.of(new Chart.Course("Today", List.of(7.0))), true).summary())
+        .isEqualTo("7 in this hour");
   }
 }

@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.naming.OperationNotSupportedException;
 import org.openqa.selenium.By;
-import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebDriverException;
@@ -24,6 +26,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
@@ -32,20 +35,31 @@ final class Browser implements AutoCloseable {
 
   private static final Path SCREENSHOTS = Path.of("target", "screenshots");
   private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration LOOK = Duration.ofMillis(100);
+  private static final int MOST_TABS = 60;
+
+  /** What a reader clicks to see an element, once the page has unfolded what it does by itself. */
+  private static final String FOLD =
+      """
+      const [hidden] = arguments;
+      return document.readyState !== 'complete' ? null
+        : hidden.closest('details:not([open])')?.querySelector('summary')
+          ?? (hidden.closest('nav:not(.shown)') && document.querySelector('button.menu'));""";
+
   private static final String AXE = axe();
 
-  private static final String BROKEN_SERIOUSLY =
+  private static final String BROKEN =
       """
       const [done] = arguments;
-      const rules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'];
+      const rules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
       axe.run({runOnly: rules, resultTypes: ['violations']}).then(
         results => done(results.violations
-          .filter(rule => ['serious', 'critical'].includes(rule.impact))
           .map(rule => rule.help + ': ' + rule.nodes.map(node => node.html).join(', '))),
         error => done([String(error)]));""";
 
   private final ChromeDriver driver;
   private final URI console;
+  private int clicks;
 
   /** A new browser, which knows no session. */
   Browser(URI console) {
@@ -86,54 +100,105 @@ final class Browser implements AutoCloseable {
 
   /** Types into the field with this label, in place of what is there. */
   void type(String label, String text) {
-    String field =
-        find(By.xpath("//label[contains(normalize-space(.), '" + label + "')]"))
-            .getDomAttribute("for");
-    WebElement input = find(By.id(field));
+    WebElement input = field(label);
     input.clear();
     input.sendKeys(text);
   }
 
+  /** What stands in the field with this label. */
+  String typed(String label) {
+    return field(label).getDomProperty("value");
+  }
+
   /** Sets the value of a field that is picked and not typed, such as a date. */
   void set(String label, String value) {
-    String field =
-        find(By.xpath("//label[contains(normalize-space(.), '" + label + "')]"))
-            .getDomAttribute("for");
-    driver.executeScript("arguments[0].value = arguments[1]", find(By.id(field)), value);
+    driver.executeScript("arguments[0].value = arguments[1]", field(label), value);
   }
 
   /** Chooses a file for the field with this label. */
   void choose(String label, Path file) {
-    String field =
-        find(By.xpath("//label[normalize-space(.) = '" + label + "']")).getDomAttribute("for");
-    find(By.id(field)).sendKeys(file.toAbsolutePath().toString());
+    field(label).sendKeys(file.toAbsolutePath().toString());
+  }
+
+  /** Chooses the box whose label begins so. */
+  void tick(String label) {
+    click(field(label));
+  }
+
+  /** By its whole label, else by the beginning of one. */
+  private WebElement field(String label) {
+    String field = "//*[@id = //label[%1$s]/@for] | //label[%1$s]/input";
+    return find(
+        By.xpath(field.formatted("normalize-space(.) = \"" + label + "\"")),
+        By.xpath(field.formatted("starts-with(normalize-space(.), \"" + label + "\")")));
+  }
+
+  /** Pastes the text into the search box, and presses Enter. */
+  void search(String text) {
+    type("Search for any id", text + Keys.ENTER);
+  }
+
+  /** Presses keys, wherever the focus is. */
+  void keys(CharSequence... keys) {
+    new Actions(driver).sendKeys(keys).perform();
+  }
+
+  /** Presses Tab until what has this name has the focus, and a ring that shows it. */
+  void tabTo(String name) {
+    for (int i = 0;
+        i < MOST_TABS && !driver.switchTo().activeElement().getAccessibleName().equals(name);
+        i++) {
+      keys(Keys.TAB);
+    }
+    WebElement focus = driver.switchTo().activeElement();
+    assertThat(focus.getAccessibleName()).isEqualTo(name);
+    assertThat(focus.getCssValue("outline-style")).as("the ring of " + name).isEqualTo("solid");
   }
 
   void press(String button) {
-    find(button(button)).click();
+    click(find(button(button)));
   }
 
-  /** Presses a button that asks, and the same one in the question when that has found its place. */
+  /** Presses a button that asks, and the same one in the question. */
   void pressAndConfirm(String button) {
     press(button);
+    WebElement yes = awaitQuestion();
+    assertThat(yes.getText()).isEqualTo(button);
+    click(yes);
+  }
+
+  /** Waits until a question has found its place; its button that says yes. */
+  WebElement awaitQuestion() {
     WebElement yes = find(By.className("ui-confirmdialog-yes"));
     AtomicReference<Rectangle> before = new AtomicReference<>();
-    new WebDriverWait(driver, PATIENCE)
+    new WebDriverWait(driver, PATIENCE, LOOK)
         .until(any -> yes.getRect().equals(before.getAndSet(yes.getRect())));
-    assertThat(yes.getText()).isEqualTo(button);
-    yes.click();
+    return yes;
+  }
+
+  /**
+   * Presses a button whose form has no reason yet: that field gets the focus, and nothing is asked.
+   */
+  void pressWithoutReason(String button) {
+    press(button);
+    assertThat(driver.switchTo().activeElement().getAccessibleName()).startsWith("Reason");
+    assertThat(driver.findElement(By.className("ui-confirmdialog-yes")).isDisplayed()).isFalse();
   }
 
   private static By button(String label) {
     return By.xpath("//button[normalize-space(.) = '" + label + "']");
   }
 
-  /** Chooses the box whose label begins so. */
-  void tick(String label) {
-    String box =
-        find(By.xpath("//label[starts-with(normalize-space(.), '" + label + "')]"))
-            .getDomAttribute("for");
-    find(By.id(box)).click();
+  private void click(WebElement element) {
+    clicks++;
+    element.click();
+  }
+
+  /** How often it was clicked since this was last asked; what is typed does not count. */
+  int clicks() {
+    int counted = clicks;
+    clicks = 0;
+    return counted;
   }
 
   /** The first text of the page that has this form. */
@@ -167,25 +232,49 @@ final class Browser implements AutoCloseable {
   }
 
   void follow(String link) {
-    find(By.linkText(link)).click();
+    click(find(By.xpath("//a[normalize-space(.) = \"" + link + "\"]")));
   }
 
-  /** What can be used now or soon. */
-  private WebElement find(By place) {
-    return new WebDriverWait(driver, PATIENCE)
-        .until(ExpectedConditions.elementToBeClickable(place));
+  /** Follows the first link with these words in its text. */
+  void followPart(String words) {
+    click(find(By.xpath("//main//a[contains(., \"" + words + "\")]")));
+  }
+
+  /**
+   * What can be used now or soon, in the first of the places that has something; unfolded if need
+   * be.
+   */
+  private WebElement find(By... places) {
+    return new WebDriverWait(driver, PATIENCE, LOOK)
+        .ignoring(WebDriverException.class)
+        .until(
+            any ->
+                Stream.of(places)
+                    .map(driver::findElements)
+                    .filter(found -> !found.isEmpty())
+                    .findFirst()
+                    .map(this::shown)
+                    .orElse(null));
+  }
+
+  private WebElement shown(List<WebElement> found) {
+    Optional<WebElement> shown = found.stream().filter(WebElement::isDisplayed).findFirst();
+    if (shown.isEmpty() && driver.executeScript(FOLD, found.get(0)) instanceof WebElement fold) {
+      click(fold);
+    }
+    return shown.orElse(null);
   }
 
   /** However often the page is replaced meanwhile, which may break a look at it off. */
   void awaitText(String text) {
-    new WebDriverWait(driver, PATIENCE)
+    new WebDriverWait(driver, PATIENCE, LOOK)
         .ignoring(WebDriverException.class)
         .until(ExpectedConditions.textToBePresentInElementLocated(By.tagName("body"), text));
   }
 
   /** Waits until something is shown to be in this state. */
   void awaitState(String state) {
-    new WebDriverWait(driver, PATIENCE)
+    new WebDriverWait(driver, PATIENCE, LOOK)
         .ignoring(WebDriverException.class)
         .until(
             ExpectedConditions.presenceOfElementLocated(
@@ -196,7 +285,10 @@ final class Browser implements AutoCloseable {
   }
 
   void width(int pixels) {
-    driver.manage().window().setSize(new Dimension(pixels, 900));
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", pixels, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+    driver.executeAsyncScript("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
   }
 
   /** Whether the page has to be moved sideways to be read. */
@@ -229,14 +321,14 @@ final class Browser implements AutoCloseable {
     return driver.manage().logs().get("browser").getAll().stream().map(Object::toString).toList();
   }
 
-  /** No rule of WCAG 2.1 A and AA that a machine can check is broken seriously. */
+  /**
+   * No rule of WCAG 2.2 A and AA that a machine can check is broken, nor one of its best practices.
+   */
   void assertAccessible() {
     if (!Boolean.TRUE.equals(driver.executeScript("return 'axe' in window"))) {
       driver.executeScript(AXE);
     }
-    assertThat((List<?>) driver.executeAsyncScript(BROKEN_SERIOUSLY))
-        .as(driver.getCurrentUrl())
-        .isEmpty();
+    assertThat((List<?>) driver.executeAsyncScript(BROKEN)).as(driver.getCurrentUrl()).isEmpty();
   }
 
   /** Keeps what is seen now, for people who look at the build. */
@@ -249,18 +341,23 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Accessible, light and dark, and no wider than a telephone; leaves two pictures. */
+  /**
+   * Accessible, light and dark, and no wider than its window, from a telephone over a zoom of 200 %
+   * to a large screen; leaves pictures.
+   */
   void assertServesEverybody(String page) {
     assertAccessible();
     String name = page.isEmpty() ? "start" : page.replaceAll("\\.xhtml.*", "");
     screenshot(name);
-    width(360);
-    assertThat(isWiderThanItsWindow()).as(page + " at 360 pixels").isFalse();
-    screenshot(name + "-360");
-    width(1280);
+    for (int pixels : List.of(1920, 1130, 900, 640, 360)) {
+      width(pixels);
+      assertThat(isWiderThanItsWindow()).as("%s at %d pixels", page, pixels).isFalse();
+    }
     prefer("dark");
     assertAccessible();
+    screenshot(name + "-360");
     prefer("light");
+    width(1280);
   }
 
   @Override

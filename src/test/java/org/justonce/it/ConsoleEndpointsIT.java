@@ -43,8 +43,7 @@ class ConsoleEndpointsIT {
     browser.open("login.xhtml");
     browser.type("API key", Api.OPERATOR);
     browser.press("Log in");
-    browser.awaitText("Webhook endpoints that fail");
-    browser.follow("Look at the endpoints");
+    browser.followPart("failing webhook endpoint");
     browser.awaitText("Off: answered 410");
     browser.assertServesEverybody("endpoints");
     browser.follow(receiver.url());
@@ -52,8 +51,7 @@ class ConsoleEndpointsIT {
     browser.assertServesEverybody("endpoint");
 
     receiver.behave(Receiver.answering(200, "thanks"));
-    browser.press("Enable");
-    browser.awaitText("Give a reason");
+    browser.pressWithoutReason("Enable");
     browser.type("Reason", "the shop is back");
     browser.press("Enable");
     browser.awaitText("The endpoint is enabled");

@@ -135,7 +135,7 @@ class ConsoleFormsIT {
     String login = sent.header("Location").orElseThrow();
     assertThat(login).endsWith("/admin/login.xhtml?refused=" + encode(address));
     assertThat(site.as(null).get(login.substring(login.indexOf("/admin/"))).send().text())
-        .contains("nothing was changed")
+        .contains("Your session ended. Nothing was changed.")
         .contains("name=\"page\" value=\"" + address + "\"");
     assertThat(ConsolePages.login(site, Api.OPERATOR, address).header("Location").orElseThrow())
         .endsWith(address);
@@ -161,7 +161,7 @@ class ConsoleFormsIT {
         .doesNotContain("Apply to order");
     String readable = new KeptPayments(site).lost();
     String page = operator.open("payment.xhtml?id=" + readable).text();
-    assertThat(page).contains("Apply to order").doesNotContain("id=\"resolution:dismiss\"");
+    assertThat(page).contains("Apply to order").doesNotContain("id=\"dismissal:dismiss\"");
     assertThat(
             operator
                 .sending(

@@ -6,11 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,20 +63,23 @@ class ConsoleIT {
 
   private void logInAsOperator() {
     logIn(Api.OPERATOR);
-    browser.awaitText("Results since this node started");
+    browser.awaitText("Needs attention");
   }
 
   @Test
-  void theOverviewMovesUntilItIsPaused() {
+  void thePageOfTheNodeMovesUntilItIsPaused() {
     Call order = site.acme().order(TestArchive.sku(0), 1).key(key);
     order.send();
     order.send();
     logInAsOperator();
-    browser.awaitText("Duplicate requests caught: ");
+    browser.follow("This node");
+    browser.awaitText("Duplicate requests caught");
     long before = replays();
     order.send();
     await("without a reload").until(() -> replays() > before);
-    assertThat(browser.attribute(".chart path", "d")).startsWith("M");
+    assertThat(browser.attribute(".chart canvas", "aria-label"))
+        .startsWith("Duplicate requests caught: ")
+        .contains("now, peak");
     browser.press("Pause updates");
     browser.awaitText("Updates are paused");
     assertThat(browser.has("[id='live:poll']")).isFalse();
@@ -115,7 +115,7 @@ class ConsoleIT {
     browser.choose("File", file);
     browser.type("Currency of new products", "eur");
     browser.press("Show what would change");
-    browser.awaitText("New product. name Tee, price 4.90 EUR, stock 0 → 12");
+    browser.awaitText("New product. name Tee, price €4.90, stock 0 → 12");
     browser.assertAccessible();
     browser.press("Import");
     browser.awaitText("Imported: 1 new, 0 changed, 0 unchanged.");
@@ -143,7 +143,7 @@ class ConsoleIT {
       logInAsOperator();
       browser.follow("Idempotency keys");
       browser.type("Key", key);
-      browser.press("Search");
+      browser.press("Filter");
       browser.awaitState("Running");
       browser.screenshot("idempotency-keys");
       browser.follow(key);
@@ -157,8 +157,9 @@ class ConsoleIT {
       assertThat(paying.isReplay()).isFalse();
       assertThat(provider.keys(order)).as("opened by both under one key").isEqualTo(1);
       browser.follow("Audit log");
-      browser.awaitText("Idempotency key released");
       browser.awaitText("the customer waits");
+      browser.follow("Idempotency key released");
+      browser.awaitText(key);
     } finally {
       other.restart();
     }
@@ -181,18 +182,16 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Dead letters");
     browser.type("Message", key);
-    browser.press("Search");
+    browser.press("Filter");
     browser.follow(order);
-    browser.follow("Look for dead letters that name this order");
-    browser.awaitText(key);
+    browser.awaitText("A payment result for this order failed and is a dead letter.");
     browser.assertAccessible();
-    browser.screenshot("dead-letters-of-an-order");
-    browser.follow(key);
+    browser.screenshot("order-with-dead-letter");
+    browser.follow("Open the dead letter");
     browser.awaitText(cause);
-    browser.pressAndConfirm("Send again");
-    browser.awaitText("Give a reason");
+    browser.pressWithoutReason("Send again");
     browser.awaitText(cause);
-    browser.screenshot("dead-letter-with-reason");
+    browser.assertServesEverybody("dead-letter-with-reason");
     browser.type("Reason", "the database takes it now");
     browser.pressAndConfirm("Send again");
     browser.awaitText("The message was sent again.");
@@ -210,7 +209,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Provider events");
     browser.type("Provider", " " + Settlement.PROVIDER + " ");
-    browser.press("Search");
+    browser.press("Filter");
     browser.awaitText("payment.blessed");
     browser.awaitText("ask the provider to send a known type");
     browser.assertAccessible();
@@ -231,8 +230,7 @@ class ConsoleIT {
     browser.open("order.xhtml?id=" + order);
     browser.awaitText("Under way");
     browser.assertServesEverybody("order-with-attempt.xhtml");
-    browser.pressAndConfirm("End this attempt");
-    browser.awaitText("Give a reason");
+    browser.pressWithoutReason("End this attempt");
     browser.type("Reason for ending", "the provider shows none");
     browser.pressAndConfirm("End this attempt");
     browser.awaitText("The attempt has ended.");
@@ -251,9 +249,8 @@ class ConsoleIT {
     }
     logInAsOperator();
     browser.follow("Dead letters");
-    browser.pressAndConfirm("Send all again");
-    browser.awaitText("Give a reason");
-    browser.type("Reason", "the new release reads " + key);
+    browser.pressWithoutReason("Send all again");
+    browser.type("Reason for sending all", "the new release reads " + key);
     browser.pressAndConfirm("Send all again");
     browser.awaitText("Messages sent again: ");
     assertThat(browser.text()).doesNotContain("Messages sent again: 0.");
@@ -281,14 +278,13 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Events");
     browser.type("Order", stream);
-    browser.press("Search");
+    browser.press("Filter");
     browser.awaitState("Parked");
     browser.assertAccessible();
     browser.screenshot("outbox-found");
     browser.follow(event);
     browser.awaitState("Waiting");
-    browser.pressAndConfirm("Park");
-    browser.awaitText("Give a reason");
+    browser.pressWithoutReason("Park");
     park("a subscriber is broken");
     browser.awaitText("The event is parked");
     browser.awaitState("Parked");
@@ -345,17 +341,19 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Messages");
     browser.type("Message", key);
-    browser.press("Search");
+    browser.press("Filter");
     browser.awaitText("webhook:" + Settlement.PROVIDER);
     browser.awaitText(key);
     browser.assertAccessible();
     browser.follow("Failed messages");
     browser.type("Message", key);
-    browser.press("Search");
+    browser.press("Filter");
     browser.awaitText("webhook:" + Settlement.PROVIDER);
-    browser.type("Failed before", "yesterday");
-    browser.press("Search");
-    browser.awaitText("must be a UTC time such as");
+    browser.assertServesEverybody("message-failures-found");
+    browser.type("Reason", "the sender knows");
+    browser.press("Acknowledge");
+    browser.awaitText("Failures acknowledged: 1.");
+    browser.awaitText("No failed messages found.");
     browser.assertAccessible();
   }
 
@@ -365,9 +363,8 @@ class ConsoleIT {
     logInAsOperator();
     browser.open("payment.xhtml?id=" + payment);
     browser.awaitState("Unapplied");
-    browser.pressAndConfirm("Mark as refunded");
-    browser.awaitText("Give a reason");
-    browser.type("Reason", "sent back by hand");
+    browser.pressWithoutReason("Mark as refunded");
+    browser.type("Reason for refunding", "sent back by hand");
     browser.pressAndConfirm("Mark as refunded");
     browser.awaitText("The payment is resolved.");
     browser.awaitState("Refunded");
@@ -382,11 +379,13 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Orders");
     browser.type("Payment reference", key);
-    browser.press("Search");
+    browser.press("Filter");
     browser.awaitText(order);
     browser.screenshot("orders-found");
     browser.follow(order);
     browser.awaitState("Awaiting payment");
+    browser.pressWithoutReason("Mark as paid");
+    browser.type("Reason", "the bank has told us");
     browser.pressAndConfirm("Mark as paid");
     browser.awaitText("Reference is required");
     pay("1.01", key);
@@ -399,8 +398,8 @@ class ConsoleIT {
     browser.pressAndConfirm("Mark as paid");
     browser.awaitText("The order is paid.");
     browser.awaitText("the bank has told us");
-    browser.awaitText("Operator");
-    browser.awaitText("Amount mismatch");
+    browser.awaitText("and paid the order, by ");
+    browser.awaitText("was not applied: another amount or currency is due");
     browser.assertAccessible();
     browser.screenshot("order-paid");
     assertThat(site.globex().statusOf(order)).isEqualTo("PAID");
@@ -411,7 +410,7 @@ class ConsoleIT {
     assertLeadsToTheOrder("payment.xhtml?id=" + paymentWith(key + "-2"), order);
     browser.follow("Idempotency keys");
     browser.type("Key", key);
-    browser.press("Search");
+    browser.press("Filter");
     browser.follow(key);
     browser.follow(order);
     browser.awaitText("Timeline");
@@ -424,8 +423,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.open("order.xhtml?id=" + order);
     browser.type("Amount", "0.30");
-    browser.pressAndConfirm("Refund");
-    browser.awaitText("Give a reason.");
+    browser.pressWithoutReason("Refund");
     browser.type("Returned of " + TestArchive.sku(0), "2");
     browser.type("Reason", "too small");
     browser.pressAndConfirm("Refund");
@@ -497,8 +495,7 @@ class ConsoleIT {
     assertThat(successor).isNotEqualTo(made);
     assertThat(site.as(made).get(Api.ORDERS).send().status()).isEqualTo(200);
 
-    browser.pressAndConfirm("Revoke key");
-    browser.awaitText("Give a reason");
+    browser.pressWithoutReason("Revoke key");
     assertThat(site.as(successor).get(Api.ORDERS).send().status()).isEqualTo(200);
     browser.type("Reason for revoking", "it has leaked");
     browser.pressAndConfirm("Revoke key");
@@ -544,6 +541,9 @@ class ConsoleIT {
       browser.pressAndConfirm("Stop taking orders");
       browser.awaitText("All nodes refuse orders and payments");
       browser.screenshot("fail-fast-closed");
+      browser.follow("Products");
+      browser.awaitText("Make a product");
+      browser.awaitText("This node refuses orders and payments: stopped by an operator.");
       assertThat(site.acme().order(TestArchive.sku(0), 1).key(key).send().summary())
           .isEqualTo("503 idempotency-unavailable");
     } finally {
@@ -576,7 +576,7 @@ class ConsoleIT {
 
   @Test
   void whoIsNoOperatorGetsInNowhere() {
-    for (String page : pages()) {
+    for (String page : ConsoleLooksIT.pages()) {
       browser.open(page);
       assertThat(browser.title()).as(page).startsWith("Log in");
     }
@@ -587,40 +587,6 @@ class ConsoleIT {
       browser.open("records.xhtml");
       assertThat(browser.title()).startsWith("Log in");
     }
-  }
-
-  private static List<String> pages() {
-    return List.of(
-        "",
-        "index.xhtml",
-        "records.xhtml",
-        "record.xhtml",
-        "outbox.xhtml",
-        "endpoints.xhtml",
-        "endpoint.xhtml",
-        "delivery.xhtml",
-        "resends.xhtml",
-        "outbox-event.xhtml",
-        "inbox.xhtml",
-        "message-failures.xhtml",
-        "dead-letters.xhtml",
-        "dead-letter.xhtml",
-        "payments.xhtml",
-        "payment.xhtml",
-        "refunds.xhtml",
-        "refund.xhtml",
-        "provider-events.xhtml",
-        "provider-event.xhtml",
-        "money.xhtml",
-        "money-day.xhtml",
-        "orders.xhtml",
-        "order.xhtml",
-        "products.xhtml",
-        "product.xhtml",
-        "api-keys.xhtml",
-        "api-key.xhtml",
-        "fail-fast.xhtml",
-        "audit.xhtml");
   }
 
   @Test
@@ -652,7 +618,7 @@ class ConsoleIT {
     String client = "ops-" + key.substring(0, 20);
     ApiKeys.add(site.rows(), apiKey, client, null, "ops");
     logIn(apiKey);
-    browser.awaitText("Results since this node started");
+    browser.awaitText("Needs attention");
     site.rows().run("UPDATE api_key SET disabled_at = now() WHERE client = ?", client);
     await("within five seconds")
         .until(
@@ -660,29 +626,5 @@ class ConsoleIT {
               browser.open("index.xhtml");
               return browser.title().startsWith("Log in");
             });
-  }
-
-  @Test
-  void everyPageServesEverybody() {
-    new KeptPayments(site).lost();
-    site.acme().order(TestArchive.sku(0), 1).key(key).send();
-    browser.open("login.xhtml");
-    browser.assertServesEverybody("login.xhtml");
-    logInAsOperator();
-    String order = site.acme().newOrder();
-    site.acme().pay(Settlement.of(order)).send();
-    List<String> withContent =
-        List.of(
-            "money.xhtml?check=true",
-            "money-day.xhtml?day=" + LocalDate.now(ZoneOffset.UTC),
-            "order.xhtml?id=" + order,
-            "outbox-event.xhtml?id="
-                + site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0),
-            "api-key.xhtml?id=" + idOf(Api.OPERATOR));
-    for (String page : Stream.of(pages(), withContent).flatMap(List::stream).toList()) {
-      browser.open(page);
-      browser.assertServesEverybody(page);
-    }
-    assertThat(browser.complaints()).isEmpty();
   }
 }

@@ -126,7 +126,28 @@ final class ConsolePages {
         .header("Content-Type", "application/x-www-form-urlencoded");
   }
 
-  private static String encode(String text) {
+  /** Opens the page and sends one of its forms by one of its buttons. */
+  Answer submit(String page, String form, String button, Map<String, String> fields) {
+    String shown = open(page).text();
+    Map<String, String> all = new LinkedHashMap<>(fields);
+    all.put(form + ":" + button, "");
+    all.put("primefaces.nonce", nonce(shown));
+    return sending(page, form, view(shown), all).send();
+  }
+
+  /** The words of a page below its menu, without markup, with single blanks. */
+  String read(String page) {
+    Answer answer = open(page);
+    if (answer.status() != 200) {
+      throw new IllegalStateException(page + ": " + answer.status() + " " + answer.text());
+    }
+    String text = answer.text();
+    return text.substring(text.indexOf("<main"), text.indexOf("</main>"))
+        .replaceAll("(?s)<script.*?</script>|<[^>]*>", " ")
+        .replaceAll("\\s+", " ");
+  }
+
+  static String encode(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 }

@@ -24,15 +24,7 @@ class ConsolePaymentsIT {
     this.operator = ConsolePages.of(site, Api.OPERATOR);
   }
 
-  private Answer send(String page, String form, String button, Map<String, String> fields) {
-    String shown = operator.open(page).text();
-    Map<String, String> all = new LinkedHashMap<>(fields);
-    all.put(form + ":" + button, "");
-    all.put("primefaces.nonce", ConsolePages.nonce(shown));
-    return operator.sending(page, form, ConsolePages.view(shown), all).send();
-  }
-
-  /** Of two pieces for 1.00 EUR each. */
+  /** Of two pieces for €1.00 each. */
   private String order(String members) {
     Answer placed =
         site.acme()
@@ -71,19 +63,19 @@ class ConsolePaymentsIT {
     fields.put("refund:refundAmount", "9,50");
     fields.put("refund:refundReason", "too small");
     fields.put("returned:" + sku, "2");
-    assertThat(send(page, "refund", "do", fields).text())
-        .contains("At most 2.00 EUR can be given back. Nothing was changed.")
+    assertThat(operator.submit(page, "refund", "do", fields).text())
+        .contains("At most €2.00 can be given back. Nothing was changed.")
         .contains("value=\"9,50\"", "value=\"too small\"")
         .containsPattern("name=\"returned:" + sku + "\"[^>]* value=\"2\"");
     fields.put("returned:" + sku, "two");
-    assertThat(send(page, "refund", "do", fields).text())
+    assertThat(operator.submit(page, "refund", "do", fields).text())
         .contains("Returned of " + sku + " must be")
         .doesNotContain("returnLines");
 
     fields.put("refund:refundAmount", "0,50");
     fields.put("returned:" + sku, "2");
-    assertThat(send(page, "refund", "do", fields).status()).isEqualTo(302);
-    assertThat(operator.open(page).text()).contains("0.50 EUR");
+    assertThat(operator.submit(page, "refund", "do", fields).status()).isEqualTo(302);
+    assertThat(operator.open(page).text()).contains("€0.50");
     String refund = site.rows().run("SELECT id FROM refund WHERE order_id = ?", order).get(0);
     assertThat(operator.open("refund.xhtml?id=" + refund).text()).contains("2 of " + sku);
   }
@@ -92,7 +84,8 @@ class ConsolePaymentsIT {
   void anAmountThatIsNoneIsRefusedWithAnExample() {
     String page = "order.xhtml?id=" + order("");
     assertThat(
-            send(
+            operator
+                .submit(
                     page,
                     "payment",
                     "do",
@@ -121,34 +114,34 @@ class ConsolePaymentsIT {
     String lost = "payment.xhtml?id=" + unapplied(50, "lost-" + id);
     Map<String, String> fields =
         Map.of("resolution:order", "  " + order + " ", "resolution:reason", " found ");
-    assertThat(send(lost, "resolution", "apply", fields).status()).isEqualTo(302);
+    assertThat(operator.submit(lost, "resolution", "apply", fields).status()).isEqualTo(302);
     assertThat(operator.open(lost).text()).contains("Reason: found");
     assertThat(operator.open("order.xhtml?id=" + order).text())
-        .contains("<dt>Paid</dt><dd>0.50 EUR</dd>", "<dt>Due</dt><dd>1.50 EUR</dd>");
+        .contains("<dt>Paid</dt><dd>€0.50</dd>", "<dt>Due</dt><dd>€1.50</dd>");
   }
 
   @Test
-  void thePaymentOfAnOrderThatExistsHasItsIdInTheForm() {
+  void thePaymentOfAnOrderThatExistsIsProposedForItWithTheDifference() {
     String order = order("");
     assertThat(operator.open("payment.xhtml?id=" + unapplied(1, order)).text())
-        .containsPattern("name=\"resolution:order\"[^>]* value=\"" + order + "\"")
-        .contains("The order {resolution:order} gets this payment of 0.01 EUR");
+        .contains("name=\"candidate0\" value=\"" + order + "\"")
+        .contains("The order counts as paid with €1.99 less than is due.");
   }
 
   @Test
   void moneyIsFoundByItsReferenceWhateverHasBecomeOfIt() {
     String order = paidOrder();
     String payment = unapplied(7, "nobody");
-    assertThat(operator.open("payments.xhtml?status=UNAPPLIED&providerRef=" + id).text())
-        .contains(order, "2.00 EUR", "Applied");
+    assertThat(operator.open("payments.xhtml?providerRef=" + id).text())
+        .contains(order, "€2.00", "Applied");
     assertThat(operator.open("payments.xhtml?providerRef=lost-" + id).text())
-        .contains(payment, "0.07 EUR", "lost-" + id);
+        .contains(payment, "€0.07", "lost-" + id);
     assertThat(operator.open("orders.xhtml?providerRef=lost-" + id).text())
-        .contains("No orders found", payment);
+        .contains("No orders found", "payments.xhtml?providerRef=lost-" + id);
     assertThat(operator.open("orders.xhtml?id=%20" + order + "%20").text())
-        .contains("2.00 EUR", "order.xhtml?id=" + order);
+        .contains("€2.00", "order.xhtml?id=" + order);
     assertThat(operator.open("index.xhtml").text())
-        .containsPattern("[0-9]+ unapplied payments?: [^<]*[0-9]+\\.[0-9]{2} EUR")
+        .containsPattern("[0-9]+ unapplied payments?: [^<]*€[0-9,]+\\.[0-9]{2}")
         .contains("payments.xhtml?status=UNAPPLIED");
   }
 
@@ -168,9 +161,9 @@ class ConsolePaymentsIT {
             .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
     assertThat(site.webhooks().deliver("back-" + id, refunded).send().status()).isEqualTo(200);
     assertThat(operator.open("order.xhtml?id=" + order).text())
-        .contains("shop-" + id, "Postage", "4.90 EUR")
-        .contains("<dt>Paid</dt><dd>6.90 EUR</dd>", "<dt>Refunded</dt><dd>0.90 EUR</dd>")
-        .contains("No refunds were asked for here. 0.90 EUR were refunded elsewhere.")
+        .contains("shop-" + id, "Postage", "€4.90")
+        .contains("<dt>Paid</dt><dd>€6.90</dd>", "<dt>Refunded</dt><dd>€0.90</dd>")
+        .contains("No refunds were asked for here. €0.90 were refunded elsewhere.")
         .doesNotContain("minor units");
   }
 }

@@ -29,12 +29,10 @@ class ConsoleProductsIT {
   }
 
   private Answer send(String page, String form, Map<String, String> fields) {
-    String shown = operator.open(page).text();
+
     Map<String, String> all = new LinkedHashMap<>();
     fields.forEach((name, value) -> all.put(form + ":" + name, value));
-    all.put(form + ":do", "");
-    all.put("primefaces.nonce", ConsolePages.nonce(shown));
-    return operator.sending(page, form, ConsolePages.view(shown), all).send();
+    return operator.submit(page, form, "do", all);
   }
 
   private Answer make() {
@@ -56,7 +54,7 @@ class ConsoleProductsIT {
     assertThat(move("-2", "broken").status()).isEqualTo(302);
     assertThat(move("50", "delivery-1").status()).isEqualTo(302);
     assertThat(operator.open(address).text())
-        .contains("<dt>Price</dt><dd>4.90 EUR</dd>", "value=\"4.90\"")
+        .contains("<dt>Price</dt><dd>€4.90</dd>", "value=\"4.90\"")
         .contains("<dt>Available</dt><dd>48</dd>")
         .contains("delivery-1");
     assertThat(site.acme().order(sku, 1).send().status()).isEqualTo(201);

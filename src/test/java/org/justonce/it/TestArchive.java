@@ -118,6 +118,7 @@ public final class TestArchive {
         .as(WebArchive.class)
         .addPackages(false, packages)
         .addClass(PausedRedrive.class)
+        .addAsWebResource("console/parts.xhtml", "admin/parts.xhtml")
         .addAsLibrary(
             ShrinkWrap.create(JavaArchive.class, "late-end.jar")
                 .addAsManifestResource(new StringAsset(FACES), "faces-config.xml"))

@@ -1,0 +1,211 @@
+package org.justonce.console;
+
+import jakarta.ejb.EJB;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.justonce.admin.DeadLetterFigures;
+import org.justonce.admin.OpenMoney;
+import org.justonce.idempotency.FailFastCause;
+import org.justonce.idempotency.FailFastSetting;
+import org.justonce.idempotency.FailFastSwitch;
+import org.justonce.idempotency.IdempotencyRecords;
+import org.justonce.idempotency.RunningKey;
+import org.justonce.inquiry.Backlog;
+import org.justonce.inquiry.Backlogs;
+import org.justonce.messaging.OutboxRelay;
+import org.justonce.platform.Database;
+import org.justonce.platform.Figures;
+import org.justonce.platform.StoreFailure;
+import org.justonce.platform.StoredInstant;
+
+/** Finds what needs an operator, the most urgent first. */
+@ApplicationScoped
+class Concerns {
+
+  /** Events that wait for longer are held up. */
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
+  @EJB private OutboxRelay relay;
+  @EJB private DeadLetterFigures deadLetters;
+  @Inject private FailFastSwitch failFast;
+  @Inject private IdempotencyRecords records;
+  @Inject private Figures figures;
+  @Inject private OpenMoney money;
+  @Inject private Backlogs backlogs;
+  @Inject private Database database;
+
+  /**
+   * As it is now; what the broker has, as of some seconds ago. A database that fails is one more.
+   */
+  List<Concern> find() {
+    List<Concern> found = new ArrayList<>();
+    stop().ifPresent(found::add);
+    heldUpEvents().ifPresent(found::add);
+    deadLetters.queues().stream().map(Concerns::dead).forEach(found::add);
+    slowRequests().ifPresent(found::add);
+    try {
+      Stream.concat(ofMoney(), ofTheRest())
+          .filter(concern -> concern.count() > 0)
+          .forEach(found::add);
+    } catch (RuntimeException e) {
+      if (database.classify(e) == StoreFailure.OTHER) {
+        throw e;
+      }
+      found.add(
+          0,
+          new Concern(
+              "The database does not answer",
+              0,
+              null,
+              "This list is not complete. Check the database and its disk.",
+              "node.xhtml",
+              true));
+    }
+    return found.stream().sorted(Comparator.comparing(concern -> !concern.isUrgent())).toList();
+  }
+
+  private Optional<Concern> stop() {
+    if (failFast.causes().isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isManual = failFast.causes().contains(FailFastCause.MANUAL);
+    return Optional.of(
+        new Concern(
+            "Orders and payments are refused",
+            0,
+            isManual ? failFast.setting().flatMap(FailFastSetting::changedAt).orElse(null) : null,
+            isManual
+                ? "An operator has stopped them. Resume when the reason is over."
+                : "The database fails. Check it and its disk; this node then resumes by itself.",
+            "fail-fast.xhtml",
+            true));
+  }
+
+  private Optional<Concern> heldUpEvents() {
+    long waiting = (long) figures.now("justonce_outbox_waiting");
+    Duration oldest =
+        Duration.ofSeconds((long) figures.now("justonce_outbox_oldest_waiting_seconds"));
+    boolean isAway = !relay.reachesBroker().orElse(true);
+    if (!isAway && oldest.compareTo(LONGEST_WAIT) < 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Concern(
+            (isAway ? "The broker is away: " : "Held up: ") + Concern.some(waiting, "unsent event"),
+            waiting,
+            waiting == 0 ? null : StoredInstant.now().minus(oldest),
+            "Check the broker and its disk. Events and payment results wait, and go on by themselves.",
+            "outbox.xhtml?state=WAITING&sort=OLDEST",
+            true));
+  }
+
+  private static Concern dead(DeadLetterFigures.Dead dead) {
+    return new Concern(
+        "%s%s of %s"
+            .formatted(
+                dead.count() < DeadLetterFigures.MOST ? "" : "At least ",
+                Concern.some(dead.count(), "dead letter"),
+                dead.queue().consumer()),
+        dead.count(),
+        dead.since(),
+        "Read why they failed. Send them again when that is mended, or discard them.",
+        Address.of("dead-letters", "queue", dead.queue().queue()),
+        true);
+  }
+
+  /** Those in a transaction have no record that anybody sees. */
+  private Optional<Concern> slowRequests() {
+    List<RunningKey> slow =
+        records.running().stream()
+            .filter(key -> !key.leased() && key.elapsed().compareTo(Backlogs.LONGEST_HOLD) > 0)
+            .toList();
+    return slow.stream()
+        .findFirst()
+        .map(
+            longest ->
+                new Concern(
+                    Concern.some(slow.size(), "stuck request") + " on this node",
+                    slow.size(),
+                    StoredInstant.now().minus(longest.elapsed()),
+                    "Look for locks in the database. Their retries get 409 until they end.",
+                    "node.xhtml",
+                    true));
+  }
+
+  private Stream<Concern> ofMoney() {
+    Backlog unapplied = backlogs.unappliedPayments();
+    List<Instant> refunds = money.refunds();
+    return Stream.of(
+        new Concern(
+            Concern.some(unapplied.count(), "unapplied payment") + ": " + sums(money.unapplied()),
+            unapplied.count(),
+            unapplied.since(),
+            "Money arrived that no order took. Apply it to its order, or send it back.",
+            "payments.xhtml?status=UNAPPLIED",
+            true),
+        new Concern(
+            Concern.some(refunds.size(), "refund") + " that no provider ends",
+            refunds.size(),
+            refunds.isEmpty() ? null : refunds.get(0),
+            "Look at the provider's pages, then say how it ended.",
+            "refunds.xhtml?status=PENDING",
+            true));
+  }
+
+  private static String sums(List<OpenMoney.Unapplied> unapplied) {
+    return unapplied.stream()
+        .map(
+            one ->
+                one.currency() == null
+                    ? one.payments() + " with an unreadable amount"
+                    : Amounts.written(one.sumMinor(), one.currency()))
+        .collect(Collectors.joining(", "));
+  }
+
+  private Stream<Concern> ofTheRest() {
+    return Stream.of(
+        note(
+            backlogs.stuckKeys(),
+            "stuck key",
+            "Their retries get 409. Release a key whose request hangs.",
+            "records.xhtml?state=RUNNING"),
+        note(
+            backlogs.failedMessages(),
+            "failed message",
+            "Read why. They are retried or dead; acknowledge those that need nothing more.",
+            "message-failures.xhtml"),
+        note(
+            backlogs.troubledEndpoints(),
+            "failing webhook endpoint",
+            "Show the tenant the last answer. Enable an endpoint that works again.",
+            "endpoints.xhtml?troubled=true"),
+        note(
+            backlogs.parkedEvents(),
+            "parked event",
+            "Later events of their orders wait. Retry them when subscribers are ready.",
+            "outbox.xhtml?state=PARKED"),
+        note(
+            backlogs.providerEvents(StoredInstant.now().minus(Duration.ofDays(1))),
+            "unusable provider event",
+            "They came in the last 24 hours and took no effect. Each says what to do.",
+            "provider-events.xhtml"));
+  }
+
+  private static Concern note(Backlog backlog, String noun, String advice, String address) {
+    return new Concern(
+        Concern.some(backlog.count(), noun),
+        backlog.count(),
+        backlog.since(),
+        advice,
+        address,
+        false);
+  }
+}

@@ -1,0 +1,76 @@
+package org.justonce.console;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.LocalDate;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.justonce.inquiry.HourlyFigure;
+import org.justonce.inquiry.HourlyFigures;
+
+/** The figures of a day by hour in the console, beside the day before and the week before. */
+@Named("hours")
+@RequestScoped
+public class HoursPage {
+
+  private static final int WEEK = 7;
+
+  @Inject private HourlyFigures figures;
+
+  private final Map<HourlyFigure, Chart> charts = new EnumMap<>(HourlyFigure.class);
+  private LocalDate day = Times.today();
+
+  /** Reads the day that the address names. */
+  public void load() {
+    day = ConsolePage.orTell(HoursPage::asked, day);
+  }
+
+  private static LocalDate asked() {
+    LocalDate today = Times.today();
+    LocalDate first = today.minusDays(HourlyFigures.KEPT.toDays() - WEEK - 1);
+    LocalDate day = Objects.requireNonNullElse(Asked.day("day"), today);
+    if (day.isAfter(today) || day.isBefore(first)) {
+      throw Asked.invalid("'day' must be between %s and today.".formatted(first));
+    }
+    return day;
+  }
+
+  public LocalDate getDay() {
+    return day;
+  }
+
+  /** One for each figure. */
+  public List<Chart> getCharts() {
+    return Stream.of(HourlyFigure.values()).map(this::chart).toList();
+  }
+
+  /** Those of orders and payments. */
+  public List<Chart> getMainCharts() {
+    return List.of(chart(HourlyFigure.ORDERS_PLACED), chart(HourlyFigure.PAYMENTS_RECEIVED));
+  }
+
+  private Chart chart(HourlyFigure figure) {
+    return charts.computeIfAbsent(figure, this::read);
+  }
+
+  private Chart read(HourlyFigure figure) {
+    boolean isToday = day.equals(Times.today());
+    return Chart.ofDays(
+        new Labels().of(figure),
+        List.of(
+            course(isToday ? "Today" : "This day", figure, 0),
+            course(isToday ? "Yesterday" : "The day before", figure, 1),
+            course("A week before", figure, WEEK)),
+        isToday);
+  }
+
+  private Chart.Course course(String name, HourlyFigure figure, int daysBack) {
+    return new Chart.Course(
+        name,
+        figures.ofDay(figure, day.minusDays(daysBack)).stream().map(Long::doubleValue).toList());
+  }
+}

@@ -1,0 +1,74 @@
+package org.justonce.console;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The pages of the console, in groups. */
+@Named("menu")
+@ApplicationScoped
+public class Menu {
+
+  private static final List<Group> GROUPS =
+      List.of(
+          new Group(
+              "Today", List.of(entry("Overview", "index"), entry("Figures by hour", "hours"))),
+          new Group(
+              "Business",
+              List.of(
+                  entry("Orders", "orders", "order"),
+                  entry("Payments", "payments", "payment"),
+                  entry("Refunds", "refunds", "refund"),
+                  entry("Money by day", "money", "money-day"),
+                  entry("Products", "products", "product", "product-import"))),
+          new Group(
+              "Coming in",
+              List.of(
+                  entry("Idempotency keys", "records", "record"),
+                  entry("Messages", "inbox"),
+                  entry("Failed messages", "message-failures", "closed-message"),
+                  entry("Dead letters", "dead-letters", "dead-letter"),
+                  entry("Provider events", "provider-events", "provider-event"))),
+          new Group(
+              "Going out",
+              List.of(
+                  entry("Events", "outbox", "outbox-event", "resends"),
+                  entry("Webhook endpoints", "endpoints", "endpoint", "delivery"))),
+          new Group(
+              "System",
+              List.of(
+                  entry("This node", "node"),
+                  entry("Stop orders", "fail-fast"),
+                  entry("API keys", "api-keys", "api-key"),
+                  entry("Audit log", "audit"))));
+
+  /** Entries under one heading. */
+  public record Group(String title, List<Entry> entries) {}
+
+  /**
+   * A link.
+   *
+   * @param pages its own, then those below it
+   */
+  public record Entry(String label, List<String> pages) {
+
+    /** To which it leads. */
+    public String page() {
+      return pages.get(0);
+    }
+
+    /** Its {@code aria-current} while this page is shown. */
+    public String current(String shown) {
+      return page().equals(shown) ? "page" : String.valueOf(pages.contains(shown));
+    }
+  }
+
+  private static Entry entry(String label, String... pages) {
+    return new Entry(label, Stream.of(pages).map(page -> page + ".xhtml").toList());
+  }
+
+  public List<Group> getGroups() {
+    return GROUPS;
+  }
+}

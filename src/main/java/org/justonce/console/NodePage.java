@@ -1,0 +1,45 @@
+package org.justonce.console;
+
+import jakarta.ejb.EJB;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.justonce.application.NodeName;
+import org.justonce.idempotency.IdempotencyRecords;
+import org.justonce.idempotency.RunningKey;
+import org.justonce.platform.Outcomes;
+
+/** How the node does that answers. It asks no database. */
+@Named("node")
+@RequestScoped
+public class NodePage {
+
+  @EJB private RecentFigures recent;
+  @Inject private Outcomes outcomes;
+  @Inject private IdempotencyRecords records;
+  @Inject private NodeName node;
+
+  private List<Chart> charts;
+
+  /** What has come about at least once. */
+  public List<Outcomes.Count> getOutcomes() {
+    return outcomes.counts().stream().filter(outcome -> outcome.count() > 0).toList();
+  }
+
+  public List<RunningKey> getRunning() {
+    return records.running();
+  }
+
+  /** Of the last ten minutes. */
+  public List<Chart> getCharts() {
+    if (charts == null) {
+      charts = recent.charts();
+    }
+    return charts;
+  }
+
+  public String getName() {
+    return node.text();
+  }
+}

@@ -1,0 +1,46 @@
+package org.justonce.inquiry;
+
+import java.util.Optional;
+import org.justonce.platform.Outcomes;
+
+/** What is counted by hour: rows of a table that keeps them all, or outcomes on the nodes. */
+public enum HourlyFigure {
+  ORDERS_PLACED("customer_order WHERE created_at >= ? AND created_at < ?"),
+  PAYMENTS_RECEIVED("payment WHERE recorded_at >= ? AND recorded_at < ?"),
+  PAYMENTS_NOT_APPLIED(null),
+  DUPLICATES_CAUGHT(null),
+  KEYS_REUSED(null),
+  REQUESTS_FAILED(null),
+  DELIVERIES_FAILED(null);
+
+  private final String rows;
+
+  HourlyFigure(String rows) {
+    this.rows = rows;
+  }
+
+  /** SQL for its rows from one instant until before another; empty for a figure of outcomes. */
+  Optional<String> rows() {
+    return Optional.ofNullable(rows);
+  }
+
+  /** In which an outcome counts; empty for none. */
+  static Optional<HourlyFigure> of(Outcomes.Count outcome) {
+    if (outcome.repeat()) {
+      return Optional.of(DUPLICATES_CAUGHT);
+    }
+    return Optional.ofNullable(
+        switch (outcome.layer() + " " + outcome.name()) {
+          case "domain unapplied" -> PAYMENTS_NOT_APPLIED;
+          case "api reused" -> KEYS_REUSED;
+          case "api not_stored",
+              "api unavailable",
+              "api outcome_unknown",
+              "api busy",
+              "api overloaded" ->
+              REQUESTS_FAILED;
+          case "message failed" -> DELIVERIES_FAILED;
+          default -> null;
+        });
+  }
+}

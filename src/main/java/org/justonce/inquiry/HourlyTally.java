@@ -1,0 +1,74 @@
+package org.justonce.inquiry;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.EJB;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.justonce.platform.Outcomes;
+import org.justonce.platform.PeriodicWork;
+import org.justonce.platform.Purge;
+import org.justonce.platform.PurgeRule;
+
+/**
+ * Adds the outcomes of this node to the figures by hour, and deletes old figures. What the database
+ * does not take counts in the hour in which it takes it; a node that ends loses its last seconds.
+ */
+@Singleton
+@Startup
+@DependsOn("PeriodicWork")
+@TransactionManagement(TransactionManagementType.BEAN)
+public class HourlyTally {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final int BATCH = 1000;
+
+  @EJB private PeriodicWork work;
+  @Inject private Outcomes outcomes;
+  @Inject private HourlyFigures figures;
+  @Inject private Purge purge;
+
+  private Map<HourlyFigure, Long> added = Map.of();
+
+  @PostConstruct
+  void begin() {
+    PurgeRule old =
+        new PurgeRule(
+            "hourly_figure",
+            List.of("begins_at", "figure"),
+            "begins_at",
+            HourlyFigures.KEPT,
+            "1 = 1");
+    work.every(INTERVAL, "Update of the figures by hour", this::add);
+    work.every(
+        Duration.ofHours(1),
+        "Purge of old figures by hour",
+        () -> purge.run(old, BATCH, Duration.ZERO));
+  }
+
+  private void add() {
+    Map<HourlyFigure, Long> all = new EnumMap<>(HourlyFigure.class);
+    outcomes
+        .counts()
+        .forEach(
+            outcome ->
+                HourlyFigure.of(outcome)
+                    .ifPresent(figure -> all.merge(figure, outcome.count(), Long::sum)));
+    SortedMap<HourlyFigure, Long> more = new TreeMap<>(all);
+    more.replaceAll((figure, count) -> count - added.getOrDefault(figure, 0L));
+    more.values().removeIf(count -> count == 0);
+    if (!more.isEmpty()) {
+      figures.add(more);
+      added = all;
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package org.justonce.inquiry;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.justonce.order.OrderStatus;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ProblemException;
+
+/** The orders of all tenants as rows of a list. */
+@ApplicationScoped
+@Transactional
+public class OrderList {
+
+  private static final String SELECT =
+      """
+      SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
+        refunded_minor, partial_payments FROM customer_order""";
+
+  @Inject private Database database;
+
+  /**
+   * An order.
+   *
+   * @param reference the shop's number; null for none
+   * @param amountMinor its total
+   */
+  public record Row(
+      String id,
+      Instant at,
+      String tenant,
+      String reference,
+      OrderStatus status,
+      String currency,
+      Long amountMinor,
+      long paidMinor,
+      long refundedMinor,
+      boolean takesParts)
+      implements Sort.Row {}
+
+  /**
+   * Which orders are wanted: those that meet all that is not null.
+   *
+   * @param providerRef of a payment that has paid the order, or names it
+   * @param total as people write it
+   */
+  public record Filter(
+      String tenant,
+      OrderStatus status,
+      String reference,
+      String providerRef,
+      BigDecimal total,
+      Span span) {}
+
+  /**
+   * A page of them. Transaction: required.
+   *
+   * @throws ProblemException 400 {@code invalid-parameter} for a cursor that is none
+   */
+  public List<Row> page(Filter filter, Paging page) {
+    return all()
+        .and("tenant = ?", filter.tenant())
+        .and("status = ?", filter.status())
+        .andText(
+            "id IN (SELECT r.order_id FROM order_reference r WHERE r.reference IN (%s))",
+            filter.reference())
+        .andText(
+            "id IN (SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment p WHERE p.provider_ref IN (%s))",
+            filter.providerRef())
+        .andAmount(filter.total())
+        .within(filter.span())
+        .read(database, page, OrderList::row);
+  }
+
+  /**
+   * The newest orders that wait for exactly this amount. Transaction: required.
+   *
+   * @param limit at least 1
+   */
+  public List<Row> waitingFor(long amountMinor, String currency, int limit) {
+    return all()
+        .and("status = ?", OrderStatus.INVENTORY_RESERVED)
+        .and("currency = ?", currency)
+        .and("total_minor - COALESCE(paid_minor, 0) = ?", amountMinor)
+        .read(database, new Paging(Sort.NEWEST, null, limit), OrderList::row);
+  }
+
+  /** The orders with this id, or else with this number of a shop. Transaction: required. */
+  public List<Row> named(String text, int limit) {
+    Paging page = new Paging(Sort.NEWEST, null, limit);
+    List<Row> byId =
+        all().and("id = ?", Identifiers.inSmallLetters(text)).read(database, page, OrderList::row);
+    return byId.isEmpty()
+        ? page(new Filter(null, null, text, null, null, Span.ALWAYS), page)
+        : byId;
+  }
+
+  private static Selection all() {
+    return new Selection(SELECT, "created_at", "total_minor");
+  }
+
+  private static Row row(ResultSet row) throws SQLException {
+    OrderStatus status = OrderStatus.valueOf(row.getString("status"));
+    long total = row.getLong("total_minor");
+    return new Row(
+        row.getString("id"),
+        row.getTimestamp("created_at").toInstant(),
+        row.getString("tenant"),
+        row.getString("reference"),
+        status,
+        row.getString("currency"),
+        total,
+        Objects.requireNonNullElse(
+            row.getObject("paid_minor", Long.class), status == OrderStatus.PAID ? total : 0),
+        row.getLong("refunded_minor"),
+        row.getInt("partial_payments") == 1);
+  }
+}

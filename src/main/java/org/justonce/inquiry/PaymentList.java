@@ -1,0 +1,115 @@
+package org.justonce.inquiry;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import org.justonce.application.ComposedText;
+import org.justonce.order.Payment;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ProblemException;
+
+/** The payments of all providers as rows of a list. */
+@ApplicationScoped
+@Transactional
+public class PaymentList {
+
+  private static final String SELECT =
+      """
+      SELECT id, recorded_at, provider, provider_ref, COALESCE(order_id, claimed_order_id),
+        amount_minor, currency, status, reason FROM payment""";
+
+  @Inject private Database database;
+
+  /**
+   * A payment. What could not be read of it is null.
+   *
+   * @param order the one that it has paid, else what it names as its order
+   * @param reason why it was not applied when it came; null if it was
+   */
+  public record Row(
+      String id,
+      Instant at,
+      String provider,
+      String providerRef,
+      String order,
+      Long amountMinor,
+      String currency,
+      Payment.Status status,
+      String reason)
+      implements Sort.Row {}
+
+  /**
+   * Which payments are wanted: those that meet all that is not null.
+   *
+   * @param order the id or the shop's number of an order that they have paid or name
+   * @param amount as people write it
+   */
+  public record Filter(
+      Payment.Status status,
+      String provider,
+      String providerRef,
+      String order,
+      BigDecimal amount,
+      Span span) {}
+
+  /**
+   * A page of them. Transaction: required.
+   *
+   * @throws ProblemException 400 {@code invalid-parameter} for a cursor that is none
+   */
+  public List<Row> page(Filter filter, Paging page) {
+    return all()
+        .and("status = ?", filter.status())
+        .and("provider = ?", filter.provider())
+        .andText("provider_ref IN (%s)", filter.providerRef())
+        .and(
+            """
+            id IN (SELECT p.id FROM payment p WHERE p.order_id = ?
+              UNION SELECT p.id FROM payment p WHERE p.claimed_order_id = ?
+              UNION SELECT p.id FROM order_reference r, payment p
+                WHERE r.reference = ? AND p.order_id = r.order_id
+              UNION SELECT p.id FROM order_reference r, payment p
+                WHERE r.reference = ? AND p.claimed_order_id = r.order_id)""",
+            Identifiers.inSmallLetters(ComposedText.of(filter.order())))
+        .andAmount(filter.amount())
+        .within(filter.span())
+        .read(database, page, PaymentList::row);
+  }
+
+  /**
+   * The newest unapplied payments of exactly this amount. Transaction: required.
+   *
+   * @param limit at least 1
+   */
+  public List<Row> unapplied(long amountMinor, String currency, Span span, int limit) {
+    return all()
+        .and("status = ?", Payment.Status.UNAPPLIED)
+        .and("currency = ?", currency)
+        .and("amount_minor = ?", amountMinor)
+        .within(span)
+        .read(database, new Paging(Sort.NEWEST, null, limit), PaymentList::row);
+  }
+
+  private static Selection all() {
+    return new Selection(SELECT, "recorded_at", "COALESCE(amount_minor, -1)");
+  }
+
+  private static Row row(ResultSet row) throws SQLException {
+    return new Row(
+        row.getString(1),
+        row.getTimestamp(2).toInstant(),
+        row.getString(3),
+        row.getString(4),
+        row.getString(5),
+        row.getObject(6, Long.class),
+        row.getString(7),
+        Payment.Status.valueOf(row.getString(8)),
+        row.getString(9));
+  }
+}

@@ -1,0 +1,156 @@
+package org.justonce.inquiry;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.justonce.application.ComposedText;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Finds whatever has an id, by what somebody has pasted. It asks the cheapest first, and stops at
+ * the first step that finds something: the whole text, the beginning of an id of this application,
+ * a part of any id in any case of its letters.
+ */
+@ApplicationScoped
+public class Search {
+
+  /** A shorter text is no part of an id. */
+  public static final int SHORTEST_PART = 4;
+
+  /** Of each kind; no index finds a part, so these rows are read. */
+  public static final int NEWEST_ROWS = 100_000;
+
+  /** Of each kind. */
+  public static final int MOST_HITS = 10;
+
+  private static final int LONGEST = 255;
+  private static final int SHORTEST_BEGINNING = 8;
+  private static final String LOWEST_ID = "00000000-0000-0000-0000-000000000000";
+  private static final String HIGHEST_ID = "ffffffff-ffff-ffff-ffff-ffffffffffff";
+
+  /** What tickets and mails put around an id. */
+  private static final Pattern AROUND =
+      Pattern.compile("^[\\s\\p{Z}\\p{Cf}\"'`“„‘<(\\[#….]+|[\\s\\p{Z}\\p{Cf}\"'`”“’>)\\],;:….]+$");
+
+  @Inject private Database database;
+
+  /**
+   * What a search has found.
+   *
+   * @param isWhole whether the text is a whole id of the hits, and not a part
+   */
+  public record Result(List<Hit> hits, boolean isWhole) {}
+
+  /**
+   * What there is with this id. Waits for no lock. Transaction: required.
+   *
+   * @param pasted without control characters; more than 255 characters find nothing
+   */
+  @Transactional
+  public Result find(String pasted) {
+    if (pasted.length() > LONGEST) {
+      return new Result(List.of(), false);
+    }
+    String bare = AROUND.matcher(pasted).replaceAll("");
+    String small = ComposedText.of(bare).toLowerCase(Locale.ROOT);
+    List<Hit> hits = inAll(table -> whole(table, pasted));
+    if (hits.isEmpty() && !bare.equals(pasted)) {
+      hits = inAll(table -> whole(table, bare));
+    }
+    boolean isWhole = !hits.isEmpty();
+    if (hits.isEmpty() && isBeginningOfAnId(small)) {
+      hits = withoutEventsOfOthers(inAll(table -> beginning(table, small)));
+    }
+    if (hits.isEmpty() && small.length() >= SHORTEST_PART) {
+      hits = inAll(table -> part(table, small));
+    }
+    return new Result(hits, isWhole);
+  }
+
+  /** An event is made in the same millisecond as what it tells of, so their ids begin alike. */
+  private static List<Hit> withoutEventsOfOthers(List<Hit> hits) {
+    List<Hit> others = hits.stream().filter(hit -> hit.kind() != Hit.Kind.EVENT).toList();
+    return others.isEmpty() ? hits : others;
+  }
+
+  private static List<Hit> inAll(Function<Searched, Stream<Hit>> look) {
+    Map<List<Object>, Hit> hits = new LinkedHashMap<>();
+    Searched.ALL.stream()
+        .flatMap(table -> look.apply(table).limit(MOST_HITS))
+        .filter(hit -> hit.id() != null)
+        .forEach(hit -> hits.putIfAbsent(hit.identity(), hit));
+    return List.copyOf(hits.values());
+  }
+
+  private Stream<Hit> whole(Searched table, String text) {
+    Set<String> forms = new LinkedHashSet<>(ComposedText.stored(text));
+    forms.add(Identifiers.inSmallLetters(text));
+    return table.whole().stream()
+        .flatMap(
+            condition ->
+                forms.stream()
+                    .flatMap(form -> read(table, table.table() + " WHERE " + condition, form)));
+  }
+
+  private static boolean isBeginningOfAnId(String text) {
+    return text.length() >= SHORTEST_BEGINNING
+        && text.length() < LOWEST_ID.length()
+        && Identifiers.isWellFormed(text + LOWEST_ID.substring(text.length()));
+  }
+
+  /** Both bounds are whole ids, since a collation may pass over hyphens. */
+  private Stream<Hit> beginning(Searched table, String text) {
+    return table.whole().contains(Searched.BY_ID)
+        ? read(
+            table,
+            table.table() + " WHERE id >= ? AND id <= ?",
+            text + LOWEST_ID.substring(text.length()),
+            text + HIGHEST_ID.substring(text.length()))
+        : Stream.empty();
+  }
+
+  private Stream<Hit> part(Searched table, String text) {
+    String pattern = "%" + text.replaceAll("[!%_]", "!$0") + "%";
+    String rows =
+        "(SELECT %s FROM %s ORDER BY %s DESC FETCH FIRST %s ROWS ONLY) newest WHERE %s"
+            .formatted(
+                table.names(),
+                table.table(),
+                table.newest(),
+                NEWEST_ROWS,
+                table.parts().stream()
+                    .map("LOWER(%s) LIKE ? ESCAPE '!'"::formatted)
+                    .collect(Collectors.joining(" OR ")));
+    return read(table, rows, Collections.nCopies(table.parts().size(), pattern).toArray());
+  }
+
+  private Stream<Hit> read(Searched table, String rows, Object... values) {
+    String sql =
+        "SELECT %s FROM %s FETCH FIRST %s ROWS ONLY%s"
+            .formatted(table.columns(), rows, MOST_HITS, database.withoutWaiting());
+    SqlQuery.RowReader<Hit> reader =
+        row ->
+            new Hit(
+                table.kind(),
+                row.getString(1),
+                row.getString(2),
+                row.getString(3),
+                row.getString(4),
+                StoredInstant.of(row.getTimestamp(5)));
+    return database.read(new SqlQuery<>(sql, reader), values).stream();
+  }
+}

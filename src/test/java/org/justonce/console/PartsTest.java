@@ -1,0 +1,44 @@
+package org.justonce.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** All pages are made of the same parts, and one page shows each of them. */
+class PartsTest {
+
+  private static final Path WEB = Path.of("src/main/webapp");
+
+  @Test
+  void thePageOfPartsShowsEachPart() throws IOException {
+    List<String> parts =
+        Pattern.compile("<tag-name>(\\w+)")
+            .matcher(Files.readString(WEB.resolve("WEB-INF/console/parts.taglib.xml")))
+            .results()
+            .map(found -> "<j:" + found.group(1))
+            .toList();
+
+    assertThat(parts).isNotEmpty();
+    assertThat(Path.of("src/test/resources/console/parts.xhtml")).content(UTF_8).contains(parts);
+  }
+
+  @Test
+  void noPageHasATableAFilterOrAStyleOfItsOwn() throws IOException {
+    try (Stream<Path> pages = Files.list(WEB.resolve("admin"))) {
+      assertThat(pages)
+          .isNotEmpty()
+          .allSatisfy(
+              page ->
+                  assertThat(page)
+                      .content(UTF_8)
+                      .doesNotContain("<p:dataTable", "<table", "<form", " style="));
+    }
+  }
+}

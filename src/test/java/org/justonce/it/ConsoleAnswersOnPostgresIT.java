@@ -1,0 +1,8 @@
+package org.justonce.it;
+
+class ConsoleAnswersOnPostgresIT extends ConsoleAnswersContract {
+
+  ConsoleAnswersOnPostgresIT(TestBed bed) {
+    super(bed.onPostgres());
+  }
+}

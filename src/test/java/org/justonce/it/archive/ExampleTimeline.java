@@ -1,0 +1,19 @@
+package org.justonce.it.archive;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Named;
+import java.util.List;
+import org.justonce.console.Timeline;
+
+/** For the page that shows the parts of the console. */
+@Named("exampleTimeline")
+@ApplicationScoped
+public class ExampleTimeline {
+
+  public List<Timeline.Entry> getEntries() {
+    return List.of(
+        new Timeline.Entry("2026-01-31T12:00:00Z", "One sentence says what has happened.", null),
+        new Timeline.Entry(
+            "2026-01-31T12:05:00Z", "An operator has done something.", "with this reason"));
+  }
+}
