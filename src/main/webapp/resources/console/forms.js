@@ -1,8 +1,22 @@
 /* Forms that change something: their confirmation, and their entries when the session has ended. */
 (() => {
-  const typed = id => document.getElementById(id)?.value.trim() || '…';
+  const ticked = () => document.querySelectorAll('.tick input:checked').length;
+  const typed = id => id === 'ticked' ? ticked() : document.getElementById(id)?.value.trim() || '…';
 
-  /* nothing is confirmed that lacks its reason; a question names what stands in the fields now: {form:field} */
+  const firstBox = document.querySelector('.tick input');
+  const checkTicks = () => firstBox?.setCustomValidity(ticked() ? '' : 'Tick at least one.');
+  document.addEventListener('click', checkTicks);
+  checkTicks();
+
+  /* Enter would press the first button, which is no choice where none is the main one */
+  document.addEventListener('keydown', key => {
+    if (key.key === 'Enter' && key.target.matches('.action input') && key.target.form.querySelector('.candidates')
+        && !key.target.form.querySelector('button.primary')) {
+      key.preventDefault();
+    }
+  });
+
+  /* nothing is confirmed that lacks its reason; a question names what stands in the fields now, {form:field}, and {ticked} */
   const ask = PrimeFaces.confirm;
   PrimeFaces.confirm = question => {
     const button = typeof question.source === 'string' ? document.getElementById(question.source) : question.source;

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.justonce.order.MoneyByDay;
 import org.justonce.order.MoneyDays;
 import org.justonce.order.MoneyFigure;
@@ -42,6 +43,29 @@ public class MoneyFiles {
           "currency",
           "amount");
 
+  /** CSV files are read by scripts too and have the names of the API; xlsx files are for people. */
+  private static final List<String> PLAIN_MOVEMENT =
+      List.of(
+          "Time (UTC)",
+          "What",
+          "State",
+          "Counts as",
+          "Provider",
+          "Payment reference",
+          "Refund or dispute",
+          "Order",
+          "Currency",
+          "Amount",
+          "Money in or out");
+
+  private static final List<String> PLAIN_DAY =
+      Stream.of(
+              Stream.of("Day (UTC)", "Provider", "Currency"),
+              Stream.of(MoneyFigure.values()).map(MoneyFiles::words),
+              Stream.of("Unreadable"))
+          .flatMap(titles -> titles)
+          .toList();
+
   @Inject private MoneyByDay money;
 
   /**
@@ -60,7 +84,7 @@ public class MoneyFiles {
             titles.add(figure.wireName());
           }
           titles.add("unreadable");
-          table.write(titles);
+          table.write(format == TableFormat.XLSX ? PLAIN_DAY : titles);
           for (MoneyOfDay one : found) {
             table.write(row(one));
           }
@@ -95,23 +119,42 @@ public class MoneyFiles {
         "Movements",
         language,
         table -> {
-          table.write(MOVEMENT);
+          table.write(format == TableFormat.XLSX ? PLAIN_MOVEMENT : MOVEMENT);
           for (LocalDate day : days.from().datesUntil(days.to().plusDays(1)).toList()) {
-            writeDay(table, day, provider, currency);
+            writeDay(table, format, day, provider, currency);
           }
         });
   }
 
-  private void writeDay(TableWriter table, LocalDate day, String provider, String currency)
+  private void writeDay(
+      TableWriter table, TableFormat format, LocalDate day, String provider, String currency)
       throws IOException {
     List<MoneyMovement> page = money.ofDay(day, provider, currency, null, PAGE);
     while (!page.isEmpty()) {
       for (MoneyMovement one : page) {
-        table.write(row(one));
+        table.write(format == TableFormat.XLSX ? withSign(one) : row(one));
       }
       MoneyMovement last = page.get(page.size() - 1);
       page = money.ofDay(day, provider, currency, last.cursor(), PAGE);
     }
+  }
+
+  private static String words(MoneyFigure figure) {
+    return figure.name().charAt(0)
+        + figure.name().substring(1).toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  /**
+   * With a cell that can be added up: what went back has a minus, and what counts nowhere is empty.
+   */
+  private static List<Object> withSign(MoneyMovement one) {
+    List<Object> cells = new ArrayList<>(row(one));
+    long sign = one.state().type().equals("payment") ? 1 : -1;
+    cells.add(
+        one.countsAs() == null
+            ? null
+            : amount(BigInteger.valueOf(sign * one.amountMinor()), one.currency()));
+    return cells;
   }
 
   private static List<Object> row(MoneyMovement one) {

@@ -91,7 +91,11 @@ final class ConsolePage {
     String detail =
         STATE
             .matcher(Amounts.inWords(refusal.detail()))
-            .replaceAll(state -> new Labels().of(state.group()).toLowerCase(Locale.ROOT));
+            .replaceAll(
+                state ->
+                    state.group().equals("PAID")
+                        ? "already paid"
+                        : new Labels().of(state.group()).toLowerCase(Locale.ROOT));
     return detail + " Nothing was changed.";
   }
 

@@ -134,7 +134,7 @@ public class MissingMoney {
                     Address.of("provider-event", "id", id)));
   }
 
-  /** Unapplied payments that name another order. */
+  /** Money for an order that there is not; what names another order is probably that one's. */
   private Stream<Clue> sameAmount() {
     long due = order.getOrder().getJsonNumber("dueMinor").longValueExact();
     return payments.unapplied(due, order.currencyOfOrder(), new Span(placed(), null), MOST).stream()
@@ -145,7 +145,7 @@ public class MissingMoney {
         .map(
             payment ->
                 check(
-                    "%s, which is what is due, arrived with the reference %s and waits. It names the order “%s”."
+                    "%s, which is what is due, arrived with the reference %s and waits. It names “%s”, which is no order."
                         .formatted(
                             Amounts.written(due, payment.currency()),
                             payment.providerRef(),

@@ -99,6 +99,16 @@ public class PaymentPage {
         && Stream.of("providerRef", "amountMinor", "currency").noneMatch(payment::isNull);
   }
 
+  /**
+   * Whether it names an order that there is and that cannot take it, as when that is paid twice.
+   */
+  public boolean isOfAnotherOrder() {
+    return isUnapplied()
+        && isReadable()
+        && !show("reason").equals("order-not-found")
+        && candidates.stream().noneMatch(Candidates.Candidate::isNamed);
+  }
+
   public List<Candidates.Candidate> getCandidates() {
     return candidates;
   }

@@ -11,7 +11,7 @@ import org.justonce.platform.SqlQuery;
 
 /** What operators have done, as rows of a list. */
 @ApplicationScoped
-@Transactional
+@Transactional(dontRollbackOn = ProblemException.class)
 public class AuditList {
 
   private static final String SELECT =

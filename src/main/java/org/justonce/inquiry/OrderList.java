@@ -16,7 +16,7 @@ import org.justonce.platform.ProblemException;
 
 /** The orders of all tenants as rows of a list. */
 @ApplicationScoped
-@Transactional
+@Transactional(dontRollbackOn = ProblemException.class)
 public class OrderList {
 
   private static final String SELECT =

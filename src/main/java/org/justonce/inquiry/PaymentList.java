@@ -16,7 +16,7 @@ import org.justonce.platform.ProblemException;
 
 /** The payments of all providers as rows of a list. */
 @ApplicationScoped
-@Transactional
+@Transactional(dontRollbackOn = ProblemException.class)
 public class PaymentList {
 
   private static final String SELECT =
@@ -83,13 +83,15 @@ public class PaymentList {
   }
 
   /**
-   * The newest unapplied payments of exactly this amount. Transaction: required.
+   * The newest unapplied payments of exactly this amount that name no order that there is.
+   * Transaction: required.
    *
    * @param limit at least 1
    */
   public List<Row> unapplied(long amountMinor, String currency, Span span, int limit) {
     return all()
         .and("status = ?", Payment.Status.UNAPPLIED)
+        .and("reason = ?", "order-not-found")
         .and("currency = ?", currency)
         .and("amount_minor = ?", amountMinor)
         .within(span)

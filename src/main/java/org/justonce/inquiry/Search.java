@@ -78,7 +78,12 @@ public class Search {
     if (hits.isEmpty() && small.length() >= SHORTEST_PART) {
       hits = inAll(table -> part(table, small));
     }
-    return new Result(hits, isWhole);
+    return new Result(
+        hits,
+        isWhole
+            || hits.stream()
+                .anyMatch(
+                    hit -> bare.equalsIgnoreCase(hit.name()) || bare.equalsIgnoreCase(hit.id())));
   }
 
   /** An event is made in the same millisecond as what it tells of, so their ids begin alike. */

@@ -112,6 +112,9 @@ abstract class ConsoleAnswersContract {
     assertThat(operator.open(page).text())
         .contains("name=\"candidate0\" value=\"" + waiting + "\"")
         .doesNotContain("candidate1", dearer, "dismissal:dismiss");
+    assertThat(operator.read(page))
+        .contains("It is the money of the customer whose order it names.");
+    assertThat(operator.read("order.xhtml?id=" + waiting)).doesNotContain("second-" + id);
     Map<String, String> shown =
         Map.of("candidate0", waiting, "accepted0", "", "candidates:reason", "because");
     assertThat(operator.submit(page, "candidates", "apply0", shown).status()).isEqualTo(302);
@@ -239,7 +242,7 @@ abstract class ConsoleAnswersContract {
     site.rows().run(row, id);
     try {
       assertThat(operator.read("index.xhtml"))
-          .containsPattern("stuck keys? \\w+: 1 Jan 2020, 00:00");
+          .containsPattern("stuck keys? (oldest: )?1 Jan 2020, 00:00");
       assertThat(operator.open("orders.xhtml").text())
           .containsPattern("Idempotency keys</a>\\s*<span class=\"count\">");
     } finally {

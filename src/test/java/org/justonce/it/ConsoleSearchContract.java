@@ -181,12 +181,22 @@ abstract class ConsoleSearchContract {
   void aFileHasDatesAndAmountsAsSuchAndFormulasAsTexts() throws IOException {
     String formula = "=1+" + id;
     shop.money(formula, id, 2580);
+    String back =
+        Settlement.of(id)
+            .withReference(formula)
+            .withAmount(80)
+            .asCallback()
+            .replace("payment.settled", "payment.refunded")
+            .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
+    site.webhooks().deliver("back-" + id, back).send();
     LocalDate today = LocalDate.now(ZoneOffset.UTC);
 
     Row payment = rowWith(formula, "payments.xhtml?format=xlsx&order=" + id);
     Row movement =
         rowWith(formula, "money.xhtml?movements=true&format=xlsx&from=" + today.minusDays(30));
 
+    assertThat(rowWith("re-" + id, "money.xhtml?movements=true&format=xlsx").getCell(10).asNumber())
+        .isEqualByComparingTo("-0.80");
     for (Row row : List.of(payment, movement)) {
       assertThat(row.getCell(0).asDate().toLocalDate())
           .isBetween(today.minusDays(1), today.plusDays(1));

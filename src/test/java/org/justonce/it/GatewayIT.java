@@ -76,6 +76,10 @@ class GatewayIT {
                 .summary())
         .isEqualTo(REUSED);
     assertThat(service.seen(id)).hasSize(1);
+    await("both refusals are counted")
+        .until(
+            () -> site.rows().run("SELECT times FROM key_refusal WHERE idempotency_key = ?", id),
+            List.of("2")::equals);
     String counted = "justonce_gateway_requests_total{outcome=%s,route=shop}";
     assertThat(Metrics.of(site).countsSince(before, "justonce_gateway_requests_total"))
         .isEqualTo(

@@ -332,6 +332,9 @@ class StandAloneBrokerIT {
     String unpaid = first.acme().newOrder();
     assertThat(first.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL"))
         .isEqualTo(2 * orders.size() + 1);
+    ConsolePages operator = ConsolePages.of(first, Api.OPERATOR);
+    assertThat(operator.read("index.xhtml")).contains("The broker is away: ");
+    assertThat(operator.read("order.xhtml?id=" + unpaid)).contains("The broker is away.");
 
     broker.restart();
     await("nothing is missing").until(this::degraded, Set.of()::equals);
