@@ -26,7 +26,7 @@ class ProtectedOperations {
   @ConfigProperty(name = "justonce.idempotency.retention", defaultValue = "PT24H")
   private Duration retention;
 
-  /** Only the tables of Justonce itself have a column for them. */
+  /** The tables of other applications may lack the column for them. */
   @Inject
   @ConfigProperty(name = "justonce.idempotency.keep-requests", defaultValue = "false")
   private boolean keepsRequests;
