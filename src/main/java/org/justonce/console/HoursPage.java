@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.inquiry.HourlyFigure;
 import org.justonce.inquiry.HourlyFigures;
+import org.justonce.platform.Database;
+import org.justonce.platform.StoreFailure;
 
 /** The figures of a day by hour in the console, beside the day before and the week before. */
 @Named("hours")
@@ -20,8 +22,10 @@ public class HoursPage {
   private static final int WEEK = 7;
 
   @Inject private HourlyFigures figures;
+  @Inject private Database database;
 
   private final Map<HourlyFigure, Chart> charts = new EnumMap<>(HourlyFigure.class);
+  private List<Chart> mainCharts;
   private LocalDate day = Times.today();
 
   /** Reads the day that the address names. */
@@ -48,9 +52,22 @@ public class HoursPage {
     return Stream.of(HourlyFigure.values()).map(this::chart).toList();
   }
 
-  /** Those of orders and payments. */
+  /**
+   * Those of orders and payments; none while the database fails, so that the overview still serves.
+   */
   public List<Chart> getMainCharts() {
-    return List.of(chart(HourlyFigure.ORDERS_PLACED), chart(HourlyFigure.PAYMENTS_RECEIVED));
+    if (mainCharts == null) {
+      try {
+        mainCharts =
+            List.of(chart(HourlyFigure.ORDERS_PLACED), chart(HourlyFigure.PAYMENTS_RECEIVED));
+      } catch (RuntimeException e) {
+        if (database.classify(e) == StoreFailure.OTHER) {
+          throw e;
+        }
+        mainCharts = List.of();
+      }
+    }
+    return mainCharts;
   }
 
   private Chart chart(HourlyFigure figure) {
