@@ -12,6 +12,7 @@ CREATE TABLE idempotency_record (
   expires_at      TIMESTAMP WITH TIME ZONE NOT NULL,
   owner           VARCHAR(36),
   lease_until     TIMESTAMP WITH TIME ZONE,
+  first_request   VARCHAR(255),
   CONSTRAINT idempotency_record_pk PRIMARY KEY (tenant, idempotency_key),
   CONSTRAINT idempotency_record_state CHECK (state IN ('PROCESSING', 'COMPLETED')),
   CONSTRAINT idempotency_record_answer CHECK (state = 'PROCESSING' OR status IS NOT NULL)

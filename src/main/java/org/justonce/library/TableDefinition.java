@@ -17,6 +17,9 @@ record TableDefinition(String name, List<String> statements) {
 
   private static final Pattern COLUMN = Pattern.compile("(?m)^ +([a-z_]+ +[A-Z].*?),?$");
 
+  /** Only with {@code justonce.idempotency.keep-requests}; tables of earlier releases lack it. */
+  private static final String OPTIONAL = "first_request";
+
   /**
    * Reads it.
    *
@@ -44,12 +47,14 @@ record TableDefinition(String name, List<String> statements) {
   /** A column; its definition begins with its name. */
   record Column(String name, String definition) {}
 
+  /** Those without which the layers cannot work. */
   List<Column> columns() {
     return COLUMN
         .matcher(statements.get(0))
         .results()
         .map(found -> found.group(1).replaceAll("\\s+", " "))
         .map(definition -> new Column(definition.substring(0, definition.indexOf(' ')), definition))
+        .filter(column -> !column.name().equals(OPTIONAL))
         .toList();
   }
 

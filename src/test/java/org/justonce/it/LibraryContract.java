@@ -43,6 +43,8 @@ abstract class LibraryContract {
     String keys = NotesArchive.ddl("keys") + NotesArchive.OWN_TABLE;
     PostgresDatabase ofNotes = database(bed, "notes_" + product, keys);
     this.notes = ofNotes.rows();
+    // as an earlier release has made it
+    notes.run("ALTER TABLE idempotency_record DROP COLUMN first_request");
     this.mail = database(bed, "mail_" + product, NotesArchive.ddl("messages") + keys).rows();
     database(bed, "empty_" + product, NotesArchive.OWN_TABLE);
     TestedApplication application =

@@ -99,6 +99,13 @@ abstract class TableCheckContract {
   }
 
   @Test
+  void aTableFromBeforeRequestsWereKeptIsComplete(DataSource database) throws SQLException {
+    mend(database, gaps(database));
+    run(database, List.of("ALTER TABLE idempotency_record DROP COLUMN first_request"));
+    assertThat(gaps(database)).isEmpty();
+  }
+
+  @Test
   void aDatabaseThatIsDownLacksNoTable() {
     RuntimeException down = new PersistenceException(new SQLException("refused", "08001"));
     String kind = kind();
