@@ -64,6 +64,43 @@ class ConsoleFormsIT {
   }
 
   @Test
+  void aTimeThatIsNoneIsRefusedInAListOfMessages() {
+    assertThat(operator.read("message-failures.xhtml?failedBefore=yesterday"))
+        .contains("must be a UTC time such as");
+  }
+
+  /** Browsers ask for it before they send the form; the server does not rely on that. */
+  @Test
+  void theServerRefusesEachActionWithoutAReason() {
+    String order = site.acme().newOrder();
+    site.acme().pay(Settlement.of(order)).send();
+    String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
+    ApiKeys.add(site.rows(), id, "acme", "orders");
+
+    assertNeedsAReason("payment.xhtml?id=" + new KeptPayments(site).lost(), "return", "refund");
+    assertNeedsAReason("api-key.xhtml?id=" + id, "revocation", "do");
+    assertNeedsAReason("outbox-event.xhtml?id=" + event, "park", "do");
+    assertNeedsAReason("dead-letters.xhtml", "all", "do");
+    assertNeedsAReason("dead-letter.xhtml", "redrive", "do");
+    assertNeedsAReason("endpoint.xhtml", "on", "do");
+    assertThat(
+            operator
+                .submit(
+                    "order.xhtml?id=" + order,
+                    "refund",
+                    "do",
+                    Map.of("refund:refundAmount", "0.30", "refund:refundReason", ""))
+                .text())
+        .contains("Give a reason");
+  }
+
+  private void assertNeedsAReason(String page, String form, String button) {
+    assertThat(operator.submit(page, form, button, Map.of(form + ":reason", "")).text())
+        .as(page)
+        .contains("Give a reason");
+  }
+
+  @Test
   void aRefusedFormKeepsItsAddressAndWhatWasTyped() {
     String order = site.globex().newOrder();
     String address = "order.xhtml?id=" + order;
