@@ -21,6 +21,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.Rectangle;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -56,6 +57,13 @@ final class Browser implements AutoCloseable {
         results => done(results.violations
           .map(rule => rule.help + ': ' + rule.nodes.map(node => node.html).join(', '))),
         error => done([String(error)]));""";
+
+  private static final String WATCH =
+      """
+      const selector = arguments[0];
+      window.wasSeen = false;
+      new MutationObserver(() => window.wasSeen ||= document.querySelector(selector) !== null)
+        .observe(document.body, {subtree: true, childList: true, attributes: true});""";
 
   private final ChromeDriver driver;
   private final URI console;
@@ -159,6 +167,26 @@ final class Browser implements AutoCloseable {
     click(find(button(button)));
   }
 
+  /** Waits for the filtered page: the one before may show all that a test looks for, too. */
+  void filter() {
+    driver.executeScript("window.isUnfiltered = true");
+    press("Filter");
+    awaitTrue("!window.isUnfiltered && document.readyState === 'complete'");
+  }
+
+  /** Waits until the action has shown something, for however short a time. */
+  void awaitGlimpse(String selector, Runnable action) {
+    driver.executeScript(WATCH, selector);
+    action.run();
+    awaitTrue("window.wasSeen");
+  }
+
+  private void awaitTrue(String expression) {
+    new WebDriverWait(driver, PATIENCE, LOOK)
+        .ignoring(WebDriverException.class)
+        .until(any -> (Boolean) driver.executeScript("return " + expression));
+  }
+
   /** Presses a button that asks, and the same one in the question. */
   void pressAndConfirm(String button) {
     press(button);
@@ -190,8 +218,8 @@ final class Browser implements AutoCloseable {
   }
 
   private void click(WebElement element) {
-    clicks++;
     element.click();
+    clicks++;
   }
 
   /** How often it was clicked since this was last asked; what is typed does not count. */
@@ -220,7 +248,11 @@ final class Browser implements AutoCloseable {
 
   /** Of the first element that the selector finds. */
   String attribute(String selector, String name) {
-    return driver.findElement(By.cssSelector(selector)).getDomAttribute(name);
+    return (String)
+        driver.executeScript(
+            "return document.querySelector(arguments[0]).getAttribute(arguments[1])",
+            selector,
+            name);
   }
 
   boolean has(String selector) {
@@ -232,12 +264,23 @@ final class Browser implements AutoCloseable {
   }
 
   void follow(String link) {
-    click(find(By.xpath("//a[normalize-space(.) = \"" + link + "\"]")));
+    follow(By.xpath("//a[normalize-space(.) = \"" + link + "\"]"));
   }
 
   /** Follows the first link with these words in its text. */
   void followPart(String words) {
-    click(find(By.xpath("//main//a[contains(., \"" + words + "\")]")));
+    follow(By.xpath("//main//a[contains(., \"" + words + "\")]"));
+  }
+
+  /** A page that refreshes itself may replace the link between the look and the click. */
+  private void follow(By link) {
+    new WebDriverWait(driver, PATIENCE, LOOK)
+        .ignoring(StaleElementReferenceException.class)
+        .until(
+            any -> {
+              click(find(link));
+              return true;
+            });
   }
 
   /**

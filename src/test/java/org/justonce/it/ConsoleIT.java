@@ -143,7 +143,7 @@ class ConsoleIT {
       logInAsOperator();
       browser.follow("Idempotency keys");
       browser.type("Key", key);
-      browser.press("Filter");
+      browser.filter();
       browser.awaitState("Running");
       browser.screenshot("idempotency-keys");
       browser.follow(key);
@@ -182,7 +182,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Dead letters");
     browser.type("Message", key);
-    browser.press("Filter");
+    browser.filter();
     browser.follow(order);
     browser.awaitText("A payment result for this order failed and is a dead letter.");
     browser.assertAccessible();
@@ -209,7 +209,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Provider events");
     browser.type("Provider", " " + Settlement.PROVIDER + " ");
-    browser.press("Filter");
+    browser.filter();
     browser.awaitText("payment.blessed");
     browser.awaitText("ask the provider to send a known type");
     browser.assertAccessible();
@@ -278,7 +278,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Events");
     browser.type("Order", stream);
-    browser.press("Filter");
+    browser.filter();
     browser.awaitState("Parked");
     browser.assertAccessible();
     browser.screenshot("outbox-found");
@@ -341,13 +341,13 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Messages");
     browser.type("Message", key);
-    browser.press("Filter");
+    browser.filter();
     browser.awaitText("webhook:" + Settlement.PROVIDER);
     browser.awaitText(key);
     browser.assertAccessible();
     browser.follow("Failed messages");
     browser.type("Message", key);
-    browser.press("Filter");
+    browser.filter();
     browser.awaitText("webhook:" + Settlement.PROVIDER);
     browser.assertServesEverybody("message-failures-found");
     browser.type("Reason", "the sender knows");
@@ -379,7 +379,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Orders");
     browser.type("Payment reference", key);
-    browser.press("Filter");
+    browser.filter();
     browser.awaitText(order);
     browser.screenshot("orders-found");
     browser.follow(order);
@@ -410,7 +410,7 @@ class ConsoleIT {
     assertLeadsToTheOrder("payment.xhtml?id=" + paymentWith(key + "-2"), order);
     browser.follow("Idempotency keys");
     browser.type("Key", key);
-    browser.press("Filter");
+    browser.filter();
     browser.follow(key);
     browser.follow(order);
     browser.awaitText("Timeline");
@@ -541,6 +541,7 @@ class ConsoleIT {
       browser.pressAndConfirm("Stop taking orders");
       browser.awaitText("All nodes refuse orders and payments");
       browser.screenshot("fail-fast-closed");
+      ClosedSwitch.awaitClosed(bed);
       browser.follow("Products");
       browser.awaitText("Make a product");
       browser.awaitText("This node refuses orders and payments: stopped by an operator.");
@@ -551,6 +552,7 @@ class ConsoleIT {
       browser.type("Reason", "moved");
       browser.press("Resume");
       browser.awaitText("All nodes accept orders and payments again");
+      ClosedSwitch.awaitOpen(bed);
     }
     assertThat(site.acme().order(TestArchive.sku(0), 1).key(key).send().status()).isEqualTo(201);
   }

@@ -170,8 +170,7 @@ class ConsoleJobsIT {
     assertThat(browser.attribute(".timeline time", "title"))
         .matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC");
     browser.tabTo("Copy " + order);
-    browser.keys(Keys.ENTER);
-    await().until(() -> browser.has("[data-says=Copied]"));
+    browser.awaitGlimpse("[data-says=Copied]", () -> browser.keys(Keys.ENTER));
     browser.type("Search for any id", Keys.chord(Keys.CONTROL, "v"));
     assertThat(browser.typed("Search for any id")).isEqualTo(order);
   }

@@ -43,6 +43,12 @@ class FailFastIT {
     await().until(() -> !isClosed(second));
   }
 
+  /** A node that has not shown it closed yet might do so when the next test has begun. */
+  private void closeOnAllNodes(String reason) {
+    set("closed", reason);
+    await().until(() -> isClosed(second));
+  }
+
   private Answer set(String mode, String reason) {
     return put(operator, "{\"mode\":\"%s\",\"reason\":\"%s\"}".formatted(mode, reason));
   }
@@ -94,7 +100,7 @@ class FailFastIT {
   void anApiKeyIsRevokedAlsoWhileTheSwitchIsClosedAndNoneIsMade() {
     ApiKeys.add(site.rows(), id, "acme", "orders");
     assertThat(site.as(id).get(Api.ORDERS).send().status()).isEqualTo(200);
-    set("closed", "maintenance " + id);
+    closeOnAllNodes("maintenance " + id);
     String keys = Api.ADMIN + "/api-keys";
     assertRefused(
         operator
@@ -129,7 +135,7 @@ class FailFastIT {
    */
   @Test
   void aRefusedOperationCostsTheDatabaseNothing() throws InterruptedException {
-    set("closed", "costs");
+    closeOnAllNodes("costs");
     assertRefused(order(site, "first").send());
     long ownBegin = System.nanoTime();
     long before = transactions();
@@ -156,7 +162,7 @@ class FailFastIT {
 
   @Test
   void whoHasSetItWhenAndWhyIsInTheAuditLogNewestFirst() {
-    set("closed", "first " + id);
+    closeOnAllNodes("first " + id);
     set("automatic", "second " + id);
     List<JsonObject> newest =
         operator
@@ -184,7 +190,7 @@ class FailFastIT {
 
   @Test
   void thePagesOfTheAuditLogLeadFromTheNewestBack() {
-    set("closed", "first " + id);
+    closeOnAllNodes("first " + id);
     set("automatic", "second " + id);
     Answer newest = operator.get(Api.ADMIN + "/audit?limit=1").send();
     String link = newest.header("Link").orElseThrow();

@@ -1,6 +1,5 @@
 package org.justonce.it;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.justonce.it.Metrics.outcome;
@@ -245,14 +244,8 @@ class MetricsIT {
   void whatDashboardAndAlertsAskForIsShown() {
     order().key(id).send();
     order().key(id).send();
-    Api operator = site.as(Api.OPERATOR);
-    setFailFast(operator, "closed");
-    try {
-      assertThat(order().key(id + "-closed").send().status()).isEqualTo(503);
-    } finally {
-      setFailFast(operator, "automatic");
-    }
-    await().until(() -> closedBy("manual") == 0);
+    ClosedSwitch.during(
+        bed, () -> assertThat(order().key(id + "-closed").send().status()).isEqualTo(503));
     Metrics shown = Metrics.of(site);
     Stream.of(Monitoring.dashboard(), Monitoring.rules())
         .flatMap(List::stream)
@@ -271,32 +264,17 @@ class MetricsIT {
 
   @Test
   void whyProtectedOperationsAreClosedIsShown() {
-    Api operator = site.as(Api.OPERATOR);
-    setFailFast(operator, "closed");
-    try {
-      await().until(() -> closedBy("manual") == 1);
-      assertThat(closedBy("store-failures")).isZero();
-      assertThat(closedBy("unreadable")).isZero();
-    } finally {
-      setFailFast(operator, "automatic");
-    }
-    await().until(() -> closedBy("manual") == 0);
-    Site otherNode = bed.onPostgres();
-    await()
-        .until(() -> Metrics.of(otherNode).value("justonce_fail_fast_closed{cause=manual}") == 0);
+    ClosedSwitch.during(
+        bed,
+        () -> {
+          assertThat(closedBy("manual")).isOne();
+          assertThat(closedBy("store-failures")).isZero();
+          assertThat(closedBy("unreadable")).isZero();
+        });
+    assertThat(closedBy("manual")).isZero();
   }
 
   private double closedBy(String cause) {
     return Metrics.of(site).value("justonce_fail_fast_closed{cause=" + cause + "}");
-  }
-
-  private static void setFailFast(Api operator, String mode) {
-    byte[] setting = "{\"mode\":\"%s\",\"reason\":\"metrics\"}".formatted(mode).getBytes(UTF_8);
-    Answer set =
-        operator
-            .call("PUT", Api.ADMIN + "/fail-fast", setting)
-            .header("Content-Type", "application/json")
-            .send();
-    assertThat(set.status()).isEqualTo(200);
   }
 }

@@ -86,7 +86,9 @@ class RequestsByMessageIT {
         String movement = "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"%s\"}";
         partner.send(MOVEMENTS, "moved-" + i + id, movement.formatted(sku, i + id));
       }
-      await("as many as one queue may").during(Duration.ofSeconds(2)).until(() -> waiting() == 5);
+      await("as many as one queue may")
+          .during(Duration.ofSeconds(2))
+          .until(() -> site.waitingForLocks() == 5);
       rival.rollback();
     }
     await("all are taken")
@@ -94,11 +96,6 @@ class RequestsByMessageIT {
             () ->
                 site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id LIKE ?", "%-_" + id)
                     == 2 * messages);
-  }
-
-  private long waiting() {
-    return site.rows()
-        .count("SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
   }
 
   /** The answer of a message is what it was, though the order could be placed now. */

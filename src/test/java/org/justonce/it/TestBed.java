@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -56,6 +58,10 @@ public final class TestBed implements AutoCloseable {
         value = CompletableFuture.supplyAsync(maker, task -> new Thread(task).start());
       }
       return value;
+    }
+
+    synchronized boolean isBegun() {
+      return value != null;
     }
 
     T get() {
@@ -123,6 +129,11 @@ public final class TestBed implements AutoCloseable {
   Site secondNode() {
     first.begin();
     return second.get();
+  }
+
+  /** Those two, as far as they have been asked for. */
+  List<Site> startedNodes() {
+    return Stream.of(first, second).filter(Lazy::isBegun).map(Lazy::get).toList();
   }
 
   /** The shared server with everything embedded. */
