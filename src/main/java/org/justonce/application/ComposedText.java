@@ -2,7 +2,6 @@ package org.justonce.application;
 
 import java.text.Normalizer;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Texts that look alike are one text, whichever program has written them: Unicode's form NFC. */
 public final class ComposedText {
@@ -19,9 +18,8 @@ public final class ComposedText {
    * they came.
    */
   public static List<String> stored(String text) {
-    return Stream.of(Normalizer.Form.NFC, Normalizer.Form.NFD)
-        .map(form -> Normalizer.normalize(text, form))
-        .distinct()
-        .toList();
+    String composed = Normalizer.normalize(text, Normalizer.Form.NFC);
+    String decomposed = Normalizer.normalize(text, Normalizer.Form.NFD);
+    return composed.equals(decomposed) ? List.of(composed) : List.of(composed, decomposed);
   }
 }

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
 import org.justonce.platform.NodeSingleton;
@@ -112,9 +111,13 @@ class JpaIdempotencyStore implements IdempotencyStore {
   }
 
   private static Object[] behindRequest(KeyClaim claim, Object... values) {
-    return claim.request() == null
-        ? values
-        : Stream.concat(Stream.of(claim.request()), Stream.of(values)).toArray();
+    if (claim.request() == null) {
+      return values;
+    }
+    Object[] all = new Object[values.length + 1];
+    all[0] = claim.request();
+    System.arraycopy(values, 0, all, 1, values.length);
+    return all;
   }
 
   private String leaseUntil(KeyClaim claim) {

@@ -24,7 +24,7 @@ class OrderSettlement {
   /** The insert of the payment decides whether the fact is new; only otherwise is it looked for. */
   PaymentResult settle(Order order, PaymentFact fact, Arrival arrival, Instant now) {
     Optional<Refusal> refusal = order.refusalToPay(fact);
-    Optional<Payment> recorded =
+    Optional<PaymentLedger.Recorded> recorded =
         refusal.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
     if (recorded.isPresent()) {
       return apply(order, fact, recorded.get(), arrival, now);
@@ -47,10 +47,13 @@ class OrderSettlement {
   }
 
   private PaymentResult apply(
-      Order order, PaymentFact fact, Payment payment, Arrival arrival, Instant now) {
-    boolean needsTheEntity =
-        arrival.door().showsOrder()
-            || !moneyBack.ofPayment(fact.provider(), fact.providerRef()).isEmpty();
+      Order order,
+      PaymentFact fact,
+      PaymentLedger.Recorded recorded,
+      Arrival arrival,
+      Instant now) {
+    Payment payment = recorded.payment();
+    boolean needsTheEntity = arrival.door().showsOrder() || recorded.hasMoneyBack();
     List<SqlChange> changes = new ArrayList<>(orders.settling(order, fact, now));
     if (needsTheEntity) {
       moneyBack.join(order, payment, now);

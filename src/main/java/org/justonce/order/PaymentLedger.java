@@ -8,6 +8,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.TypedQuery;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,9 @@ import org.justonce.application.ComposedText;
 import org.justonce.application.ListCursor;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Inserted;
 import org.justonce.platform.ProblemType;
+import org.justonce.platform.SqlChange;
 
 /** The payment rows, one for each settled fact. All methods join the caller's transaction. */
 @ApplicationScoped
@@ -33,6 +36,10 @@ class PaymentLedger {
         (id, provider, provider_ref, status, order_id, claimed_order_id, amount_minor, currency,
          reason, door, raw_event, recorded_at)
       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+
+  /** Up to the list of the reference's forms. */
+  private static final String MONEY_BACK =
+      "SELECT 1 FROM money_back WHERE provider = ? AND provider_ref IN ";
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -235,43 +242,62 @@ class PaymentLedger {
   }
 
   /**
-   * As {@link #recordApplied}; gives a copy of what it has recorded, of which JPA knows nothing.
+   * A fact that was just recorded as applied.
+   *
+   * @param payment a copy of which JPA knows nothing
+   * @param hasMoneyBack whether the provider has told of a refund or dispute of it before
    */
-  Optional<Payment> recordNew(PaymentFact fact, Door door, Instant now) {
-    return insert(fact, fact.orderId(), null, door, null, now)
-        .map(id -> new Payment(id, fact, door, now));
+  record Recorded(Payment payment, boolean hasMoneyBack) {}
+
+  /** As {@link #recordApplied}; empty when a rival has recorded it. */
+  Optional<Recorded> recordNew(PaymentFact fact, Door door, Instant now) {
+    if (isKnownInAnotherForm(fact)) {
+      return Optional.empty();
+    }
+    String id = Identifiers.next();
+    List<Object> payment = new ArrayList<>(List.of(fact.provider()));
+    payment.addAll(ComposedText.stored(fact.providerRef()));
+    Inserted row =
+        database.insertAndLook(
+            SqlChange.of(INSERT, values(id, fact, null, door, null, now)),
+            MONEY_BACK + (payment.size() == 2 ? "(?)" : "(?, ?)"),
+            payment.toArray());
+    return row.isNew()
+        ? Optional.of(new Recorded(new Payment(id, fact, door, now), row.hasFound()))
+        : Optional.empty();
   }
 
   /** Records the fact as unapplied, unless it is recorded already. */
   boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, ProblemType reason) {
-    return insert(fact, null, reason.code(), arrival.door(), arrival.rawEvent(), now).isPresent();
+    return !isKnownInAnotherForm(fact)
+        && database.insertIfAbsent(
+            INSERT,
+            values(
+                Identifiers.next(), fact, reason.code(), arrival.door(), arrival.rawEvent(), now));
   }
 
-  /** The id of the new row; empty when the fact is recorded already. */
-  private Optional<String> insert(
-      PaymentFact fact, String orderId, String reason, Door door, String rawEvent, Instant now) {
-    // the unique index takes other forms of Unicode, which earlier releases stored, for others
-    if (ComposedText.stored(fact.providerRef()).size() > 1 && find(fact).isPresent()) {
-      return Optional.empty();
-    }
-    Payment.Status status = orderId == null ? Payment.Status.UNAPPLIED : Payment.Status.APPLIED;
-    String id = Identifiers.next();
-    boolean isNew =
-        database.insertIfAbsent(
-            INSERT,
-            id,
-            fact.provider(),
-            fact.providerRef(),
-            status.name(),
-            orderId,
-            fact.orderId(),
-            fact.amountMinor(),
-            fact.currency(),
-            reason,
-            door.name(),
-            rawEvent,
-            Timestamp.from(now));
-    return isNew ? Optional.of(id) : Optional.empty();
+  /** The unique index takes other forms of Unicode, which earlier releases stored, for others. */
+  private boolean isKnownInAnotherForm(PaymentFact fact) {
+    return ComposedText.stored(fact.providerRef()).size() > 1 && find(fact).isPresent();
+  }
+
+  /** Of {@link #INSERT}; without a reason the payment is applied. */
+  private static Object[] values(
+      String id, PaymentFact fact, String reason, Door door, String rawEvent, Instant now) {
+    return new Object[] {
+      id,
+      fact.provider(),
+      fact.providerRef(),
+      (reason == null ? Payment.Status.APPLIED : Payment.Status.UNAPPLIED).name(),
+      reason == null ? fact.orderId() : null,
+      fact.orderId(),
+      fact.amountMinor(),
+      fact.currency(),
+      reason,
+      door.name(),
+      rawEvent,
+      Timestamp.from(now)
+    };
   }
 
   /**

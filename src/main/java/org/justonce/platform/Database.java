@@ -51,6 +51,16 @@ public class Database {
   }
 
   /**
+   * As {@link #insertIfAbsent}, and then asks whether a query finds a row: in one round trip where
+   * the database is remote. The query sees what a rival has committed while the insert waited.
+   *
+   * @param values of the query
+   */
+  public Inserted insertAndLook(SqlChange insert, String query, Object... values) {
+    return run(connection -> dialect(connection).insertAndLook(connection, insert, query, values));
+  }
+
+  /**
    * Inserts a row as a claim: like {@link #insertIfAbsent}, but a rival that is not done within the
    * given time is reported, not waited for.
    *

@@ -5,10 +5,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 /**
  * The SQL of PostgreSQL.
@@ -106,10 +108,28 @@ class PostgresDialect extends SqlDialect {
   /** One round trip: the driver sends the statements together. */
   @Override
   void executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
-    String all = changes.stream().map(SqlChange::sql).collect(Collectors.joining("; "));
-    Object[] values = changes.stream().flatMap(change -> change.values().stream()).toArray();
-    try (var statement = connection.prepareStatement(all)) {
-      bind(statement, values).execute();
+    StringJoiner all = new StringJoiner("; ");
+    List<Object> values = new ArrayList<>();
+    for (SqlChange change : changes) {
+      all.add(change.sql());
+      values.addAll(change.values());
+    }
+    try (var statement = connection.prepareStatement(all.toString())) {
+      bind(statement, values.toArray()).execute();
+    }
+  }
+
+  /** One round trip, too; each of the two statements has a snapshot of its own. */
+  @Override
+  Inserted insertAndLook(Connection connection, SqlChange insert, String query, Object... values)
+      throws SQLException {
+    List<Object> all = new ArrayList<>(insert.values());
+    Collections.addAll(all, values);
+    try (var statement = connection.prepareStatement(ifAbsent(insert.sql()) + "; " + query)) {
+      bind(statement, all.toArray()).execute();
+      boolean isNew = statement.getUpdateCount() == 1;
+      statement.getMoreResults();
+      return new Inserted(isNew, statement.getResultSet().next());
     }
   }
 

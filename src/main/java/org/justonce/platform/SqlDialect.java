@@ -116,6 +116,14 @@ public abstract class SqlDialect {
   abstract int insertIfAbsent(Connection connection, String insert, Object... values)
       throws SQLException;
 
+  /** As {@link Database#insertAndLook}. */
+  Inserted insertAndLook(Connection connection, SqlChange insert, String query, Object... values)
+      throws SQLException {
+    boolean isNew = insertIfAbsent(connection, insert.sql(), insert.values().toArray()) == 1;
+    return new Inserted(
+        isNew, !new SqlQuery<>(query, row -> true).on(connection, values).isEmpty());
+  }
+
   /** As {@link Database#claimByInsert}. */
   abstract Claim claimByInsert(
       Connection connection, String insert, Duration wait, Object... values) throws SQLException;

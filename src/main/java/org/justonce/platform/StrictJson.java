@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Reads JSON that comes from outside. Source: RFC 8259; beyond it, a member named twice, more than
@@ -25,6 +26,7 @@ public final class StrictJson {
 
   private static final int MAX_DEPTH = 32;
   private static final String BYTE_ORDER_MARK = "\ufeff";
+  private static final Pattern BLANKS = Pattern.compile("[ \\t\\r\\n]*");
 
   private static final JsonReaderFactory READERS =
       JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
@@ -122,7 +124,9 @@ public final class StrictJson {
         }
       } else if (c == '}' || c == ']') {
         depth--;
-        if (depth == 0 && !text.substring(i + 1).matches("[ \\t\\r\\n]*")) {
+        if (depth == 0
+            && i + 1 < text.length()
+            && !BLANKS.matcher(text.substring(i + 1)).matches()) {
           throw new Malformed("The body contains more than one JSON object.");
         }
       }

@@ -272,6 +272,21 @@ abstract class MoneyBackContract {
         .containsExactly("REFUNDED");
   }
 
+  /** Also when an earlier release has stored the refund's payment in the other form of Unicode. */
+  @ParameterizedTest
+  @CsvSource({"cafe, cafe", "caf\u00e9, caf\u00e9", "caf\u00e9, cafe\u0301"})
+  void aRefundThatComesBeforeItsPaymentCountsWhenThatPaysTheOrder(String sent, String stored) {
+    order = shop.newOrder();
+    Settlement late = payment().withReference(sent + id);
+    tell("payment.refunded", "re-1", late.withAmount(30));
+    site.rows()
+        .run(
+            "UPDATE money_back SET provider_ref = ? WHERE back_ref = ?", stored + id, "re-1-" + id);
+    assertThat(site.webhooks().deliver(id + "-late", late.asCallback()).send().text())
+        .contains("\"APPLIED\"");
+    assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
+  }
+
   /** An operator has given the money to another order than the provider names. */
   @Test
   void theOrderThatWasPaidCounts() {

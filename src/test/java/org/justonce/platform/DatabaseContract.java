@@ -48,6 +48,21 @@ abstract class DatabaseContract {
   }
 
   @Test
+  void aLookComesAfterItsInsertAndAnswersApartFromIt() {
+    String look = "SELECT 1 FROM product WHERE sku = ?";
+    SqlChange one = SqlChange.of(INSERT, sku, 1L);
+    SqlChange other = SqlChange.of(INSERT, sku + "2", 1L);
+    database.run(
+        em -> {
+          Database sql = new Database(em);
+          assertThat(sql.insertAndLook(one, look, sku + "2")).isEqualTo(new Inserted(true, false));
+          assertThat(sql.insertAndLook(one, look, sku + "2")).isEqualTo(new Inserted(false, false));
+          assertThat(sql.insertAndLook(one, look, sku)).isEqualTo(new Inserted(false, true));
+          assertThat(sql.insertAndLook(other, look, sku + "2")).isEqualTo(new Inserted(true, true));
+        });
+  }
+
+  @Test
   void aClaimIsWonOrLostByItsRowCount() {
     database.run(
         em -> {
