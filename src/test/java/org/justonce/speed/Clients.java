@@ -17,10 +17,6 @@ import org.justonce.it.AppServer;
 final class Clients {
 
   private static final Duration MORE_WARMTH = Duration.ofSeconds(5);
-  private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(6);
-
-  /** In processors. What compilers use is missing to the requests, and not to all kinds alike. */
-  private static final double QUIET_COMPILERS = 0.1;
 
   private final Shop shop;
   private final List<Client> clients;
@@ -86,18 +82,8 @@ final class Clients {
   }
 
   private int untilCompiled(AppServer server, List<Client> some, Kind... kinds) {
-    long begin = System.nanoTime();
-    int sent = 0;
-    double compiled;
-    do {
-      if (System.nanoTime() - begin > LONGEST_WARM_UP.toNanos()) {
-        throw new IllegalStateException("the server still compiles");
-      }
-      double before = ServerJvm.compiledSeconds(server);
-      sent += send(some, Slice.Limit.of(MORE_WARMTH), kinds).requests();
-      compiled = ServerJvm.compiledSeconds(server) - before;
-    } while (compiled > QUIET_COMPILERS * MORE_WARMTH.toSeconds());
-    return sent;
+    return ServerJvm.untilCompiled(
+        server, () -> send(some, Slice.Limit.of(MORE_WARMTH), kinds).requests());
   }
 
   private Callable<long[]> sending(

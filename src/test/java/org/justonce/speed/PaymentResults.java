@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,20 +50,15 @@ final class PaymentResults {
   Slice consume(String idPrefix, int count) {
     String name = "%s%s-%03d-".formatted(idPrefix, sku, ++slices);
     List<String> orders = placeOrders(count);
-    Map<String, String> messages = new TreeMap<>();
+    Map<String, String> messages = new LinkedHashMap<>();
     for (int i = 0; i < count; i++) {
       messages.put(name + i, result(orders.get(i), name + i));
     }
     long sent = nanos(Instant.now());
     sendTogether(messages);
-    await()
-        .atMost(LONGEST)
-        .pollInterval(POLL)
-        .until(
-            () ->
-                site.rows()
-                        .count("SELECT COUNT(*) FROM payment WHERE provider_ref LIKE ?", name + "%")
-                    == count);
+    // the count reads all payments, which would take much from those that are measured
+    awaitCount("order_id = ?", orders.get(count - 1), 1);
+    awaitCount("provider_ref LIKE ?", name + "%", count);
     requireOnePaymentEach(name, count);
     long[] effects =
         site
@@ -75,6 +70,16 @@ final class PaymentResults {
             .toArray();
     long[] latencies = Arrays.stream(effects).map(effect -> Math.max(effect - sent, 0)).toArray();
     return Slice.of(Duration.ofNanos(effects[count - 1] - effects[0]), List.of(latencies));
+  }
+
+  private void awaitCount(String condition, String value, int count) {
+    await()
+        .atMost(LONGEST)
+        .pollInterval(POLL)
+        .until(
+            () ->
+                site.rows().count("SELECT COUNT(*) FROM payment WHERE " + condition, value)
+                    == count);
   }
 
   private void sendTogether(Map<String, String> messages) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.it.AppServer;
@@ -13,8 +14,34 @@ import org.justonce.it.AppServer;
 final class ServerJvm {
 
   private static final Pattern USED = Pattern.compile("\\bused (\\d+)K");
+  private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(6);
+
+  /** In processors. What compilers use is missing to the requests, and not to all kinds alike. */
+  private static final double QUIET_COMPILERS = 0.1;
 
   private ServerJvm() {}
+
+  /**
+   * Repeats some seconds of load until the server has compiled what it runs.
+   *
+   * @param load says how many requests it has sent
+   * @return how many there were in all
+   * @throws IllegalStateException when it still compiles after minutes
+   */
+  static int untilCompiled(AppServer server, IntSupplier load) {
+    long end = System.nanoTime() + LONGEST_WARM_UP.toNanos();
+    int sent = 0;
+    while (System.nanoTime() - end < 0) {
+      double compiled = compiledSeconds(server);
+      long begun = System.nanoTime();
+      sent += load.getAsInt();
+      double seconds = (System.nanoTime() - begun) / 1e9;
+      if (compiledSeconds(server) - compiled <= QUIET_COMPILERS * seconds) {
+        return sent;
+      }
+    }
+    throw new IllegalStateException("the server still compiles");
+  }
 
   /** What a server needs when it has nothing to do, in MiB: the heap in use after a collection. */
   static double usedMiB(AppServer server) {

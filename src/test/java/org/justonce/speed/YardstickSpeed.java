@@ -12,11 +12,13 @@ import org.justonce.it.Site;
 
 /**
  * Prints how near the product comes to a plain application with the same statements, on the same
- * database. That sends no events; the product's work ends when the last of its events is sent.
+ * database. That sends no events; the product's work ends when the last of its events is sent. So
+ * does that of the floor, a key and an event at the least cost.
  */
 class YardstickSpeed {
 
   private static final String PLAIN_ORDER = "plain order";
+  private static final String FLOOR = "floor";
   private static final String PLAIN_READ = "plain read";
   private static final String ORDER = "order";
   private static final String KEYED_ORDER = "order with a key";
@@ -25,9 +27,6 @@ class YardstickSpeed {
 
   private static final String PAYMENT = "payment result";
   private static final String BEFORE = ", before";
-
-  /** So many slices of payment results are taken before any is measured. */
-  private static final int WARM_UP_SLICES = 10;
 
   private final SpeedSettings settings = SpeedSettings.given();
 
@@ -38,10 +37,11 @@ class YardstickSpeed {
       Subject product = new Subject(laboratory.start(database));
       Subject plain = new Subject(laboratory.startPlain(database));
       System.out.printf("%n%s", Laboratory.describe(database.rows()));
-      plain.warmUp(Kind.UNKEYED, Kind.READ);
+      plain.warmUp(Kind.UNKEYED, Kind.FIRST, Kind.READ);
       product.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
       Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
       subjects.put(PLAIN_ORDER, () -> plain.measure(Kind.UNKEYED));
+      subjects.put(FLOOR, () -> plain.measure(Kind.FIRST));
       subjects.put(ORDER, () -> product.measure(Kind.UNKEYED));
       subjects.put(KEYED_ORDER, () -> product.measure(Kind.FIRST));
       subjects.put(PLAIN_READ, () -> plain.measure(Kind.READ));
@@ -74,10 +74,11 @@ class YardstickSpeed {
   private static void addEarlier(
       Map<String, Supplier<Slice>> subjects, Subject earlier, Subject product) {
     earlier.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ);
-    for (int i = 0; i < WARM_UP_SLICES; i++) {
-      product.takePayments();
-      earlier.takePayments();
-    }
+    earlier.warmUpPayments();
+    product.warmUpPayments();
+    // what orders share with payments is compiled anew now
+    earlier.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ);
+    product.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
     subjects.put(REPLAY + BEFORE, () -> earlier.measure(Kind.REPLAY));
     subjects.put(READ + BEFORE, () -> earlier.measure(Kind.READ));
     subjects.put(KEYED_ORDER + BEFORE, () -> earlier.measure(Kind.FIRST));
@@ -92,7 +93,11 @@ class YardstickSpeed {
         + seen.throughput(REPLAY, PLAIN_READ).atLeast(0.80)
         + seen.p99(KEYED_ORDER, PLAIN_ORDER).atMost(1.50)
         + seen.busy(KEYED_ORDER, PLAIN_ORDER).atMost(1.70)
-        + seen.databaseBusy(KEYED_ORDER, PLAIN_ORDER).line();
+        + seen.databaseBusy(KEYED_ORDER, PLAIN_ORDER).line()
+        + seen.throughput(FLOOR, PLAIN_ORDER).line()
+        + seen.p99(FLOOR, PLAIN_ORDER).line()
+        + seen.busy(FLOOR, PLAIN_ORDER).line()
+        + seen.throughput(KEYED_ORDER, FLOOR).line();
   }
 
   /** A server, and clients of a shop of their own. */
@@ -113,6 +118,10 @@ class YardstickSpeed {
     void warmUp(Kind... kinds) {
       clients.warmUp(site.server(), settings.warmUp(), kinds);
       shop.awaitEvents();
+    }
+
+    void warmUpPayments() {
+      ServerJvm.untilCompiled(site.server(), () -> takePayments().requests());
     }
 
     Slice measure(Kind kind) {

@@ -2,6 +2,7 @@ package org.justonce.speed.plain;
 
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.transaction.Transactional;
@@ -19,12 +20,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
-import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /** Places orders of one line, and shows them. */
@@ -34,103 +31,47 @@ import javax.sql.DataSource;
 @ApplicationScoped
 public class PlainOrders {
 
-  private static final Duration RESERVATION = Duration.ofMinutes(30);
-
   @Resource(lookup = "jdbc/justonce")
   private DataSource database;
 
-  /** 201 with Location and the order, 409 when too few pieces are left. */
+  @Inject private BareKeys keys;
+
+  /** 201 with Location and the order, 409 when too few pieces are left. With a key: the floor. */
   @POST
   @Transactional(rollbackOn = SQLException.class)
   public Response place(@Context HttpServletRequest request, JsonObject body) throws SQLException {
-    JsonObject line = body.getJsonArray("lines").getJsonObject(0);
-    String sku = line.getString("sku");
-    int quantity = line.getInt("quantity");
+    Object tenant = request.getAttribute(PlainLogin.TENANT);
+    String key = request.getHeader("Idempotency-Key");
     try (Connection connection = database.getConnection()) {
-      long price;
-      int available;
-      try (PreparedStatement query =
-          connection.prepareStatement(
-              """
-              SELECT sku, available, currency, moved, name, price_minor, withdrawn_at
-              FROM product WHERE sku = ? FOR UPDATE""")) {
-        query.setString(1, sku);
-        try (ResultSet row = query.executeQuery()) {
-          if (!row.next() || row.getInt("available") < quantity) {
-            return Response.status(Response.Status.CONFLICT).build();
-          }
-          price = row.getLong("price_minor");
-          available = row.getInt("available");
-        }
-      }
-      update(
-          connection, "UPDATE product SET available = ? WHERE sku = ?", available - quantity, sku);
-      OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MICROS);
-      PlainOrder order =
-          new PlainOrder(
-              nextId(),
-              "INVENTORY_RESERVED",
-              body.getString("currency"),
-              price * quantity,
-              now,
-              now.plus(RESERVATION),
-              sku,
-              quantity,
-              price);
-      update(
-          connection,
-          """
-          INSERT INTO customer_order
-            (id, tenant, status, currency, total_minor, last_sequence, version, created_at,
-             expires_at, reference, metadata, adjustments, partial_payments, paid_minor,
-             refunded_minor, disputed_minor)
-          VALUES (?, ?, ?, ?, ?, 1, 1, ?, ?, NULL, NULL, NULL, 0, NULL, 0, 0)""",
-          order.id(),
-          request.getAttribute(PlainLogin.TENANT),
-          order.status(),
-          order.currency(),
-          order.totalMinor(),
-          order.createdAt(),
-          order.expiresAt());
-      update(
-          connection,
-          """
-          INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor)
-          VALUES (?, 1, ?, ?, ?)""",
-          order.id(),
-          order.sku(),
-          order.quantity(),
-          order.unitPriceMinor());
-      update(
-          connection,
-          """
+      return key == null
+          ? place(connection, tenant, body)
+          : keys.place(connection, tenant, key, body);
+    }
+  }
+
+  private static Response place(Connection connection, Object tenant, JsonObject body)
+      throws SQLException {
+    Optional<Placing> placing = Placing.begin(connection, body);
+    if (placing.isEmpty()) {
+      return Response.status(Response.Status.CONFLICT).build();
+    }
+    for (Write write : placing.get().writes(tenant)) {
+      write.on(connection);
+    }
+    PlainOrder order = placing.get().order();
+    Write.of(
+            """
           INSERT INTO outbox
             (id, stream, sequence, type, payload, created_at, sent_at, claimed_by, claimed_until,
              trace_context, parked_at)
           VALUES (?, ?, 1, 'order.placed', ?, ?, ?, NULL, NULL, NULL, NULL)""",
-          nextId(),
-          order.id(),
-          order.event().toString(),
-          order.createdAt(),
-          order.createdAt());
-      return Response.created(URI.create("v1/orders/" + order.id())).entity(order.json()).build();
-    }
-  }
-
-  /** Ascending as the product's, which spares the indexes much work. */
-  private static String nextId() {
-    return new UUID(System.currentTimeMillis() << 16, ThreadLocalRandom.current().nextLong())
-        .toString();
-  }
-
-  private static void update(Connection connection, String sql, Object... values)
-      throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (int i = 0; i < values.length; i++) {
-        statement.setObject(i + 1, values[i]);
-      }
-      statement.executeUpdate();
-    }
+            Placing.nextId(),
+            order.id(),
+            order.event().toString(),
+            order.createdAt(),
+            order.createdAt())
+        .on(connection);
+    return Response.created(URI.create("v1/orders/" + order.id())).entity(order.json()).build();
   }
 
   /** 200 with the order, 404 for those of others too. */

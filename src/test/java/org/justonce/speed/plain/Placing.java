@@ -1,0 +1,92 @@
+package org.justonce.speed.plain;
+
+import jakarta.json.JsonObject;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * An order whose product is locked, and which is yet to be written.
+ *
+ * @param left pieces of the product after it
+ */
+record Placing(PlainOrder order, int left) {
+
+  private static final Duration RESERVATION = Duration.ofMinutes(30);
+
+  /** Empty when too few pieces are left. */
+  static Optional<Placing> begin(Connection connection, JsonObject body) throws SQLException {
+    JsonObject line = body.getJsonArray("lines").getJsonObject(0);
+    String sku = line.getString("sku");
+    int quantity = line.getInt("quantity");
+    try (PreparedStatement query =
+        connection.prepareStatement(
+            """
+            SELECT sku, available, currency, moved, name, price_minor, withdrawn_at
+            FROM product WHERE sku = ? FOR UPDATE""")) {
+      query.setString(1, sku);
+      try (ResultSet row = query.executeQuery()) {
+        if (!row.next() || row.getInt("available") < quantity) {
+          return Optional.empty();
+        }
+        long price = row.getLong("price_minor");
+        OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MICROS);
+        PlainOrder order =
+            new PlainOrder(
+                nextId(),
+                "INVENTORY_RESERVED",
+                body.getString("currency"),
+                price * quantity,
+                now,
+                now.plus(RESERVATION),
+                sku,
+                quantity,
+                price);
+        return Optional.of(new Placing(order, row.getInt("available") - quantity));
+      }
+    }
+  }
+
+  /** Ascending as the product's, which spares the indexes much work. */
+  static String nextId() {
+    return new UUID(System.currentTimeMillis() << 16, ThreadLocalRandom.current().nextLong())
+        .toString();
+  }
+
+  /** Of the stock, the order and its line. */
+  List<Write> writes(Object tenant) {
+    return List.of(
+        Write.of("UPDATE product SET available = ? WHERE sku = ?", left, order.sku()),
+        Write.of(
+            """
+            INSERT INTO customer_order
+              (id, tenant, status, currency, total_minor, last_sequence, version, created_at,
+               expires_at, reference, metadata, adjustments, partial_payments, paid_minor,
+               refunded_minor, disputed_minor)
+            VALUES (?, ?, ?, ?, ?, 1, 1, ?, ?, NULL, NULL, NULL, 0, NULL, 0, 0)""",
+            order.id(),
+            tenant,
+            order.status(),
+            order.currency(),
+            order.totalMinor(),
+            order.createdAt(),
+            order.expiresAt()),
+        Write.of(
+            """
+            INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor)
+            VALUES (?, 1, ?, ?, ?)""",
+            order.id(),
+            order.sku(),
+            order.quantity(),
+            order.unitPriceMinor()));
+  }
+}
