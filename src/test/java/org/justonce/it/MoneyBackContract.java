@@ -275,10 +275,11 @@ abstract class MoneyBackContract {
   /** Also when an earlier release has stored the refund's payment in the other form of Unicode. */
   @ParameterizedTest
   @CsvSource({"cafe, cafe", "caf\u00e9, caf\u00e9", "caf\u00e9, cafe\u0301"})
-  void aRefundThatComesBeforeItsPaymentCountsWhenThatPaysTheOrder(String sent, String stored) {
+  void aRefundThatNamesNoOrderCountsWhenItsPaymentPaysOne(String sent, String stored) {
     order = shop.newOrder();
     Settlement late = payment().withReference(sent + id);
-    tell("payment.refunded", "re-1", late.withAmount(30));
+    assertThat(tell("payment.refunded", "re-1", late.withOrder("nothing").withAmount(30)))
+        .isEqualTo("IGNORED");
     site.rows()
         .run(
             "UPDATE money_back SET provider_ref = ? WHERE back_ref = ?", stored + id, "re-1-" + id);
