@@ -40,6 +40,9 @@ class QuietRunOnPostgresIT extends QuietRunContract {
         ServerSetup.postgres("quiet-postgres", bed.testArchive(), database)
             .with("justonce.broker.max-delivery-attempts", String.valueOf(ATTEMPTS))
             .with("justonce.broker.redelivery-delay", "PT30S")
+            // an empty pool turns those who wait away one by one, so a drought can last a minute
+            .with("justonce.transaction.timeout", "2m")
+            .with("justonce.db.abandon.timeout", "3m")
             .with("justonce.db.pool.size", String.valueOf(CONNECTIONS))
             .with("justonce.idempotency.max-concurrent", String.valueOf(CONNECTIONS));
     return new Site(bed.start(setup), database.rows());
