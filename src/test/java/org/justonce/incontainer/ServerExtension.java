@@ -28,7 +28,7 @@ public class ServerExtension implements LoadableExtension {
 
   @Override
   public void register(ExtensionBuilder builder) {
-    builder.observer(Server.class);
+    builder.observer(Server.class).observer(OneDeployment.class);
   }
 
   /** Observes the life of the container. */

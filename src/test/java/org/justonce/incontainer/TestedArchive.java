@@ -5,6 +5,7 @@ import java.net.URISyntaxException;
 import org.assertj.core.api.Assertions;
 import org.awaitility.Awaitility;
 import org.hamcrest.Matcher;
+import org.jboss.shrinkwrap.api.Filters;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -22,6 +23,7 @@ final class TestedArchive {
         .importFrom(BuildOutput.archive().toFile())
         .as(WebArchive.class)
         .addClasses(Bench.class, Crowd.class, InContainer.class, Outcome.class, RecordedCalls.class)
+        .addPackages(false, Filters.include(".*IT(\\$.*)?\\.class"), Bench.class.getPackage())
         .addAsLibraries(jarOf(Assertions.class), jarOf(Awaitility.class), jarOf(Matcher.class));
   }
 
