@@ -25,7 +25,9 @@ public final class RunOrder implements ClassOrderer {
           CampaignIT.class,
           FailOverIT.class,
           WeakenedCampaignIT.class,
-          UpgradeIT.class);
+          UpgradeIT.class,
+          GatewayKillsIT.class,
+          ServerJarIT.class);
 
   @Override
   public void orderClasses(ClassOrdererContext context) {
