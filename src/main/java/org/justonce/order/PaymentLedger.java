@@ -6,15 +6,14 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.TypedQuery;
-import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.justonce.application.ComposedText;
 import org.justonce.application.ListCursor;
 import org.justonce.platform.Database;
@@ -29,13 +28,6 @@ class PaymentLedger {
 
   /** Why an event without readable data is unapplied. */
   static final String UNREADABLE_DATA = "unreadable-data";
-
-  private static final String INSERT =
-      """
-      INSERT INTO payment
-        (id, provider, provider_ref, status, order_id, claimed_order_id, amount_minor, currency,
-         reason, door, raw_event, recorded_at)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
   /** Up to the list of the reference's forms. */
   private static final String MONEY_BACK =
@@ -255,13 +247,12 @@ class PaymentLedger {
       return Optional.empty();
     }
     String id = Identifiers.next();
-    List<Object> payment = new ArrayList<>(List.of(fact.provider()));
-    payment.addAll(ComposedText.stored(fact.providerRef()));
+    List<String> forms = ComposedText.stored(fact.providerRef());
     Inserted row =
         database.insertAndLook(
-            SqlChange.of(INSERT, values(id, fact, null, door, null, now)),
-            MONEY_BACK + (payment.size() == 2 ? "(?)" : "(?, ?)"),
-            payment.toArray());
+            PaymentInserts.applied(id, fact, door, now),
+            MONEY_BACK + (forms.size() == 1 ? "(?)" : "(?, ?)"),
+            Stream.concat(Stream.of(fact.provider()), forms.stream()).toArray());
     return row.isNew()
         ? Optional.of(new Recorded(new Payment(id, fact, door, now), row.hasFound()))
         : Optional.empty();
@@ -269,35 +260,14 @@ class PaymentLedger {
 
   /** Records the fact as unapplied, unless it is recorded already. */
   boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, ProblemType reason) {
+    SqlChange insert = PaymentInserts.unapplied(fact, reason, arrival, now);
     return !isKnownInAnotherForm(fact)
-        && database.insertIfAbsent(
-            INSERT,
-            values(
-                Identifiers.next(), fact, reason.code(), arrival.door(), arrival.rawEvent(), now));
+        && database.insertIfAbsent(insert.sql(), insert.values().toArray());
   }
 
   /** The unique index takes other forms of Unicode, which earlier releases stored, for others. */
   private boolean isKnownInAnotherForm(PaymentFact fact) {
     return ComposedText.stored(fact.providerRef()).size() > 1 && find(fact).isPresent();
-  }
-
-  /** Of {@link #INSERT}; without a reason the payment is applied. */
-  private static Object[] values(
-      String id, PaymentFact fact, String reason, Door door, String rawEvent, Instant now) {
-    return new Object[] {
-      id,
-      fact.provider(),
-      fact.providerRef(),
-      (reason == null ? Payment.Status.APPLIED : Payment.Status.UNAPPLIED).name(),
-      reason == null ? fact.orderId() : null,
-      fact.orderId(),
-      fact.amountMinor(),
-      fact.currency(),
-      reason,
-      door.name(),
-      rawEvent,
-      Timestamp.from(now)
-    };
   }
 
   /**
@@ -307,19 +277,7 @@ class PaymentLedger {
    * @param claimedOrderId null when it names no order
    */
   void recordUnreadable(String provider, String claimedOrderId, Arrival arrival, Instant now) {
-    database.execute(
-        INSERT,
-        Identifiers.next(),
-        provider,
-        null,
-        Payment.Status.UNAPPLIED.name(),
-        null,
-        claimedOrderId,
-        null,
-        null,
-        UNREADABLE_DATA,
-        arrival.door().name(),
-        arrival.rawEvent(),
-        Timestamp.from(now));
+    SqlChange insert = PaymentInserts.unreadable(provider, claimedOrderId, arrival, now);
+    database.execute(insert.sql(), insert.values().toArray());
   }
 }

@@ -1,0 +1,75 @@
+package org.justonce.order;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ProblemType;
+import org.justonce.platform.SqlChange;
+
+/** The statements that make a payment's row; {@link PaymentLedger} runs them. */
+final class PaymentInserts {
+
+  private static final String INSERT =
+      """
+      INSERT INTO payment
+        (id, provider, provider_ref, status, order_id, claimed_order_id, amount_minor, currency,
+         reason, door, raw_event, recorded_at)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+
+  private PaymentInserts() {}
+
+  /** Of a fact that settles the order that it names. */
+  static SqlChange applied(String id, PaymentFact fact, Door door, Instant now) {
+    return SqlChange.of(
+        INSERT,
+        id,
+        fact.provider(),
+        fact.providerRef(),
+        Payment.Status.APPLIED.name(),
+        fact.orderId(),
+        fact.orderId(),
+        fact.amountMinor(),
+        fact.currency(),
+        null,
+        door.name(),
+        null,
+        Timestamp.from(now));
+  }
+
+  /** Of a fact that no order takes. */
+  static SqlChange unapplied(PaymentFact fact, ProblemType reason, Arrival arrival, Instant now) {
+    return SqlChange.of(
+        INSERT,
+        Identifiers.next(),
+        fact.provider(),
+        fact.providerRef(),
+        Payment.Status.UNAPPLIED.name(),
+        null,
+        fact.orderId(),
+        fact.amountMinor(),
+        fact.currency(),
+        reason.code(),
+        arrival.door().name(),
+        arrival.rawEvent(),
+        Timestamp.from(now));
+  }
+
+  /** Of an event without readable data; {@code claimedOrderId} is null when it names no order. */
+  static SqlChange unreadable(
+      String provider, String claimedOrderId, Arrival arrival, Instant now) {
+    return SqlChange.of(
+        INSERT,
+        Identifiers.next(),
+        provider,
+        null,
+        Payment.Status.UNAPPLIED.name(),
+        null,
+        claimedOrderId,
+        null,
+        null,
+        PaymentLedger.UNREADABLE_DATA,
+        arrival.door().name(),
+        arrival.rawEvent(),
+        Timestamp.from(now));
+  }
+}
