@@ -25,7 +25,7 @@ import java.util.logging.Logger;
 public class PauseFilter implements ContainerRequestFilter, ContainerResponseFilter {
 
   private static final Logger LOG = Logger.getLogger(PauseFilter.class.getName());
-  private static final Duration LONGEST = Duration.ofSeconds(100);
+  private static final Duration LONGEST = Duration.ofSeconds(60);
   private static final Duration LOOK_EVERY = Duration.ofMillis(10);
 
   @Override
