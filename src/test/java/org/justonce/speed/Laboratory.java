@@ -26,6 +26,9 @@ final class Laboratory implements AutoCloseable {
 
   private static final String HEAP = "-Xmx512m";
 
+  /** Longer than any measurement: orders that expire would be work and events beside it. */
+  private static final String RESERVATION = "P1D";
+
   private final Postgres postgres;
   private final Deque<AppServer> servers = new ArrayDeque<>();
 
@@ -102,6 +105,7 @@ final class Laboratory implements AutoCloseable {
         AppServer.start(
             setup
                 .withJvmOptions(options)
+                .with("justonce.order.reservation", RESERVATION)
                 .without("justonce.order.expiry-interval")
                 .without("justonce.order.history-purge-interval"));
     servers.push(server);

@@ -21,7 +21,8 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 record Placing(PlainOrder order, int left) {
 
-  private static final Duration RESERVATION = Duration.ofMinutes(30);
+  /** As that of the measured product, which would expire these orders too. */
+  private static final Duration RESERVATION = Duration.ofDays(1);
 
   /** Empty when too few pieces are left. */
   static Optional<Placing> begin(Connection connection, JsonObject body) throws SQLException {
