@@ -6,24 +6,24 @@ import java.util.Locale;
  * Two figures side by side.
  *
  * @param name what by what
- * @param ofMedians the ratio of the two medians
+ * @param median of the ratios within a round
  * @param lowest of the ratios within a round
  * @param highest of the ratios within a round
  */
-record Ratio(String name, double ofMedians, double lowest, double highest) {
+record Ratio(String name, double median, double lowest, double highest) {
 
   /** Without a target. */
   String line() {
     return String.format(
-        Locale.ROOT, "%-46s %6.2f   (rounds %.2f to %.2f)%n", name, ofMedians, lowest, highest);
+        Locale.ROOT, "%-46s %6.2f   (rounds %.2f to %.2f)%n", name, median, lowest, highest);
   }
 
   String atLeast(double target) {
-    return line(">=", target, ofMedians >= target);
+    return line(">=", target, median >= target);
   }
 
   String atMost(double target) {
-    return line("<=", target, ofMedians <= target);
+    return line("<=", target, median <= target);
   }
 
   private String line(String sign, double target, boolean met) {
@@ -31,7 +31,7 @@ record Ratio(String name, double ofMedians, double lowest, double highest) {
         Locale.ROOT,
         "%-46s %6.2f   (rounds %.2f to %.2f)   target %s %.2f   %s%n",
         name,
-        ofMedians,
+        median,
         lowest,
         highest,
         sign,

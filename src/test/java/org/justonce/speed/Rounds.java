@@ -95,6 +95,10 @@ final class Rounds {
     return ratio("database's work", name, by, Slice::databaseBusyMs);
   }
 
+  /**
+   * The median of the rounds' ratios. A machine changes its speed between rounds, so the median of
+   * one thing may be of a fast round and that of the other of a slow one.
+   */
   private Ratio ratio(String what, String name, String by, ToDoubleFunction<Slice> figure) {
     List<Slice> above = slices.get(name);
     List<Slice> below = slices.get(by);
@@ -104,12 +108,12 @@ final class Rounds {
     }
     return new Ratio(
         "%s, %s / %s".formatted(what, name, by),
-        median(above, figure) / median(below, figure),
+        median(ofRounds, Double::doubleValue),
         Collections.min(ofRounds),
         Collections.max(ofRounds));
   }
 
-  private static double median(List<Slice> seen, ToDoubleFunction<Slice> figure) {
+  private static <T> double median(List<T> seen, ToDoubleFunction<T> figure) {
     double[] sorted = seen.stream().mapToDouble(figure).sorted().toArray();
     int middle = sorted.length / 2;
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
