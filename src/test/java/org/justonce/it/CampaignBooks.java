@@ -88,6 +88,12 @@ final class CampaignBooks {
   /** What was promised to be given back of an order, once, by the order's id. */
   final Map<String, Long> refunds = new ConcurrentHashMap<>();
 
+  /**
+   * Whether an order is for a refund, or for money that is also told of another order. That money
+   * may settle it, and is of a provider whose refunds only an operator can make.
+   */
+  private final Map<String, Boolean> isForRefund = new ConcurrentHashMap<>();
+
   final ConcurrentLinkedQueue<String> secondAnswers = new ConcurrentLinkedQueue<>();
   final ConcurrentLinkedQueue<String> answersWithoutRecord = new ConcurrentLinkedQueue<>();
   final ConcurrentLinkedQueue<String> breaches = new ConcurrentLinkedQueue<>();
@@ -119,6 +125,16 @@ final class CampaignBooks {
                   answer.status(),
                   new String(answer.body(), UTF_8)));
     }
+  }
+
+  /** Whether a refund of the order may be asked for; if so, it never gets stray money. */
+  boolean takeForRefund(String order) {
+    return isForRefund.computeIfAbsent(order, any -> true);
+  }
+
+  /** Whether the order may get stray money; if so, no refund of it is ever asked for. */
+  boolean takeForStrayMoney(String order) {
+    return !isForRefund.computeIfAbsent(order, any -> false);
   }
 
   Fact fact(Settlement money) {

@@ -247,7 +247,8 @@ final class CampaignClients implements AutoCloseable {
 
     private String anyOrder(String other) {
       List<String> ids = books.orderIds();
-      return ids.isEmpty() ? other : ids.get(random.nextInt(ids.size()));
+      String any = ids.isEmpty() ? other : ids.get(random.nextInt(ids.size()));
+      return books.takeForStrayMoney(any) ? any : other;
     }
 
     /** Through one to three doors, each once or more. */
@@ -372,7 +373,8 @@ final class CampaignClients implements AutoCloseable {
       if (answer.status() == 202) {
         String reference = json(answer).getString("providerPaymentId");
         pay(new Settlement(CALLED_BACK, reference, order, amount, "EUR"));
-        for (int i = 0; i < REFUND_REQUESTS && books.givesMoneyBack; i++) {
+        boolean refunds = books.givesMoneyBack && books.takeForRefund(order);
+        for (int i = 0; i < REFUND_REQUESTS && refunds; i++) {
           add(random, by -> by.refund(order, amount / 2));
         }
       }
