@@ -67,6 +67,17 @@ final class Laboratory implements AutoCloseable {
     return new Site(start(ServerSetup.postgres("speed-plain", archive, database)), database.rows());
   }
 
+  /**
+   * Starts an earlier build as release 883ca3f was shipped: with the JVM's own collector and pages.
+   */
+  Site startEarlier(PostgresDatabase database, Path archive) {
+    return new Site(
+        start(
+            ServerSetup.postgres("speed-" + database.name(), archive, database),
+            List.of("-XX:-UseParallelGC", "-XX:-UseTransparentHugePages")),
+        database.rows());
+  }
+
   /** Starts a server with another archive. */
   Site start(PostgresDatabase database, Path archive) {
     return new Site(

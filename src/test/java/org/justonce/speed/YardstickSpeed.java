@@ -50,7 +50,10 @@ class YardstickSpeed {
       Optional<Subject> before =
           settings
               .before()
-              .map(war -> new Subject(laboratory.start(laboratory.createDatabase("earlier"), war)));
+              .map(
+                  war ->
+                      new Subject(
+                          laboratory.startEarlier(laboratory.createDatabase("earlier"), war)));
       before.ifPresent(earlier -> addEarlier(subjects, earlier, product));
       Rounds seen = Rounds.of(settings.rounds(), subjects);
       plain.check();
