@@ -17,6 +17,7 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoreFailure;
 
@@ -106,7 +107,7 @@ class CallTransaction {
    *
    * @return whether the claim still held the key; if not, everything is rolled back
    * @throws ProblemException 503 {@code outcome-unknown}, {@code busy}, {@code
-   *     idempotency-unavailable}; 500 {@code internal-error}
+   *     idempotency-unavailable}, {@code store-unavailable}; 500 {@code internal-error}
    */
   boolean complete(KeyClaim claim, StoredAnswer answer) {
     try {
@@ -114,6 +115,8 @@ class CallTransaction {
         rollBack();
         return false;
       }
+    } catch (OperationNotWrittenException e) {
+      throw operationFailed(e);
     } catch (PersistenceException e) {
       LOG.warn("Cannot store an answer", e);
       throw switch (database.classify(e)) {
@@ -163,6 +166,25 @@ class CallTransaction {
     } catch (SystemException | IllegalStateException e) {
       LOG.warn("Cannot roll back a transaction", e);
     }
+  }
+
+  /** As if the operation itself had met the failure; but a lost database has lost the key, too. */
+  private ProblemException operationFailed(PersistenceException cause) {
+    if (database.isNoFaultOfTheWork(cause)) {
+      return new ProblemException(CommonProblem.STORE_UNAVAILABLE, "The database did not answer.");
+    }
+    return switch (database.classify(cause)) {
+      case BUSY -> new ProblemException(CommonProblem.BUSY, "Could not get a lock in time.");
+      case UNAVAILABLE -> {
+        LOG.warn("Cannot store an answer", cause);
+        yield unavailable();
+      }
+      case OTHER -> {
+        Problem problem = Problem.of(CommonProblem.INTERNAL_ERROR, "The operation failed.");
+        LOG.error("Operation failed: " + problem.instance(), cause);
+        yield new ProblemException(problem);
+      }
+    };
   }
 
   private ProblemException unavailable() {

@@ -3,15 +3,19 @@ package org.justonce.idempotency;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.PersistenceException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
 import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.PostponedChanges;
+import org.justonce.platform.SqlChange;
 
 /** The records in the application's own database. */
 @NodeSingleton
@@ -49,8 +53,19 @@ class JpaIdempotencyStore implements IdempotencyStore {
   @Inject private Database database;
   @Inject private Tombstones tombstones;
 
+  /** Says that what an operation postpones will be taken. */
+  private Runnable expectPostponed = () -> {};
+
+  private Supplier<List<SqlChange>> postponed = List::of;
+
   /** For the container. */
   JpaIdempotencyStore() {}
+
+  @Inject
+  void takeFrom(PostponedChanges changes) {
+    expectPostponed = changes::expect;
+    postponed = changes::take;
+  }
 
   /** On the given entity manager. */
   JpaIdempotencyStore(EntityManager entityManager) {
@@ -83,6 +98,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
         outcome = takeOver(claim, found.get().fingerprint(), wait);
       }
       if (outcome == Claim.WON) {
+        expectPostponed.run();
         return tombstones.has(claim.id()) ? new ClaimResult.Expired() : new ClaimResult.Claimed();
       }
       if (outcome == Claim.HELD) {
@@ -162,24 +178,38 @@ class JpaIdempotencyStore implements IdempotencyStore {
                 : NONE));
   }
 
-  /** What the operation has left to JPA is written first, so that it fails before the commit. */
+  /**
+   * What the operation has left to JPA is written first, so that it fails before the commit. What
+   * it has postponed goes in the round trip of the answer.
+   */
   @Override
   public boolean complete(KeyClaim claim, StoredAnswer answer) {
     entityManager.flush();
-    boolean held =
-        database.execute(
-                COMPLETE + database.now() + expiryAnew(claim) + OF_OWNER,
-                answer.status(),
-                answer.headersAsText(),
-                answer.body(),
-                claim.id().tenant(),
-                claim.id().key(),
-                claim.owner())
-            == 1;
+    SqlChange record =
+        SqlChange.of(
+            COMPLETE + database.now() + expiryAnew(claim) + OF_OWNER,
+            answer.status(),
+            answer.headersAsText(),
+            answer.body(),
+            claim.id().tenant(),
+            claim.id().key(),
+            claim.owner());
+    boolean held = writeBehindPostponed(record) == 1;
     if (held) {
       tombstones.set(claim);
     }
     return held;
+  }
+
+  /** How many rows the last statement has changed. */
+  private int writeBehindPostponed(SqlChange last) {
+    List<SqlChange> changes = new ArrayList<>(postponed.get());
+    changes.add(last);
+    try {
+      return database.executeTogether(changes);
+    } catch (PersistenceException e) {
+      throw changes.size() == 1 ? e : new OperationNotWrittenException(e);
+    }
   }
 
   /** A leased operation may run long; for the others the index on the expiry is left in peace. */

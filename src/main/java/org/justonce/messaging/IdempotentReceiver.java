@@ -8,6 +8,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.transaction.Transactional;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.Outcomes;
+import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.StoreFailure;
 import org.justonce.platform.TraceContext;
 
@@ -52,6 +54,7 @@ public class IdempotentReceiver {
   @Inject private StoreOutage outage;
   @Inject private Database database;
   @Inject private Outcomes outcomes;
+  @Inject private PostponedChanges postponed;
 
   @PostConstruct
   void begin() {
@@ -113,16 +116,26 @@ public class IdempotentReceiver {
       CallContext.current().message(delivery.messageId());
       take(
           delivery,
-          () -> {
-            effect.accept(delivery);
-            failures.forget(delivery);
-          },
+          () -> apply(delivery, effect),
           () -> {
             onDuplicate.accept(delivery);
             failures.forget(delivery);
           });
     } catch (JMSException | RuntimeException e) {
       throw failed(consumer, message, deliveryCount, e);
+    }
+  }
+
+  /** Earlier failures are forgotten in a round trip of the effect, if it takes the statement. */
+  private void apply(Delivery delivery, Consumer<Delivery> effect) {
+    if (postponed.expect()) {
+      postponed.postpone(
+          List.of(MessageFailures.forgetting(delivery.consumer(), MessageIdentity.of(delivery))));
+      effect.accept(delivery);
+      postponed.run();
+    } else {
+      effect.accept(delivery);
+      failures.forget(delivery);
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 
 /**
  * Why messages fail, as rows that an operator can read: the last reason of each message that has
@@ -97,7 +98,12 @@ public class MessageFailures {
   }
 
   private void delete(String consumer, MessageIdentity message) {
-    database.execute(
+    database.executeTogether(List.of(forgetting(consumer, message)));
+  }
+
+  /** The statement that forgets the failures of a message, for a caller that runs it. */
+  static SqlChange forgetting(String consumer, MessageIdentity message) {
+    return SqlChange.of(
         "DELETE FROM message_failure WHERE consumer = ? AND message_id = ? AND body_hash = ?",
         consumer,
         message.name(),

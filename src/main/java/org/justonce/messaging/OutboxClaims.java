@@ -284,12 +284,12 @@ class OutboxClaims {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void markSent(Collection<WaitingEvent> events) {
-    database.executeBatch(
+    database.executeForEach(
         """
         UPDATE outbox SET sent_at = %s, claimed_by = NULL, claimed_until = NULL, parked_at = NULL
-        WHERE id = ? AND sent_at IS NULL"""
+        WHERE sent_at IS NULL"""
             .formatted(database.now()),
-        events.stream().map(WaitingEvent::id).sorted().map(id -> new Object[] {id}).toList());
+        events.stream().map(WaitingEvent::id).sorted().toList());
   }
 
   /**

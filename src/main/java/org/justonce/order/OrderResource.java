@@ -53,7 +53,7 @@ public class OrderResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response place(RequestDocument body) {
-    PlaceResult result = orders.place(CallerTenant.require(request), PlaceOrder.read(body));
+    PlaceResult result = orders.placeLast(CallerTenant.require(request), PlaceOrder.read(body));
     if (result instanceof PlaceResult.Placed placed) {
       return placed(Response.Status.CREATED, placed.order());
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
 import org.justonce.platform.Database;
@@ -49,6 +50,18 @@ public class OrderService {
    * @param tenant whose order it is
    */
   public PlaceResult place(String tenant, PlaceOrder command) {
+    return place(tenant, command, orders::write);
+  }
+
+  /**
+   * As {@link #place}, for a caller whose transaction reads no order, stock or event afterwards.
+   * Under an idempotency key the order is then written in the round trip of its answer.
+   */
+  public PlaceResult placeLast(String tenant, PlaceOrder command) {
+    return place(tenant, command, orders::writeLast);
+  }
+
+  private PlaceResult place(String tenant, PlaceOrder command, Consumer<List<SqlChange>> writer) {
     OrderPlacement.Draft draft = placement.reserve(tenant, command);
     if (draft instanceof OrderPlacement.Draft.Rejected rejected) {
       return rejected.why();
@@ -64,7 +77,7 @@ public class OrderService {
     if (order.settleIfFree()) {
       events.addAll(orders.telling(order, "order.paid", order.createdAt()));
     }
-    orders.add(order, inventory.writing(reserved.products()), events);
+    writer.accept(orders.adding(order, inventory.writing(reserved.products()), events));
     return new PlaceResult.Placed(OrderView.of(order, null));
   }
 
@@ -77,14 +90,18 @@ public class OrderService {
    * unique index: one applies it, the other is refused. Every attempt to pay an order that exists
    * stands in its history.
    *
-   * <p>Transaction: required.
+   * <p>Transaction: required. For a callback or a message it must not have read the order by JPA
+   * before: the entity would not show the payment.
    *
    * @param tenant who must own the order; null when the door is trusted to name any
    * @param arrival how the fact came in; a door that keeps refused money has it recorded as
    *     unapplied
    */
   public PaymentResult markPaid(String tenant, PaymentFact fact, Arrival arrival) {
-    Optional<Order> order = orders.lock(tenant, fact.orderId());
+    Optional<Order> order =
+        arrival.door().showsOrder()
+            ? orders.lock(tenant, fact.orderId())
+            : orders.lockCopy(tenant, fact.orderId());
     Instant now = StoredInstant.now();
     PaymentResult result =
         order

@@ -17,7 +17,9 @@ import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
+import org.justonce.platform.SqlQuery;
 
 /**
  * The order rows, and the events that tell of them. All methods join the caller's transaction. The
@@ -29,12 +31,22 @@ class OrderStore {
   /** Of statements: an order of three products needs as many. */
   private static final int MOST_TOGETHER = 9;
 
+  private static final SqlQuery<Order> COPY =
+      new SqlQuery<>(
+          """
+          SELECT id, tenant, status, last_sequence, version, created_at, expires_at, reference,
+                 metadata, adjustments, currency, total_minor, partial_payments, paid_minor,
+                 refunded_minor, disputed_minor
+          FROM customer_order WHERE id = ?""",
+          Order::new);
+
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
   @Inject private Outbox outbox;
   @Inject private EventAudience audience;
   @Inject private Database database;
+  @Inject private PostponedChanges postponed;
 
   /**
    * Locks an order until the transaction ends; a rival that holds it is waited for.
@@ -45,6 +57,21 @@ class OrderStore {
     return known(orderId)
         .map(id -> entityManager.find(Order.class, id, LockModeType.PESSIMISTIC_WRITE))
         .filter(order -> tenant == null || order.belongsTo(tenant));
+  }
+
+  /**
+   * As {@link #lock}, at half the cost: a copy without its lines, of which JPA knows nothing. The
+   * transaction must not have changed the order before.
+   */
+  Optional<Order> lockCopy(String tenant, String orderId) {
+    return known(orderId)
+        .flatMap(id -> database.lock(COPY, id).stream().findFirst())
+        .filter(order -> tenant == null || order.belongsTo(tenant));
+  }
+
+  /** The entity of a locked order, which may be an unchanged copy. */
+  Order entity(Order locked) {
+    return entityManager.contains(locked) ? locked : lock(null, locked.id()).orElseThrow();
   }
 
   /** The id as it is stored; empty when no order can have it. */
@@ -98,21 +125,32 @@ class OrderStore {
   }
 
   /**
-   * Writes a new order and what goes with it, together.
+   * The statements that write a new order and what goes with it.
    *
    * @param stock what it takes out of the stock
    * @param events that tell of it
    */
-  void add(Order order, List<SqlChange> stock, List<SqlChange> events) {
+  List<SqlChange> adding(Order order, List<SqlChange> stock, List<SqlChange> events) {
     CallContext.current().order(order.id());
     List<SqlChange> all = new ArrayList<>(stock);
     all.addAll(order.inserts());
     all.addAll(events);
-    write(all);
+    return all;
   }
 
-  /** Runs the statements in their order, in few round trips. */
-  void write(List<SqlChange> all) {
+  /** As {@link #write}, or later in the transaction, which reads none of their rows any more. */
+  void writeLast(List<SqlChange> changes) {
+    if (changes.size() <= MOST_TOGETHER) {
+      postponed.postpone(changes);
+    } else {
+      write(changes);
+    }
+  }
+
+  /** Runs the statements in their order, in few round trips; before them what was postponed. */
+  void write(List<SqlChange> changes) {
+    List<SqlChange> all = new ArrayList<>(postponed.take());
+    all.addAll(changes);
     for (int from = 0; from < all.size(); from += MOST_TOGETHER) {
       database.executeTogether(all.subList(from, Math.min(from + MOST_TOGETHER, all.size())));
     }
@@ -175,15 +213,6 @@ class OrderStore {
   List<SqlChange> settling(Order order, PaymentFact fact, Instant now) {
     order.markPaid(fact);
     return order.status() == OrderStatus.PAID ? telling(order, "order.paid", now) : List.of();
-  }
-
-  /**
-   * The statement that writes what {@link #settling} has changed; JPA does not write the order any
-   * more.
-   */
-  SqlChange writingPaid(Order order) {
-    entityManager.detach(order);
-    return order.updateAfterPayment();
   }
 
   /** Settles the order, which the caller has locked and which waits, by whatever amount. */

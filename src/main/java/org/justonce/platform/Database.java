@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * of the database's failures.
  */
 @NodeSingleton
-public class Database {
+public class Database extends DatabaseSql {
 
   private static final int PING_SECONDS = 2;
 
@@ -136,14 +136,28 @@ public class Database {
    *
    * <p>Transaction: mandatory. JPA does not hear of it: entities that it holds keep their values.
    *
+   * @param changes at least one
+   * @return how many rows the last one has changed
    * @throws PersistenceException when the database fails; what came before may be done
    */
-  public void executeTogether(List<SqlChange> changes) {
-    run(
-        connection -> {
-          dialect(connection).executeTogether(connection, changes);
-          return changes.size();
-        });
+  public int executeTogether(List<SqlChange> changes) {
+    return run(connection -> dialect(connection).executeTogether(connection, changes));
+  }
+
+  /**
+   * Runs a statement for the rows with these ids: once for all where the database is remote.
+   *
+   * <p>Transaction: mandatory, and short: on PostgreSQL its later statements are planned anew. JPA
+   * does not hear of it: entities that it holds keep their values.
+   *
+   * @param change without parameters; {@code AND id = …} is added to its WHERE clause
+   * @param ids PostgreSQL locks their rows in an order of its own: of two callers that want the
+   *     same ones at once, one may fail as after a lock timeout
+   * @return how many rows it has changed
+   * @throws PersistenceException when the database fails
+   */
+  public int executeForEach(String change, List<String> ids) {
+    return run(connection -> dialect(connection).executeForEach(connection, change, ids));
   }
 
   /**
@@ -173,21 +187,6 @@ public class Database {
     return entityManager != null;
   }
 
-  /** {@code postgresql} or {@code derby}. Transaction: mandatory. */
-  public String kind() {
-    return dialect() instanceof DerbyDialect ? "derby" : "postgresql";
-  }
-
-  /** SQL for the database's wall clock. Transaction: mandatory. */
-  public String now() {
-    return dialect().now();
-  }
-
-  /** SQL for the database's wall clock plus the duration. Transaction: mandatory. */
-  public String nowPlus(Duration duration) {
-    return dialect().nowPlus(duration);
-  }
-
   /**
    * Deletes a batch of the rows that are over, those that are due first. A row is judged as it is
    * when it is deleted: one that was renewed in between stays. Rows that another transaction has
@@ -214,14 +213,6 @@ public class Database {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public OptionalLong estimatedRows(String table) {
     return run(connection -> dialect(connection).estimatedRows(connection, table));
-  }
-
-  /**
-   * SQL for the database's wall clock plus as many whole seconds as its one parameter says.
-   * Transaction: mandatory.
-   */
-  public String nowPlusSeconds() {
-    return dialect().nowPlusSeconds();
   }
 
   /**
@@ -264,50 +255,6 @@ public class Database {
   }
 
   /**
-   * SQL for the end of a query that waits for no lock. On Derby it also reads what others have not
-   * committed. Transaction: mandatory.
-   */
-  public String withoutWaiting() {
-    return dialect().withoutWaiting();
-  }
-
-  /**
-   * SQL for the end of a query that sees all its rows as they were at one moment. On Derby it keeps
-   * others from changing them until the transaction ends. Transaction: mandatory.
-   */
-  public String ofOneMoment() {
-    return dialect().ofOneMoment();
-  }
-
-  /**
-   * SQL for the end of a query whose rows nobody may change during a later query of the
-   * transaction. Empty on PostgreSQL, where each query has a snapshot. Transaction: mandatory.
-   */
-  public String keepingRows() {
-    return dialect().keepingRows();
-  }
-
-  /**
-   * Whether a query that joins tables reads and sorts all its rows before it gives the first,
-   * however few are asked for. Transaction: mandatory.
-   */
-  public boolean sortsBeforeLimit() {
-    return dialect().sortsBeforeLimit();
-  }
-
-  /**
-   * SQL for a condition of an UPDATE: also that nobody else has the row locked. So a row whose
-   * owner is paused, or gone with its host, holds up no other. On Derby such a row is waited for.
-   * Transaction: mandatory.
-   *
-   * @param key the columns of a unique key, separated by commas
-   * @param condition true for one row at most
-   */
-  public String unlocked(String table, String key, String condition) {
-    return dialect().unlocked(table, key, condition);
-  }
-
-  /**
    * Whether the database answers, but can write nothing now: its disk is full, or it is read-only.
    */
   public boolean takesNoWrites(Throwable thrown) {
@@ -329,7 +276,8 @@ public class Database {
     return SqlFailures.hasState(thrown, state -> state.startsWith("22") || state.startsWith("23"));
   }
 
-  private SqlDialect dialect() {
+  @Override
+  SqlDialect dialect() {
     SqlDialect known = dialect;
     return known != null ? known : run(this::dialect);
   }

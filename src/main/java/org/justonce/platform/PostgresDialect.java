@@ -107,7 +107,7 @@ class PostgresDialect extends SqlDialect {
 
   /** One round trip: the driver sends the statements together. */
   @Override
-  void executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
+  int executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
     StringJoiner all = new StringJoiner("; ");
     List<Object> values = new ArrayList<>();
     for (SqlChange change : changes) {
@@ -116,6 +116,22 @@ class PostgresDialect extends SqlDialect {
     }
     try (var statement = connection.prepareStatement(all.toString())) {
       bind(statement, values.toArray()).execute();
+      for (int result = 1; result < changes.size(); result++) {
+        statement.getMoreResults();
+      }
+      return statement.getUpdateCount();
+    }
+  }
+
+  /** Planned each time: a plan that was made for a small table would read all of a grown one. */
+  @Override
+  int executeForEach(Connection connection, String change, List<String> ids) throws SQLException {
+    String sql = "SET LOCAL plan_cache_mode = force_custom_plan; " + change + " AND id = ANY (?)";
+    try (var statement = connection.prepareStatement(sql)) {
+      statement.setArray(1, connection.createArrayOf("varchar", ids.toArray()));
+      statement.execute();
+      statement.getMoreResults();
+      return statement.getUpdateCount();
     }
   }
 

@@ -104,12 +104,25 @@ public abstract class SqlDialect {
   abstract String unlocked(String table, String key, String condition);
 
   /** As {@link Database#executeTogether}. */
-  void executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
+  int executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
+    int rows = 0;
     for (SqlChange change : changes) {
       try (var statement = connection.prepareStatement(change.sql())) {
-        bind(statement, change.values().toArray()).executeUpdate();
+        rows = bind(statement, change.values().toArray()).executeUpdate();
       }
     }
+    return rows;
+  }
+
+  /** As {@link Database#executeForEach}. */
+  int executeForEach(Connection connection, String change, List<String> ids) throws SQLException {
+    int rows = 0;
+    try (var statement = connection.prepareStatement(change + " AND id = ?")) {
+      for (String id : ids) {
+        rows += bind(statement, id).executeUpdate();
+      }
+    }
+    return rows;
   }
 
   /** Inserts unless a unique key is taken: 1 inserted, 0 taken. Waits for a rival to commit. */

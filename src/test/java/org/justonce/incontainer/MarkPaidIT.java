@@ -81,6 +81,17 @@ class MarkPaidIT {
   }
 
   @Test
+  void ofManyCallbacksAtOnceOneSettlesTheOrderAndTheMoneyOfTheOthersIsKept() throws Exception {
+    Arrival callback = new Arrival(Door.CALLBACK, reference, "{}");
+    List<PaymentResult> results =
+        crowd.race(
+            RIVALS, i -> () -> orders.markPaid(null, fact(orderId, reference + "-" + i), callback));
+    assertThat(results).filteredOn(PaymentResult.Applied.class::isInstance).hasSize(1);
+    assertThat(bench.count("payment", "claimed_order_id", orderId)).isEqualTo(RIVALS);
+    assertPaidOnce();
+  }
+
+  @Test
   void ofManyOrdersAtOnceOneReferenceSettlesExactlyOne() throws Exception {
     List<String> ids = List.of(orderId, place(), place(), place());
     List<PaymentResult> results =

@@ -96,6 +96,38 @@ class RecordAndEffectIT {
     assertThat(bench.rollBack(() -> calls.claim(key))).isEqualTo("Completed");
   }
 
+  @Test
+  void anOrderThatIsWrittenWithItsAnswerCommitsAndRollsBackWithIt() throws Exception {
+    Callable<PlaceResult> call =
+        () -> {
+          assertThat(calls.claim(key)).isEqualTo("Claimed");
+          PlaceResult result = orders.placeLast("acme", command(1));
+          calls.complete(key, "{}");
+          return result;
+        };
+    bench.rollBack(call);
+    assertNothingHappened();
+
+    bench.commit(call);
+    assertOneOrder();
+    assertThat(bench.rollBack(() -> calls.claim(key))).isEqualTo("Completed");
+  }
+
+  @Test
+  void anOrderWhoseAnswerNeverComesIsWrittenBeforeTheCommit() throws Exception {
+    bench.commit(
+        () -> {
+          calls.claim(key);
+          return orders.placeLast("acme", command(1));
+        });
+    assertOneOrder();
+  }
+
+  private void assertOneOrder() {
+    assertThat(bench.available(sku)).isEqualTo(9);
+    assertThat(bench.count("order_line", "sku", sku)).isOne();
+  }
+
   private Callable<PlaceResult> keyedCall(int quantity) {
     return () -> {
       assertThat(calls.claim(key)).isEqualTo("Claimed");

@@ -84,6 +84,29 @@ class FailedRequestsIT {
     assertThat(available()).isEqualTo(before);
   }
 
+  /** Under a key an order is written with its answer; the failure is the order's all the same. */
+  @ParameterizedTest
+  @CsvSource({"57014, 503 store-unavailable", "55P03, 503 busy", "22012, 500 internal-error"})
+  void anOrderThatTheDatabaseHasRefusedLeavesItsKeyFree(String sqlState, String summary) {
+    long before = available();
+    Call order = site.acme().order(SKU, RARE_QUANTITY).key(id);
+    String condition = "NEW.quantity = " + RARE_QUANTITY;
+    try (FullDisk disk = FullDisk.forRows(site.rows(), "order_line", condition, sqlState)) {
+      Answer failed = order.send();
+      assertIsRepeatable(failed, summary);
+      assertThat(failed.header("Location")).isEmpty();
+      assertThat(failed.header("ETag")).isEmpty();
+      assertThat(disk.tries()).isEqualTo(1);
+    }
+    assertThat(available()).isEqualTo(before);
+
+    Answer again = order.send();
+    assertThat(again.status()).isEqualTo(201);
+    assertThat(again.isReplay()).isFalse();
+    assertThat(available()).isEqualTo(before - RARE_QUANTITY);
+    assertThat(site.acme().cancel(again.orderId()).send().status()).isEqualTo(200);
+  }
+
   private long available() {
     return site.rows().count("SELECT available FROM product WHERE sku = ?", SKU);
   }

@@ -54,9 +54,9 @@ class OtherConditionsIT {
     site.server().close();
   }
 
-  /** Each statement is a round trip to the database. */
+  /** Each line but BEGIN is a round trip to the database. */
   @Test
-  void aKeyAddsTwoStatementsToAnOperationAndAReplayIsOne() {
+  void aKeyAddsOneRoundTripToAnOrderAndAReplayIsOne() {
     site.acme().order(TestArchive.sku(0), 1).key(id + "-first").send();
     int before = orders().size();
     site.acme().newOrder();
@@ -74,10 +74,27 @@ class OtherConditionsIT {
                 .reduce((one, later) -> later)
                 .orElseThrow());
     assertThat(unkeyed).hasSize(1 + OF_AN_ORDER + 1);
-    assertThat(first).hasSize(unkeyed.size() + 2);
+    assertThat(first).hasSize(unkeyed.size() + 1);
     assertThat(first.get(1)).contains("; INSERT INTO idempotency_record", "lock_timeout");
-    assertThat(first.get(first.size() - 2)).startsWith("UPDATE idempotency_record");
+    assertThat(first.get(first.size() - 2))
+        .contains("; INSERT INTO customer_order", "; UPDATE idempotency_record");
     assertThat(replay).hasSize(1 + 1 + 1);
+  }
+
+  @Test
+  void aPaymentResultByMessageIsFiveRoundTrips() {
+    String order = site.acme().newOrder();
+    try (PaymentQueue queue = site.queue()) {
+      queue.send(id, Settlement.of(order).asEvent());
+      await().until(() -> site.rows().payments(order) == 1);
+    }
+
+    List<List<String>> messages = log.transactionsWith("DELETE FROM message_failure");
+    List<String> payment = print("a payment result", messages.get(messages.size() - 1));
+    assertThat(payment).as("BEGIN goes with the first").hasSize(1 + 5);
+    assertThat(payment.get(4))
+        .startsWith("DELETE FROM message_failure")
+        .contains("; UPDATE customer_order");
   }
 
   @Test

@@ -134,6 +134,20 @@ abstract class OutboxClaimsContract {
   }
 
   @Test
+  void aMarkIsForTheNamedEventsAndKeepsAnEarlierTimeOfSending() {
+    List.of("e1", "e2", "e3").forEach(id -> outbox.append(id, id, 1));
+    List<WaitingEvent> mine = all(outbox.claim("me", LONG, OutboxClaims.START, MANY));
+    database.execute("UPDATE outbox SET sent_at = created_at WHERE id = 'e1'");
+
+    outbox.markSent(mine.subList(0, 2));
+
+    assertThat(
+            database.number("SELECT count(*) FROM outbox WHERE id = 'e1' AND sent_at = created_at"))
+        .isOne();
+    assertThat(outbox.stillClaimed("me", mine)).extracting(WaitingEvent::id).containsExactly("e3");
+  }
+
+  @Test
   void aStreamThatIsGivenBackIsFreeAtOnce() {
     outbox.append("e1", "a", 1);
     Claimed mine = outbox.claim("me", LONG, OutboxClaims.START, MANY);

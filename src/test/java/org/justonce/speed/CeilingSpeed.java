@@ -29,7 +29,7 @@ class CeilingSpeed {
     assumeTrue(PgBench.isThere(), "pgbench is not installed");
     Map<String, UnaryOperator<List<SentStatement>>> changes = new LinkedHashMap<>();
     changes.put(AS_SENT, UnaryOperator.identity());
-    changes.put("answer with the order", CeilingSpeed::answerWithTheOrder);
+    changes.put("answer by itself", CeilingSpeed::answerByItself);
     changes.put("record with the order", CeilingSpeed::recordWithTheOrder);
     changes.put("commit without waiting", CeilingSpeed::commitWithoutWaiting);
     try (Laboratory laboratory = new Laboratory()) {
@@ -56,10 +56,10 @@ class CeilingSpeed {
     }
   }
 
-  /** One round trip fewer. */
-  private static List<SentStatement> answerWithTheOrder(List<SentStatement> order) {
+  /** One round trip more, as for other operations. */
+  private static List<SentStatement> answerByItself(List<SentStatement> order) {
     return order.stream()
-        .map(sent -> isAnswer(sent) ? new SentStatement(sent.sql(), sent.values(), true) : sent)
+        .map(sent -> isAnswer(sent) ? new SentStatement(sent.sql(), sent.values(), false) : sent)
         .toList();
   }
 

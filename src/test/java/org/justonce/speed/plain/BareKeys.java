@@ -18,7 +18,7 @@ import org.justonce.platform.Sha256;
  * The floor: the least that an order with a new key costs while the key is claimed before the
  * operation runs, the answer is stored after it, and the event is sent.
  *
- * <p>It makes the product's five round trips, with less in them: no time limit for the claim, no
+ * <p>It makes the product's four round trips, with less in them: no time limit for the claim, no
  * statement for webhook endpoints. It has no layers, checks nothing, and replays nothing.
  */
 @ApplicationScoped
@@ -39,10 +39,10 @@ class BareKeys {
     PlainOrder order = placing.get().order();
     List<Write> writes = new ArrayList<>(placing.get().writes(tenant));
     writes.add(events.appending(order));
-    Write.together(writes).on(connection);
     String location = "v1/orders/" + order.id();
     byte[] answer = order.json().toString().getBytes(UTF_8);
-    Write.of(
+    writes.add(
+        Write.of(
             """
             UPDATE idempotency_record
             SET state = 'COMPLETED', status = 201, headers = ?, body = ?,
@@ -51,8 +51,8 @@ class BareKeys {
             location,
             answer,
             tenant,
-            key)
-        .on(connection);
+            key));
+    Write.together(writes).on(connection);
     return Response.created(URI.create(location)).entity(answer).build();
   }
 
