@@ -127,9 +127,10 @@ class ProtectedCalls {
    *
    * @return the answer to send instead, if the key already has another
    * @throws ProblemException 503 {@code outcome-unknown}, {@code busy}, {@code
-   *     idempotency-unavailable}; 500 {@code internal-error} when a success was rolled back; 409
-   *     {@code idempotency-request-in-progress} when another call holds the key now; in place of
-   *     them 503 {@code effect-unknown} when the operation has committed something by itself
+   *     idempotency-unavailable}, {@code store-unavailable}; 500 {@code internal-error} when a
+   *     success was rolled back or could not be written; 409 {@code
+   *     idempotency-request-in-progress} when another call holds the key now; in place of them 503
+   *     {@code effect-unknown} when the operation has committed something by itself
    */
   Optional<StoredAnswer> complete(HttpServletRequest request, StoredAnswer answer) {
     ProtectedCall call = ProtectedCall.of(request);

@@ -60,8 +60,8 @@ class OrderStore {
   }
 
   /**
-   * As {@link #lock}, at half the cost: a copy without its lines, of which JPA knows nothing. The
-   * transaction must not have changed the order before.
+   * As {@link #lock}, but cheaper: a copy without its lines, of which JPA knows nothing. The
+   * transaction must not have read the order by JPA before.
    */
   Optional<Order> lockCopy(String tenant, String orderId) {
     return known(orderId)
