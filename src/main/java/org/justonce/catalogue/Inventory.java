@@ -36,15 +36,43 @@ public class Inventory {
   }
 
   /**
+   * As {@link #lock}, for a caller that will most likely reserve these pieces. The products are as
+   * they were, but the statement that locks a row may have taken the pieces out of it already. So
+   * the caller must run {@link #writing} <em>also when it reserves nothing</em>, or roll back.
+   *
+   * <p>Transaction: mandatory.
+   *
+   * @param quantities by sku, each above 0
+   * @throws jakarta.persistence.PersistenceException on a lock timeout: 503 {@code busy}
+   */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public Map<String, Product> lockToReserve(Map<String, Integer> quantities) {
+    if (!database.returnsChangedRows()) {
+      return lock(quantities.keySet());
+    }
+    SortedMap<String, Product> locked = new TreeMap<>();
+    for (String sku : new TreeSet<>(quantities.keySet())) {
+      lockByTaking(sku, quantities.get(sku)).forEach(product -> locked.put(sku, product));
+    }
+    return locked;
+  }
+
+  /** One that has too few pieces is locked all the same. */
+  private List<Product> lockByTaking(String sku, int quantity) {
+    List<Product> taken = database.read(Product.TAKING, quantity, sku, quantity);
+    taken.forEach(product -> product.release(quantity));
+    return taken.isEmpty() ? database.lock(Product.BY_SKU, sku) : taken;
+  }
+
+  /**
    * The statements that write how many pieces are left of products that were locked here, for a
-   * caller that runs them in this transaction together with others.
+   * caller that runs them in this transaction together with others. None for a row that is right.
    */
   public List<SqlChange> writing(Collection<Product> products) {
-    return products.stream().map(this::writing).toList();
+    return products.stream().filter(product -> !product.isAsItsRow()).map(this::writing).toList();
   }
 
   private SqlChange writing(Product product) {
-
     return SqlChange.of(
         "UPDATE product SET available = ? WHERE sku = ?", product.available(), product.sku());
   }

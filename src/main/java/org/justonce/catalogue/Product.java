@@ -4,6 +4,7 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import jakarta.persistence.Transient;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -27,6 +28,14 @@ public class Product {
           FROM product WHERE sku = ?""",
           Product::new);
 
+  /** As {@link #BY_SKU}, and takes pieces out of its row; finds none that has too few. */
+  static final SqlQuery<Product> TAKING =
+      new SqlQuery<>(
+          """
+          UPDATE product SET available = available - ? WHERE sku = ? AND available >= ?
+          RETURNING sku, currency, price_minor, available, name, moved, withdrawn_at""",
+          Product::new);
+
   @Id private String sku;
 
   private String name;
@@ -44,6 +53,9 @@ public class Product {
   @Column(name = "withdrawn_at")
   private Instant withdrawnAt;
 
+  /** Of a copy: how many pieces its row has. */
+  @Transient private int availableInRow;
+
   /** For JPA. */
   protected Product() {}
 
@@ -57,9 +69,15 @@ public class Product {
 
   private Product(ResultSet row) throws SQLException {
     this(row.getString(1), row.getString(2), row.getLong(3), row.getInt(4));
+    availableInRow = available;
     name = row.getString(5);
     moved = row.getLong(6);
     withdrawnAt = StoredInstant.of(row.getTimestamp(7));
+  }
+
+  /** Of a copy: whether its row has as many pieces as it. */
+  boolean isAsItsRow() {
+    return available == availableInRow;
   }
 
   /** Whether so many pieces can be reserved. */

@@ -206,7 +206,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
     List<SqlChange> changes = new ArrayList<>(postponed.get());
     changes.add(last);
     try {
-      return database.executeTogether(changes);
+      return database.executeTogether(database.joined(changes));
     } catch (PersistenceException e) {
       throw changes.size() == 1 ? e : new OperationNotWrittenException(e);
     }

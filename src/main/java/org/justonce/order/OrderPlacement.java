@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ class OrderPlacement {
     /**
      * A new order.
      *
-     * @param products out of which its pieces are taken; neither is written
+     * @param products out of which its pieces are taken; the caller writes them and the order
      */
     record Reserved(Order order, Collection<Product> products) implements Draft {}
 
@@ -58,10 +59,22 @@ class OrderPlacement {
   @ConfigProperty(name = "justonce.order.longest-reservation", defaultValue = "P14D")
   private Duration longestReservation;
 
-  /** Transaction: mandatory. The stock rows stay locked until it ends. */
+  /**
+   * Transaction: mandatory. The stock rows stay locked until it ends. Unless the order is {@link
+   * Draft.Reserved}, they have as many pieces as before.
+   */
   Draft reserve(String tenant, PlaceOrder command) {
-    Map<String, Product> products =
-        inventory.lock(command.lines().stream().map(PlaceOrder.Line::sku).toList());
+    Map<String, Integer> quantities = new HashMap<>();
+    command.lines().forEach(line -> quantities.put(line.sku(), line.quantity()));
+    Map<String, Product> products = inventory.lockToReserve(quantities);
+    Draft draft = reserve(tenant, command, products);
+    if (!(draft instanceof Draft.Reserved)) {
+      orders.write(inventory.writing(products.values()));
+    }
+    return draft;
+  }
+
+  private Draft reserve(String tenant, PlaceOrder command, Map<String, Product> products) {
     String reference = command.details().reference();
     Optional<OrderReference> newest =
         reference == null ? Optional.empty() : numbers.newest(tenant, reference);

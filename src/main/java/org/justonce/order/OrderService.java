@@ -18,8 +18,8 @@ import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
 /**
- * The domain's transactions: lock, check, then change. A refusal is a result, given before anything
- * was changed, so the transaction that carries it can be committed.
+ * The domain's transactions: lock, check, then change. A refusal is a result, and leaves all as it
+ * was, so the transaction that carries it can be committed.
  *
  * <p>Locks are taken in one order everywhere: the order's row, then stock rows by sku. A lock that
  * is not to be had in time is a {@link PersistenceException}: 503 {@code busy} to a client,

@@ -28,7 +28,7 @@ import org.justonce.platform.SqlQuery;
 @NodeSingleton
 class OrderStore {
 
-  /** Of statements: an order of three products needs as many. */
+  /** Of statements: an order of six products needs as many. */
   private static final int MOST_TOGETHER = 9;
 
   private static final SqlQuery<Order> COPY =
@@ -147,12 +147,16 @@ class OrderStore {
     }
   }
 
-  /** Runs the statements in their order, in few round trips; before them what was postponed. */
+  /**
+   * Runs the statements in few round trips, and with the first what was postponed.
+   *
+   * @param changes that can be {@link Database#joined joined}
+   */
   void write(List<SqlChange> changes) {
-    List<SqlChange> all = new ArrayList<>(postponed.take());
-    all.addAll(changes);
-    for (int from = 0; from < all.size(); from += MOST_TOGETHER) {
-      database.executeTogether(all.subList(from, Math.min(from + MOST_TOGETHER, all.size())));
+    for (int from = 0; from < changes.size(); from += MOST_TOGETHER) {
+      List<SqlChange> trip = new ArrayList<>(postponed.take());
+      trip.addAll(changes.subList(from, Math.min(from + MOST_TOGETHER, changes.size())));
+      database.executeTogether(database.joined(trip));
     }
   }
 

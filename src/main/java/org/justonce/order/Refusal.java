@@ -3,7 +3,7 @@ package org.justonce.order;
 import org.justonce.platform.ProblemType;
 
 /**
- * A refusal, given before anything was changed.
+ * A refusal, which leaves all as it was.
  *
  * @param problem the reason
  * @param detail a sentence for the caller

@@ -1,6 +1,7 @@
 package org.justonce.platform;
 
 import java.time.Duration;
+import java.util.List;
 
 /** Which database a {@link Database} is, and the pieces of SQL in which they differ. */
 public abstract class DatabaseSql {
@@ -67,6 +68,24 @@ public abstract class DatabaseSql {
    */
   public boolean sortsBeforeLimit() {
     return dialect().sortsBeforeLimit();
+  }
+
+  /** Whether an UPDATE may end in {@code RETURNING}, and be read as a query. */
+  public boolean returnsChangedRows() {
+    return dialect().returnsChangedRows();
+  }
+
+  /**
+   * The fewest statements that do what these do: one on PostgreSQL, which has less work with it.
+   * The last of them says how many rows the last of these has changed. Their order is not kept.
+   *
+   * <p>Transaction: mandatory.
+   *
+   * @param changes of which none reads or changes a row that another writes. Foreign keys between
+   *     their rows are fine if those that are referred to come first
+   */
+  public List<SqlChange> joined(List<SqlChange> changes) {
+    return changes.size() < 2 ? changes : dialect().joined(changes);
   }
 
   /**

@@ -15,7 +15,7 @@ import java.util.StringJoiner;
 /**
  * The SQL of PostgreSQL.
  *
- * <p>Source: PostgreSQL documentation, INSERT (ON CONFLICT).
+ * <p>Source: PostgreSQL documentation, INSERT (ON CONFLICT); "Data-Modifying Statements in WITH".
  */
 class PostgresDialect extends SqlDialect {
 
@@ -97,6 +97,24 @@ class PostgresDialect extends SqlDialect {
   @Override
   boolean sortsBeforeLimit() {
     return false;
+  }
+
+  @Override
+  boolean returnsChangedRows() {
+    return true;
+  }
+
+  /** All see the rows as they were before, and foreign keys are checked when all are done. */
+  @Override
+  List<SqlChange> joined(List<SqlChange> changes) {
+    int last = changes.size() - 1;
+    StringJoiner before = new StringJoiner(", ", "WITH ", " ");
+    for (int i = 0; i < last; i++) {
+      before.add("change" + i + " AS (" + changes.get(i).sql() + ")");
+    }
+    List<Object> values = new ArrayList<>();
+    changes.forEach(change -> values.addAll(change.values()));
+    return List.of(new SqlChange(before + changes.get(last).sql(), values));
   }
 
   @Override

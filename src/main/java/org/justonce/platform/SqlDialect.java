@@ -100,6 +100,16 @@ public abstract class SqlDialect {
   /** As {@link Database#sortsBeforeLimit}. */
   abstract boolean sortsBeforeLimit();
 
+  /** As {@link Database#returnsChangedRows}. */
+  boolean returnsChangedRows() {
+    return false;
+  }
+
+  /** As {@link Database#joined}, for two at least. */
+  List<SqlChange> joined(List<SqlChange> changes) {
+    return changes;
+  }
+
   /** As {@link Database#unlocked}. */
   abstract String unlocked(String table, String key, String condition);
 

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import jakarta.inject.Inject;
 import jakarta.json.JsonValue;
 import jakarta.transaction.Status;
+import jakarta.transaction.TransactionalException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -21,6 +23,7 @@ import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.messaging.Outbox;
 import org.justonce.order.CancelResult;
+import org.justonce.order.OrderDetails;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceOrder;
 import org.justonce.order.PlaceResult;
@@ -101,6 +104,33 @@ class StockIT {
   }
 
   @Test
+  void anOrderThatIsKnownOrRefusedForItsReferenceReservesNothingMore() throws Exception {
+    String sku = bench.product(10);
+    OrderDetails numbered =
+        new OrderDetails(sku, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false);
+    PlaceOrder order = new PlaceOrder("EUR", List.of(line(sku, 3)), numbered);
+    assertThat(orders.place(TENANT, order)).isInstanceOf(PlaceResult.Placed.class);
+    assertThat(orders.place(TENANT, order)).isInstanceOf(PlaceResult.PlacedBefore.class);
+    assertThat(orders.place(TENANT, new PlaceOrder("EUR", List.of(line(sku, 4)), numbered)))
+        .isInstanceOf(PlaceResult.Refused.class);
+    assertThat(bench.available(sku)).isEqualTo(7);
+  }
+
+  @Test
+  void anOrderOfMoreProductsThanAreWrittenAtOnceIsWhole() throws Exception {
+    List<PlaceOrder.Line> lines = new ArrayList<>();
+    for (int quantity = 1; quantity <= 20; quantity++) {
+      lines.add(line(bench.product(20), quantity));
+    }
+    String orderId = placed(List.of(place(lines.toArray(PlaceOrder.Line[]::new)))).get(0);
+    assertThat(bench.count("order_line", "order_id", orderId)).isEqualTo(20);
+    assertThat(bench.events(orderId, "order.placed")).isOne();
+    for (PlaceOrder.Line line : lines) {
+      assertThat(bench.available(line.sku())).isEqualTo(20 - line.quantity());
+    }
+  }
+
+  @Test
   void aRefusalLeavesTheTransactionToBeCommitted() throws Exception {
     String few = bench.product(1);
     String sku = UUID.randomUUID().toString();
@@ -142,8 +172,12 @@ class StockIT {
   }
 
   @Test
-  void stockAndEventsAreTouchedInATransactionOnly() {
+  void stockAndEventsAreTouchedInATransactionOnly() throws Exception {
+    String sku = bench.product(1);
     assertThatThrownBy(() -> inventory.lock(List.of("x"))).isInstanceOf(RuntimeException.class);
+    assertThatThrownBy(() -> inventory.lockToReserve(Map.of(sku, 1)))
+        .isInstanceOf(TransactionalException.class);
+    assertThat(bench.available(sku)).isOne();
     assertThatThrownBy(() -> outbox.append("x", 1, "x", Instant.EPOCH, JsonValue.EMPTY_JSON_OBJECT))
         .isInstanceOf(RuntimeException.class);
     assertThat(bench.count("outbox", "stream", "x")).isZero();

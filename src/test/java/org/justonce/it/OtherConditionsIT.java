@@ -76,8 +76,11 @@ class OtherConditionsIT {
     assertThat(unkeyed).hasSize(1 + OF_AN_ORDER + 1);
     assertThat(first).hasSize(unkeyed.size() + 1);
     assertThat(first.get(1)).contains("; INSERT INTO idempotency_record", "lock_timeout");
-    assertThat(first.get(first.size() - 2))
-        .contains("; INSERT INTO customer_order", "; UPDATE idempotency_record");
+    assertThat(first.get(2)).startsWith("UPDATE product").doesNotContain(";");
+    assertThat(first.get(3))
+        .as("one statement for all that is left")
+        .contains("INSERT INTO customer_order", "UPDATE idempotency_record")
+        .doesNotContain(";", "UPDATE product");
     assertThat(replay).hasSize(1 + 1 + 1);
   }
 
@@ -93,8 +96,8 @@ class OtherConditionsIT {
     List<String> payment = print("a payment result", messages.get(messages.size() - 1));
     assertThat(payment).as("BEGIN goes with the first").hasSize(1 + 5);
     assertThat(payment.get(4))
-        .startsWith("DELETE FROM message_failure")
-        .contains("; UPDATE customer_order");
+        .contains("DELETE FROM message_failure", "UPDATE customer_order")
+        .doesNotContain(";");
   }
 
   @Test

@@ -10,6 +10,7 @@ import jakarta.persistence.PersistenceException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,25 @@ abstract class DatabaseContract {
           assertThat(sql.insertAndLook(one, look, sku)).isEqualTo(new Inserted(false, true));
           assertThat(sql.insertAndLook(other, look, sku + "2")).isEqualTo(new Inserted(true, true));
         });
+  }
+
+  @Test
+  void joinedChangesAreAllMadeAndTellOfTheLast() {
+    database.run(
+        em -> {
+          Database sql = new Database(em);
+          SqlChange ofNoRow = SqlChange.of(UPDATE, "no-" + sku.substring(3));
+          List<SqlChange> first = List.of(insert("1", 1), insert("2", 2), ofNoRow);
+          assertThat(sql.executeTogether(sql.joined(first))).isZero();
+          assertThat(sql.executeTogether(sql.joined(List.of(ofNoRow, insert("3", 4))))).isOne();
+        });
+    assertThat(
+            database.number("SELECT SUM(price_minor) FROM product WHERE sku LIKE '" + sku + "%'"))
+        .isEqualTo(1 + 2 + 4);
+  }
+
+  private SqlChange insert(String suffix, long price) {
+    return SqlChange.of(INSERT, sku + suffix, price);
   }
 
   @Test

@@ -21,6 +21,7 @@ class CeilingSpeed {
 
   private static final String AS_SENT = "with a key";
   private static final String UNKEYED = "without a key";
+  private static final String ANSWER = "UPDATE idempotency_record";
 
   private final SpeedSettings settings = SpeedSettings.given();
 
@@ -29,7 +30,6 @@ class CeilingSpeed {
     assumeTrue(PgBench.isThere(), "pgbench is not installed");
     Map<String, UnaryOperator<List<SentStatement>>> changes = new LinkedHashMap<>();
     changes.put(AS_SENT, UnaryOperator.identity());
-    changes.put("answer by itself", CeilingSpeed::answerByItself);
     changes.put("record with the order", CeilingSpeed::recordWithTheOrder);
     changes.put("commit without waiting", CeilingSpeed::commitWithoutWaiting);
     try (Laboratory laboratory = new Laboratory()) {
@@ -56,27 +56,28 @@ class CeilingSpeed {
     }
   }
 
-  /** One round trip more, as for other operations. */
-  private static List<SentStatement> answerByItself(List<SentStatement> order) {
+  /** No claim at all: the completed record is inserted in the statement of the order. */
+  private static List<SentStatement> recordWithTheOrder(List<SentStatement> order) {
     return order.stream()
-        .map(sent -> isAnswer(sent) ? new SentStatement(sent.sql(), sent.values(), false) : sent)
+        .filter(sent -> !sent.sql().startsWith("SET LOCAL lock_timeout"))
+        .filter(sent -> !sent.sql().startsWith("INSERT INTO idempotency_record"))
+        .map(sent -> sent.sql().contains(ANSWER) ? insertingTheAnswer(sent) : sent)
         .toList();
   }
 
-  /** No claim at all: the completed record is inserted in the round trip of the order. */
-  private static List<SentStatement> recordWithTheOrder(List<SentStatement> order) {
+  /** The answer is the end of the statement, and the last of its values is the claim's owner. */
+  private static SentStatement insertingTheAnswer(SentStatement sent) {
+    int owner = sent.values().size();
     String insert =
         """
         INSERT INTO idempotency_record
           (status, headers, body, tenant, idempotency_key, fingerprint, state, created_at,
            completed_at, expires_at)
-        VALUES ($1, $2, $3, $4, $5, repeat('f', 67), 'COMPLETED', now(), now(),
-                now() + interval '1 day')""";
-    return order.stream()
-        .filter(sent -> !sent.sql().startsWith("SET LOCAL lock_timeout"))
-        .filter(sent -> !sent.sql().startsWith("INSERT INTO idempotency_record"))
-        .map(sent -> isAnswer(sent) ? new SentStatement(insert, sent.values(), true) : sent)
-        .toList();
+        VALUES ($%d, $%d, $%d, $%d, $%d, repeat('f', 67), 'COMPLETED', now(), now(),
+                now() + interval '1 day')"""
+            .formatted(owner - 5, owner - 4, owner - 3, owner - 2, owner - 1);
+    String writes = sent.sql().substring(0, sent.sql().indexOf(ANSWER));
+    return new SentStatement(writes + insert, sent.values(), sent.atOnce());
   }
 
   /** Not durable: no way of sharing the wait for the disk can gain more. */
@@ -84,9 +85,5 @@ class CeilingSpeed {
     List<SentStatement> changed = new ArrayList<>(order);
     changed.add(2, new SentStatement("SET LOCAL synchronous_commit = off", List.of(), true));
     return changed;
-  }
-
-  private static boolean isAnswer(SentStatement sent) {
-    return sent.sql().startsWith("UPDATE idempotency_record");
   }
 }

@@ -15,6 +15,8 @@ import org.justonce.it.SentStatement;
 final class PgBenchScript {
 
   private static final Pattern PARAMETER = Pattern.compile("\\$(\\d+)");
+  private static final Pattern EVENT =
+      Pattern.compile("INSERT INTO outbox \\(([^)]+)\\) VALUES \\(\\$(\\d+)");
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d.*");
   private static final Pattern ID =
       Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-([0-9a-f])[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}");
@@ -61,11 +63,12 @@ final class PgBenchScript {
 
   private String withOwnValues(SentStatement sent) {
     List<String> values = new ArrayList<>(sent.values());
-    if (sent.sql().startsWith("INSERT INTO outbox ")) {
-      countAsSent(sent.sql(), values);
+    Matcher event = EVENT.matcher(sent.sql());
+    if (event.find()) {
+      countAsSent(List.of(event.group(1).split(", ")), Integer.parseInt(event.group(2)), values);
     }
     return PARAMETER
-        .matcher(sent.sql().replace("available = $1", "available = available - 1"))
+        .matcher(sent.sql())
         .replaceAll(
             found ->
                 Matcher.quoteReplacement(
@@ -73,10 +76,9 @@ final class PgBenchScript {
   }
 
   /** The relay of the server would have work otherwise, which is no part of the statements. */
-  private static void countAsSent(String insert, List<String> values) {
-    List<String> columns =
-        List.of(insert.substring(insert.indexOf('(') + 1, insert.indexOf(')')).split(", "));
-    values.set(columns.indexOf("sent_at"), values.get(columns.indexOf("created_at")));
+  private static void countAsSent(List<String> columns, int firstParameter, List<String> values) {
+    List<String> ofEvent = values.subList(firstParameter - 1, values.size());
+    ofEvent.set(columns.indexOf("sent_at"), ofEvent.get(columns.indexOf("created_at")));
   }
 
   private String expression(String value) {

@@ -11,7 +11,7 @@ import org.justonce.it.PostgresDatabase;
 import org.justonce.it.Site;
 
 /**
- * Prints how near the product comes to a plain application with the same statements, on the same
+ * Prints how near the product comes to a plain application that writes the same orders, on the same
  * database. That sends no events; the product's work ends when the last of its events is sent. So
  * does that of the floor, a key and an event at the least cost.
  */

@@ -31,13 +31,13 @@ class BareKeys {
       throws SQLException {
     Optional<Placing> placing =
         claim(tenant, key, body).on(connection) == 1
-            ? Placing.begin(connection, body)
+            ? Placing.beginByTaking(connection, body)
             : Optional.empty();
     if (placing.isEmpty()) {
       return Response.status(Response.Status.CONFLICT).build();
     }
     PlainOrder order = placing.get().order();
-    List<Write> writes = new ArrayList<>(placing.get().writes(tenant));
+    List<Write> writes = new ArrayList<>(placing.get().inserts(tenant));
     writes.add(events.appending(order));
     String location = "v1/orders/" + order.id();
     byte[] answer = order.json().toString().getBytes(UTF_8);
@@ -52,7 +52,7 @@ class BareKeys {
             answer,
             tenant,
             key));
-    Write.together(writes).on(connection);
+    Write.joined(writes).on(connection);
     return Response.created(URI.create(location)).entity(answer).build();
   }
 

@@ -24,37 +24,60 @@ record Placing(PlainOrder order, int left) {
   /** As that of the measured product, which would expire these orders too. */
   private static final Duration RESERVATION = Duration.ofDays(1);
 
-  /** Empty when too few pieces are left. */
+  /** Locks the product. Empty when too few pieces are left. */
   static Optional<Placing> begin(Connection connection, JsonObject body) throws SQLException {
-    JsonObject line = body.getJsonArray("lines").getJsonObject(0);
-    String sku = line.getString("sku");
-    int quantity = line.getInt("quantity");
     try (PreparedStatement query =
         connection.prepareStatement(
             """
             SELECT sku, available, currency, moved, name, price_minor, withdrawn_at
             FROM product WHERE sku = ? FOR UPDATE""")) {
-      query.setString(1, sku);
+      query.setString(1, line(body).getString("sku"));
+      int quantity = line(body).getInt("quantity");
       try (ResultSet row = query.executeQuery()) {
-        if (!row.next() || row.getInt("available") < quantity) {
-          return Optional.empty();
-        }
-        long price = row.getLong("price_minor");
-        OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MICROS);
-        PlainOrder order =
-            new PlainOrder(
-                nextId(),
-                "INVENTORY_RESERVED",
-                body.getString("currency"),
-                price * quantity,
-                now,
-                now.plus(RESERVATION),
-                sku,
-                quantity,
-                price);
-        return Optional.of(new Placing(order, row.getInt("available") - quantity));
+        return row.next() && row.getInt("available") >= quantity
+            ? Optional.of(new Placing(order(body, row), row.getInt("available") - quantity))
+            : Optional.empty();
       }
     }
+  }
+
+  /** The same, and writes the {@link #stock} by the same statement. */
+  static Optional<Placing> beginByTaking(Connection connection, JsonObject body)
+      throws SQLException {
+    try (PreparedStatement query =
+        connection.prepareStatement(
+            """
+            UPDATE product SET available = available - ? WHERE sku = ? AND available >= ?
+            RETURNING available, price_minor""")) {
+      query.setInt(1, line(body).getInt("quantity"));
+      query.setString(2, line(body).getString("sku"));
+      query.setInt(3, line(body).getInt("quantity"));
+      try (ResultSet row = query.executeQuery()) {
+        return row.next()
+            ? Optional.of(new Placing(order(body, row), row.getInt("available")))
+            : Optional.empty();
+      }
+    }
+  }
+
+  private static JsonObject line(JsonObject body) {
+    return body.getJsonArray("lines").getJsonObject(0);
+  }
+
+  private static PlainOrder order(JsonObject body, ResultSet product) throws SQLException {
+    int quantity = line(body).getInt("quantity");
+    long price = product.getLong("price_minor");
+    OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MICROS);
+    return new PlainOrder(
+        nextId(),
+        "INVENTORY_RESERVED",
+        body.getString("currency"),
+        price * quantity,
+        now,
+        now.plus(RESERVATION),
+        line(body).getString("sku"),
+        quantity,
+        price);
   }
 
   /** Ascending as the product's, which spares the indexes much work. */
@@ -63,10 +86,14 @@ record Placing(PlainOrder order, int left) {
         .toString();
   }
 
-  /** Of the stock, the order and its line. */
-  List<Write> writes(Object tenant) {
+  /** Of what is left of the product. */
+  Write stock() {
+    return Write.of("UPDATE product SET available = ? WHERE sku = ?", left, order.sku());
+  }
+
+  /** Of the order and its line. */
+  List<Write> inserts(Object tenant) {
     return List.of(
-        Write.of("UPDATE product SET available = ? WHERE sku = ?", left, order.sku()),
         Write.of(
             """
             INSERT INTO customer_order

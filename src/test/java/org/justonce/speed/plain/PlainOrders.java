@@ -55,7 +55,8 @@ public class PlainOrders {
     if (placing.isEmpty()) {
       return Response.status(Response.Status.CONFLICT).build();
     }
-    for (Write write : placing.get().writes(tenant)) {
+    placing.get().stock().on(connection);
+    for (Write write : placing.get().inserts(tenant)) {
       write.on(connection);
     }
     PlainOrder order = placing.get().order();

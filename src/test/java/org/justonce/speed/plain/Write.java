@@ -8,25 +8,26 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** A statement that changes rows, or several that are sent together. */
+/** A statement that changes rows, or several that are joined. */
 record Write(String sql, List<Object> values) {
 
   static Write of(String sql, Object... values) {
     return new Write(sql, Arrays.asList(values));
   }
 
-  /** In one round trip. */
-  static Write together(List<Write> writes) {
-    StringJoiner sql = new StringJoiner("; ");
-    List<Object> values = new ArrayList<>();
-    for (Write write : writes) {
-      sql.add(write.sql);
-      values.addAll(write.values);
+  /** As one statement; of two at least. */
+  static Write joined(List<Write> writes) {
+    int last = writes.size() - 1;
+    StringJoiner before = new StringJoiner(", ", "WITH ", " ");
+    for (int i = 0; i < last; i++) {
+      before.add("write" + i + " AS (" + writes.get(i).sql + ")");
     }
-    return new Write(sql.toString(), values);
+    List<Object> values = new ArrayList<>();
+    writes.forEach(write -> values.addAll(write.values));
+    return new Write(before + writes.get(last).sql, values);
   }
 
-  /** How many rows the first statement has changed. */
+  /** How many rows it has changed. */
   int on(Connection connection) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < values.size(); i++) {
