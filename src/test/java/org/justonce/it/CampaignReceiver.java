@@ -1,6 +1,8 @@
 package org.justonce.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.it.CampaignSchedule.pause;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
@@ -11,6 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The shop of a campaign. It dies, is slow, answers 500 and redirects, again and again. */
@@ -22,7 +28,10 @@ final class CampaignReceiver implements AutoCloseable {
   private static final String ELSEWHERE = "/elsewhere";
 
   private final Receiver receiver = new Receiver();
-  private final Thread moods;
+  private final FutureTask<Void> moods;
+
+  /** No interrupt: a server that an interrupted thread stops may keep its port for a moment. */
+  private final CountDownLatch calm = new CountDownLatch(1);
 
   /** Of each order: its steps as they were first taken. */
   private final Map<String, List<String>> taken = new HashMap<>();
@@ -43,11 +52,16 @@ final class CampaignReceiver implements AutoCloseable {
     Answer made =
         site.acme().post(Subscriber.ENDPOINTS, "{\"url\":\"" + receiver.url() + "\"}").send();
     assertThat(made.status()).as(made.text()).isEqualTo(201);
-    moods = new Thread(() -> misbehave(new Random(seed + 2)));
-    moods.start();
+    moods =
+        new FutureTask<>(
+            () -> {
+              misbehave(new Random(seed + 2));
+              return null;
+            });
+    new Thread(moods).start();
   }
 
-  private void misbehave(Random random) {
+  private void misbehave(Random random) throws InterruptedException {
     List<Receiver.Manner> faults =
         List.of(
             Receiver.answering(500, "broken"),
@@ -60,24 +74,22 @@ final class CampaignReceiver implements AutoCloseable {
               Thread.sleep(PATIENCE.toMillis() / 2);
               take(request, exchange);
             });
-    for (int turn = 0; !Thread.currentThread().isInterrupted(); turn++) {
-      CampaignSchedule.pass(random);
-      CampaignSchedule.pass(random);
+    for (int turn = 0; !calmsDownWithin(pause(random).plus(pause(random))); turn++) {
       int fault = turn % (faults.size() + 1);
       if (fault == faults.size()) {
         receiver.die();
-        CampaignSchedule.pass(random);
-        boolean isOver = Thread.interrupted();
+        calmsDownWithin(pause(random));
         receiver.start();
-        if (isOver) {
-          return;
-        }
       } else {
         mood = faults.get(fault);
-        CampaignSchedule.pass(random);
+        calmsDownWithin(pause(random));
         mood = this::take;
       }
     }
+  }
+
+  private boolean calmsDownWithin(Duration pause) throws InterruptedException {
+    return calm.await(pause.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   private synchronized void note(Receiver.Request request) {
@@ -106,10 +118,14 @@ final class CampaignReceiver implements AutoCloseable {
     exchange.sendResponseHeaders(204, -1);
   }
 
-  /** From now on it takes everything. */
-  void calmDown() throws InterruptedException {
-    moods.interrupt();
-    moods.join();
+  /**
+   * From now on it takes everything.
+   *
+   * @throws ExecutionException when it has not come back to life
+   */
+  void calmDown() throws InterruptedException, ExecutionException {
+    calm.countDown();
+    moods.get();
   }
 
   /** Adds its invariants: it must have taken the events that the topic's subscriber got. */
@@ -130,7 +146,11 @@ final class CampaignReceiver implements AutoCloseable {
 
   @Override
   public void close() {
-    moods.interrupt();
-    receiver.close();
+    calm.countDown();
+    try {
+      await().until(moods::isDone);
+    } finally {
+      receiver.close();
+    }
   }
 }

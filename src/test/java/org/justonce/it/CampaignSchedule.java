@@ -292,7 +292,8 @@ final class CampaignSchedule {
     LockSupport.parkNanos(pause(random).toNanos());
   }
 
-  private static Duration pause(Random random) {
+  /** Half a second to six. */
+  static Duration pause(Random random) {
     return Duration.ofMillis(SHORTEST_MS + random.nextInt(LONGEST_MS - SHORTEST_MS));
   }
 }
