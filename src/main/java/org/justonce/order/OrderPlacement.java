@@ -67,14 +67,14 @@ class OrderPlacement {
     Map<String, Integer> quantities = new HashMap<>();
     command.lines().forEach(line -> quantities.put(line.sku(), line.quantity()));
     Map<String, Product> products = inventory.lockToReserve(quantities);
-    Draft draft = reserve(tenant, command, products);
+    Draft draft = judge(tenant, command, products);
     if (!(draft instanceof Draft.Reserved)) {
       orders.write(inventory.writing(products.values()));
     }
     return draft;
   }
 
-  private Draft reserve(String tenant, PlaceOrder command, Map<String, Product> products) {
+  private Draft judge(String tenant, PlaceOrder command, Map<String, Product> products) {
     String reference = command.details().reference();
     Optional<OrderReference> newest =
         reference == null ? Optional.empty() : numbers.newest(tenant, reference);
