@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -138,7 +137,7 @@ public class OutboxRelay {
     }
     try {
       relay.run();
-      TimeUnit.NANOSECONDS.sleep(relay.gathering().toNanos());
+      wakeUp.gathering().await(relay.gathering());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

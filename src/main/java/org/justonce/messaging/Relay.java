@@ -109,9 +109,9 @@ final class Relay {
   }
 
   /**
-   * How long to let events gather before the next run. A run costs two commits and a write of the
-   * broker, however few it sends. So the more the last one has sent the longer, up to 100 ms; after
-   * a single event not at all.
+   * How long at most to let events gather before the next run. A run costs two commits and a write
+   * of the broker, however few it sends. So the more the last one has sent the longer, up to 100
+   * ms; after a single event not at all.
    */
   Duration gathering() {
     Duration pause = GATHERING_FOR_AN_EVENT.multipliedBy(Math.max(0, sentInRun - 1));
