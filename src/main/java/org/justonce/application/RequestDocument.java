@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
@@ -30,6 +31,7 @@ import org.justonce.platform.ProblemException;
 public final class RequestDocument {
 
   private static final int MAX_NAME_LENGTH = 100;
+  private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
 
   private final JsonObject json;
   private final String path;
@@ -140,7 +142,7 @@ public final class RequestDocument {
 
   /** Not by conversion: an exponent of a billion would become as many digits. */
   private static boolean isIntegerLiteral(JsonNumber number) {
-    return number.toString().matches("-?[0-9]+");
+    return INTEGER.matcher(number.toString()).matches();
   }
 
   /** A required object. */

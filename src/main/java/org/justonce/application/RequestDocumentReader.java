@@ -34,7 +34,7 @@ public class RequestDocumentReader implements MessageBodyReader<RequestDocument>
       MultivaluedMap<String, String> headers,
       InputStream in)
       throws IOException {
-    return read(in.readAllBytes());
+    return required(in.readAllBytes());
   }
 
   /**
@@ -46,12 +46,18 @@ public class RequestDocumentReader implements MessageBodyReader<RequestDocument>
   public static RequestDocument optional(byte[] body) {
     return body == null || body.length == 0
         ? new RequestDocument(JsonValue.EMPTY_JSON_OBJECT)
-        : read(body);
+        : required(body);
   }
 
-  private static RequestDocument read(byte[] body) {
+  /**
+   * Reads a body that must be there.
+   *
+   * @param body null or empty for none
+   * @throws ProblemException 400 {@code malformed-request}
+   */
+  public static RequestDocument required(byte[] body) {
     try {
-      return new RequestDocument(StrictJson.object(body));
+      return new RequestDocument(StrictJson.object(body == null ? new byte[0] : body));
     } catch (StrictJson.Malformed e) {
       throw new ProblemException(CommonProblem.MALFORMED_REQUEST, e.getMessage());
     }

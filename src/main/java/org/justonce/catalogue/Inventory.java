@@ -4,12 +4,15 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.justonce.platform.Database;
+import org.justonce.platform.EarlyQuery;
+import org.justonce.platform.HeadStart;
 import org.justonce.platform.SqlChange;
 
 /** The stock rows, always locked in the order of their skus, so that no two callers deadlock. */
@@ -17,6 +20,7 @@ import org.justonce.platform.SqlChange;
 public class Inventory {
 
   @Inject private Database database;
+  @Inject private HeadStart headStart;
 
   /**
    * Locks the products with these skus until the transaction ends; unknown skus are left out. What
@@ -57,9 +61,28 @@ public class Inventory {
     return locked;
   }
 
+  /**
+   * The beginning of {@link #lockToReserve} for these pieces, for a {@link HeadStart}.
+   *
+   * @param quantities by sku, at least one, each above 0
+   */
+  public static EarlyQuery<Product> takingEarly(Map<String, Integer> quantities) {
+    String first = Collections.min(quantities.keySet());
+    return takingEarly(first, quantities.get(first));
+  }
+
+  private static EarlyQuery<Product> takingEarly(String sku, int quantity) {
+    return new EarlyQuery<>(
+        Product.TAKING_EARLY,
+        List.of(quantity, sku, quantity),
+        SqlChange.of("UPDATE product SET available = available + ? WHERE sku = ?", quantity, sku));
+  }
+
   /** One that has too few pieces is locked all the same. */
   private List<Product> lockByTaking(String sku, int quantity) {
-    List<Product> taken = database.read(Product.TAKING, quantity, sku, quantity);
+    List<Product> early = headStart.take(takingEarly(sku, quantity));
+    List<Product> taken =
+        early.isEmpty() ? database.read(Product.TAKING, quantity, sku, quantity) : early;
     taken.forEach(product -> product.release(quantity));
     return taken.isEmpty() ? database.lock(Product.BY_SKU, sku) : taken;
   }

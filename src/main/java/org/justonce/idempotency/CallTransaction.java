@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Database;
+import org.justonce.platform.HeadStart;
 import org.justonce.platform.Log;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Problem;
@@ -34,6 +35,7 @@ class CallTransaction {
   @Inject private IdempotencyStore store;
   @Inject private Database database;
   @Inject private FailFastSwitch failFast;
+  @Inject private HeadStart headStart;
 
   @Inject
   @ConfigProperty(name = "justonce.idempotency.claim-wait", defaultValue = "PT0.1S")
@@ -45,9 +47,11 @@ class CallTransaction {
    * one.
    *
    * @param look whether to look before, which is cheaper for a key that is answered
+   * @param offer of the operation, whose key must not be leased
    * @throws ProblemException 503 {@code busy} or {@code idempotency-unavailable}
    */
-  IdempotencyStore.ClaimResult claim(KeyClaim claim, boolean look) {
+  IdempotencyStore.ClaimResult claim(
+      KeyClaim claim, boolean look, Optional<HeadStart.Offer> offer) {
     try {
       transaction.begin();
       if (look) {
@@ -57,7 +61,8 @@ class CallTransaction {
           return answered.get();
         }
       }
-      IdempotencyStore.ClaimResult result = store.claim(claim, claimWait);
+      IdempotencyStore.ClaimResult result =
+          offer.isPresent() ? claimWith(offer.get(), claim) : store.claim(claim, claimWait);
       if (result instanceof IdempotencyStore.ClaimResult.Claimed && claim.isLeased()) {
         transaction.commit();
         transaction.begin();
@@ -76,6 +81,29 @@ class CallTransaction {
       }
       LOG.warn("Cannot store an idempotency key", e);
       throw unavailable();
+    }
+  }
+
+  /**
+   * The driver does not say which statement was refused. So the claim is tried again alone, unless
+   * the database is gone: what hinders the operation's query must neither keep a replay back nor
+   * count against the keys of all operations.
+   */
+  private IdempotencyStore.ClaimResult claimWith(HeadStart.Offer offer, KeyClaim claim)
+      throws SystemException, NotSupportedException {
+    if (!headStart.offer(offer)) {
+      return store.claim(claim, claimWait);
+    }
+    try {
+      return store.claim(claim, claimWait);
+    } catch (PersistenceException e) {
+      if (database.classify(e) == StoreFailure.UNAVAILABLE && !database.isNoFaultOfTheWork(e)) {
+        throw e;
+      }
+      LOG.trace("Could not claim an idempotency key together with its first query", e);
+      transaction.rollback();
+      transaction.begin();
+      return store.claim(claim, claimWait);
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
+import org.justonce.platform.HeadStart;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
@@ -58,6 +59,8 @@ class JpaIdempotencyStore implements IdempotencyStore {
 
   private Supplier<List<SqlChange>> postponed = List::of;
 
+  private Optional<HeadStart> headStart = Optional.empty();
+
   /** For the container. */
   JpaIdempotencyStore() {}
 
@@ -65,6 +68,11 @@ class JpaIdempotencyStore implements IdempotencyStore {
   void takeFrom(PostponedChanges changes) {
     expectPostponed = changes::expect;
     postponed = changes::take;
+  }
+
+  @Inject
+  void claimWith(HeadStart start) {
+    headStart = Optional.of(start);
   }
 
   /** On the given entity manager. */
@@ -109,21 +117,24 @@ class JpaIdempotencyStore implements IdempotencyStore {
   }
 
   private Claim insert(KeyClaim claim, Duration wait) {
-    return database.claimByInsert(
+    String insert =
         (claim.request() == null ? INSERT : NAMING_INSERT)
             + leaseUntil(claim)
             + ", "
             + database.now()
             + ", "
             + database.nowPlus(claim.retention())
-            + ")",
-        wait,
+            + ")";
+    Object[] values =
         behindRequest(
             claim,
             claim.id().tenant(),
             claim.id().key(),
             claim.fingerprint().value(),
-            claim.owner()));
+            claim.owner());
+    return headStart.isPresent()
+        ? headStart.get().claimByInsert(insert, wait, values)
+        : database.claimByInsert(insert, wait, values);
   }
 
   private static Object[] behindRequest(KeyClaim claim, Object... values) {

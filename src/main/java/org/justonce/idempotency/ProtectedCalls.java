@@ -9,6 +9,7 @@ import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.EffectCheck;
 import org.justonce.platform.EffectCheck.OnFailure;
+import org.justonce.platform.HeadStart;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcomes;
 import org.justonce.platform.Pace;
@@ -82,7 +83,8 @@ class ProtectedCalls {
     call.attachTo(request);
     EffectCheck.expect(request, claim.isLeased() ? OnFailure.REPEATABLE : OnFailure.ROLLED_BACK);
     try {
-      return claim(call);
+      return claim(
+          call, Optional.ofNullable((HeadStart.Offer) request.getAttribute(HeadStart.OFFER)));
     } finally {
       if (!call.isClaimed()) {
         end(request);
@@ -97,9 +99,9 @@ class ProtectedCalls {
     }
   }
 
-  private ClaimResult claim(ProtectedCall call) {
+  private ClaimResult claim(ProtectedCall call, Optional<HeadStart.Offer> offer) {
     long asked = System.nanoTime();
-    ClaimResult result = transaction.claim(call.claim(), answered.mayHave(call.key()));
+    ClaimResult result = transaction.claim(call.claim(), answered.mayHave(call.key()), offer);
     if (result instanceof ClaimResult.Claimed) {
       call.claimed();
       running.claimed(call.claim());
@@ -189,7 +191,7 @@ class ProtectedCalls {
       record(call, refusal);
       return Optional.empty();
     }
-    ClaimResult result = transaction.claim(call.claim(), false);
+    ClaimResult result = transaction.claim(call.claim(), false, Optional.empty());
     if (result instanceof ClaimResult.Claimed) {
       record(call, refusal);
       return Optional.empty();

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,9 +63,7 @@ class OrderPlacement {
    * Draft.Reserved}, they have as many pieces as before.
    */
   Draft reserve(String tenant, PlaceOrder command) {
-    Map<String, Integer> quantities = new HashMap<>();
-    command.lines().forEach(line -> quantities.put(line.sku(), line.quantity()));
-    Map<String, Product> products = inventory.lockToReserve(quantities);
+    Map<String, Product> products = inventory.lockToReserve(command.quantities());
     Draft draft = judge(tenant, command, products);
     if (!(draft instanceof Draft.Reserved)) {
       orders.write(inventory.writing(products.values()));

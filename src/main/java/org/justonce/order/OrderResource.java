@@ -51,9 +51,11 @@ public class OrderResource {
    */
   @POST
   @Idempotent
+  @NewOrder
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response place(RequestDocument body) {
-    PlaceResult result = orders.placeLast(CallerTenant.require(request), PlaceOrder.read(body));
+  public Response place(byte[] body) {
+    PlaceResult result =
+        orders.placeLast(CallerTenant.require(request), NewOrderFilter.command(request, body));
     if (result instanceof PlaceResult.Placed placed) {
       return placed(Response.Status.CREATED, placed.order());
     }

@@ -291,7 +291,7 @@ public class Database extends DatabaseSql {
     return known;
   }
 
-  private <T> T run(UnitConnection.Work<T> work) {
+  <T> T run(UnitConnection.Work<T> work) {
     UnitConnection known = unit;
     if (known == null) {
       known = UnitConnection.of(entityManager);

@@ -19,8 +19,7 @@ import java.util.StringJoiner;
  */
 class PostgresDialect extends SqlDialect {
 
-  /** What the sessions of this server have; known with the first claim. */
-  private volatile String lockTimeout;
+  private final PostgresClaims claims = new PostgresClaims();
 
   /** What the last ANALYZE or VACUUM has found; negative before the first. */
   @Override
@@ -177,64 +176,20 @@ class PostgresDialect extends SqlDialect {
   @Override
   Claim claimByInsert(Connection connection, String insert, Duration wait, Object... values)
       throws SQLException {
-    try {
-      return claim(connection, ifAbsent(insert), wait, values);
-    } catch (SQLException e) {
-      if (isTimeout(e) && PostgresErrorContext.mayNameARow(e)) {
-        return Claim.HELD;
-      }
-      throw e;
-    }
+    return claims.byInsert(connection, ifAbsent(insert), wait, values);
   }
 
-  /** Where others wait already the row is not named, so any wait counts as one for the row. */
+  @Override
+  Claim claimByInsert(Connection connection, SqlChange insert, Duration wait, FollowingQuery query)
+      throws SQLException {
+    return claims.byInsertBefore(
+        connection, new SqlChange(ifAbsent(insert.sql()), insert.values()), wait, query);
+  }
+
   @Override
   Claim claimByUpdate(Connection connection, String update, Duration wait, Object... values)
       throws SQLException {
-    try {
-      return claim(connection, update, wait, values);
-    } catch (SQLException e) {
-      if (isTimeout(e)) {
-        return Claim.HELD;
-      }
-      throw e;
-    }
-  }
-
-  /**
-   * One round trip: the driver sends the three statements together. The last one names the time,
-   * since a session that has set its own does not get that back by DEFAULT.
-   */
-  private Claim claim(Connection connection, String change, Duration wait, Object... values)
-      throws SQLException {
-    String sql =
-        "SET LOCAL lock_timeout = "
-            + wait.toMillis()
-            + "; "
-            + change
-            + "; SET LOCAL lock_timeout = '"
-            + lockTimeout(connection)
-            + "'";
-    try (var statement = connection.prepareStatement(sql)) {
-      bind(statement, values).execute();
-      statement.getMoreResults();
-      return statement.getUpdateCount() == 1 ? Claim.WON : Claim.LOST;
-    }
-  }
-
-  private String lockTimeout(Connection connection) throws SQLException {
-    if (lockTimeout == null) {
-      try (var statement = connection.createStatement();
-          ResultSet row = statement.executeQuery("SHOW lock_timeout")) {
-        row.next();
-        lockTimeout = row.getString(1);
-      }
-    }
-    return lockTimeout;
-  }
-
-  private boolean isTimeout(SQLException failure) {
-    return LOCK_NOT_AVAILABLE.equals(failure.getSQLState());
+    return claims.byUpdate(connection, update, wait, values);
   }
 
   private String ifAbsent(String insert) {

@@ -2,6 +2,7 @@ package org.justonce.platform;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -150,6 +151,23 @@ public abstract class SqlDialect {
   /** As {@link Database#claimByInsert}. */
   abstract Claim claimByInsert(
       Connection connection, String insert, Duration wait, Object... values) throws SQLException;
+
+  /** A query that is sent with a statement before it. */
+  interface FollowingQuery {
+
+    String sql();
+
+    List<Object> values();
+
+    /** Is given what it has found. */
+    void read(ResultSet rows) throws SQLException;
+  }
+
+  /** As {@link HeadStart#claimByInsert}; a database in the server leaves the query out. */
+  Claim claimByInsert(Connection connection, SqlChange insert, Duration wait, FollowingQuery query)
+      throws SQLException {
+    return claimByInsert(connection, insert.sql(), wait, insert.values().toArray());
+  }
 
   /** As {@link Database#claimByUpdate}. */
   abstract Claim claimByUpdate(

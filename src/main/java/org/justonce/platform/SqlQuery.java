@@ -25,11 +25,15 @@ public record SqlQuery<T>(String sql, RowReader<T> reader) {
   public List<T> on(Connection connection, Object... values) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql);
         ResultSet row = SqlDialect.bind(statement, values).executeQuery()) {
-      List<T> results = new ArrayList<>();
-      while (row.next()) {
-        results.add(reader.read(row));
-      }
-      return results;
+      return all(row);
     }
+  }
+
+  List<T> all(ResultSet row) throws SQLException {
+    List<T> results = new ArrayList<>();
+    while (row.next()) {
+      results.add(reader.read(row));
+    }
+    return results;
   }
 }

@@ -31,7 +31,7 @@ record FullDisk(Rows rows) implements AutoCloseable {
             .formatted(sqlState));
     rows.run(
         """
-        CREATE TRIGGER full_disk BEFORE INSERT ON %s FOR EACH ROW
+        CREATE TRIGGER full_disk BEFORE INSERT OR UPDATE ON %s FOR EACH ROW
         WHEN (%s) EXECUTE FUNCTION full_disk()"""
             .formatted(table, condition));
     return new FullDisk(rows);

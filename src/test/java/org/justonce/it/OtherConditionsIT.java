@@ -56,7 +56,7 @@ class OtherConditionsIT {
 
   /** Each line but BEGIN is a round trip to the database. */
   @Test
-  void aKeyAddsOneRoundTripToAnOrderAndAReplayIsOne() {
+  void aKeyAddsNoRoundTripToAnOrderAndAReplayIsOne() {
     site.acme().order(TestArchive.sku(0), 1).key(id + "-first").send();
     int before = orders().size();
     site.acme().newOrder();
@@ -74,10 +74,10 @@ class OtherConditionsIT {
                 .reduce((one, later) -> later)
                 .orElseThrow());
     assertThat(unkeyed).hasSize(1 + OF_AN_ORDER + 1);
-    assertThat(first).hasSize(unkeyed.size() + 1);
-    assertThat(first.get(1)).contains("; INSERT INTO idempotency_record", "lock_timeout");
-    assertThat(first.get(2)).startsWith("UPDATE product").doesNotContain(";");
-    assertThat(first.get(3))
+    assertThat(first).hasSameSizeAs(unkeyed);
+    assertThat(first.get(1))
+        .contains("; INSERT INTO idempotency_record", "lock_timeout", "; UPDATE product");
+    assertThat(first.get(2))
         .as("one statement for all that is left")
         .contains("INSERT INTO customer_order", "UPDATE idempotency_record")
         .doesNotContain(";", "UPDATE product");

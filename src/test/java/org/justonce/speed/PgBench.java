@@ -57,8 +57,9 @@ final class PgBench {
         new PgBenchScript(
             shop.tenant(),
             change.apply(
-                StatementLog.ofCall(
-                    database, this::place, "INSERT INTO customer_order", shop.tenant())));
+                PgBenchScript.waitingForTheProduct(
+                    StatementLog.ofCall(
+                        database, this::place, "INSERT INTO customer_order", shop.tenant()))));
   }
 
   private void place() {

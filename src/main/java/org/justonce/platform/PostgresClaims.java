@@ -1,0 +1,99 @@
+package org.justonce.platform;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Claims on PostgreSQL: statements that wait for a rival for a short time only. */
+final class PostgresClaims {
+
+  /** What the sessions of this server have; known with the first claim. */
+  private volatile String lockTimeout;
+
+  /** As {@link Database#claimByInsert}, for an insert that does nothing on a conflict. */
+  Claim byInsert(Connection connection, String insert, Duration wait, Object... values)
+      throws SQLException {
+    try (var statement = connection.prepareStatement(limited(connection, insert, wait))) {
+      return outcome(SqlDialect.bind(statement, values));
+    } catch (SQLException e) {
+      return heldOrThrown(e);
+    }
+  }
+
+  /** The same. The query has the short limit, too: a loser must not wait for the query's table. */
+  Claim byInsertBefore(
+      Connection connection, SqlChange insert, Duration wait, SqlDialect.FollowingQuery query)
+      throws SQLException {
+    String both = insert.sql() + "; " + query.sql();
+    List<Object> values = new ArrayList<>(insert.values());
+    values.addAll(query.values());
+    try (var statement = connection.prepareStatement(limited(connection, both, wait))) {
+      Claim outcome = outcome(SqlDialect.bind(statement, values.toArray()));
+      statement.getMoreResults();
+      query.read(statement.getResultSet());
+      return outcome;
+    } catch (SQLException e) {
+      return heldOrThrown(e);
+    }
+  }
+
+  private static Claim heldOrThrown(SQLException ofAnInsert) throws SQLException {
+    if (isTimeout(ofAnInsert) && PostgresErrorContext.mayNameARow(ofAnInsert)) {
+      return Claim.HELD;
+    }
+    throw ofAnInsert;
+  }
+
+  /** Where others wait already the row is not named, so any wait counts as one for the row. */
+  Claim byUpdate(Connection connection, String update, Duration wait, Object... values)
+      throws SQLException {
+    try (var statement = connection.prepareStatement(limited(connection, update, wait))) {
+      return outcome(SqlDialect.bind(statement, values));
+    } catch (SQLException e) {
+      if (isTimeout(e)) {
+        return Claim.HELD;
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * One round trip: the driver sends the statements together. The last one names the time, since a
+   * session that has set its own does not get that back by DEFAULT.
+   */
+  private String limited(Connection connection, String sql, Duration wait) throws SQLException {
+    return "SET LOCAL lock_timeout = "
+        + wait.toMillis()
+        + "; "
+        + sql
+        + "; SET LOCAL lock_timeout = '"
+        + lockTimeout(connection)
+        + "'";
+  }
+
+  /** Runs the statements, and stays at the result of the claim. */
+  private static Claim outcome(PreparedStatement limited) throws SQLException {
+    limited.execute();
+    limited.getMoreResults();
+    return limited.getUpdateCount() == 1 ? Claim.WON : Claim.LOST;
+  }
+
+  private String lockTimeout(Connection connection) throws SQLException {
+    if (lockTimeout == null) {
+      try (var statement = connection.createStatement();
+          ResultSet row = statement.executeQuery("SHOW lock_timeout")) {
+        row.next();
+        lockTimeout = row.getString(1);
+      }
+    }
+    return lockTimeout;
+  }
+
+  private static boolean isTimeout(SQLException failure) {
+    return SqlDialect.LOCK_NOT_AVAILABLE.equals(failure.getSQLState());
+  }
+}
