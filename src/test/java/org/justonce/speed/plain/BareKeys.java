@@ -18,8 +18,9 @@ import org.justonce.platform.Sha256;
  * The floor: the least that an order with a new key costs while the key is claimed before the
  * operation runs, the answer is stored after it, and the event is sent.
  *
- * <p>It makes the product's four round trips, with less in them: no time limit for the claim, no
- * statement for webhook endpoints. It has no layers, checks nothing, and replays nothing.
+ * <p>It makes four round trips, with less in them than in the product's three: no time limit for
+ * the claim, no statement for webhook endpoints. It has no layers, checks nothing, and replays
+ * nothing.
  */
 @ApplicationScoped
 class BareKeys {
