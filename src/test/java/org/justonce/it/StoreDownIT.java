@@ -103,10 +103,14 @@ class StoreDownIT {
     List<String> waiting = Stream.generate(site.acme()::newOrder).limit(MESSAGES).toList();
     try (Gate gate = bed.gate();
         PaymentQueue queue = site.queue()) {
+      // first, since a claim would lock the product that this one needs
+      CompletableFuture<Answer> done =
+          place("done").pausing("after-effect", gate.file()).sendAsync();
+      await().until(() -> site.inside("after-effect", id) == 1);
       List<CompletableFuture<Answer>> inside =
           List.of(
               place("claimed").pausing("after-claim", gate.file()).sendAsync(),
-              place("done").pausing("after-effect", gate.file()).sendAsync(),
+              done,
               site.acme()
                   .pay(Settlement.of(order))
                   .key(id + "-payment")
