@@ -61,8 +61,7 @@ class CallTransaction {
           return answered.get();
         }
       }
-      IdempotencyStore.ClaimResult result =
-          offer.isPresent() ? claimWith(offer.get(), claim) : store.claim(claim, claimWait);
+      IdempotencyStore.ClaimResult result = claimWith(offer, claim);
       if (result instanceof IdempotencyStore.ClaimResult.Claimed && claim.isLeased()) {
         transaction.commit();
         transaction.begin();
@@ -89,15 +88,13 @@ class CallTransaction {
    * the database is gone: what hinders the operation's query must neither keep a replay back nor
    * count against the keys of all operations.
    */
-  private IdempotencyStore.ClaimResult claimWith(HeadStart.Offer offer, KeyClaim claim)
+  private IdempotencyStore.ClaimResult claimWith(Optional<HeadStart.Offer> offer, KeyClaim claim)
       throws SystemException, NotSupportedException {
-    if (!headStart.offer(offer)) {
-      return store.claim(claim, claimWait);
-    }
+    boolean takesQueryAlong = offer.isPresent() && headStart.offer(offer.get());
     try {
       return store.claim(claim, claimWait);
     } catch (PersistenceException e) {
-      if (database.classify(e) == StoreFailure.UNAVAILABLE && !database.isNoFaultOfTheWork(e)) {
+      if (!takesQueryAlong || isDatabaseGone(e)) {
         throw e;
       }
       LOG.trace("Could not claim an idempotency key together with its first query", e);
@@ -105,6 +102,11 @@ class CallTransaction {
       transaction.begin();
       return store.claim(claim, claimWait);
     }
+  }
+
+  private boolean isDatabaseGone(PersistenceException failure) {
+    return database.classify(failure) == StoreFailure.UNAVAILABLE
+        && !database.isNoFaultOfTheWork(failure);
   }
 
   /** Whether what the operation has done can still be committed. */

@@ -4,7 +4,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import jakarta.persistence.Query;
 import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,8 +122,9 @@ class OutboxClaims {
         }
       }
     }
-    return new Claimed(
-        upToParked(own), events.size(), streams.isEmpty() ? START : lastHead(streams));
+    // only now: before the claim, an event could be parked behind the question
+    List<List<WaitingEvent>> toSend = new ParkedInStreams(entityManager, database).upToParked(own);
+    return new Claimed(toSend, events.size(), streams.isEmpty() ? START : lastHead(streams));
   }
 
   /**
@@ -203,50 +202,6 @@ class OutboxClaims {
                     .formatted(database.now()));
     return database.executeBatch(
         claim, streams.stream().map(stream -> new Object[] {owner, stream.get(0).id()}).toList());
-  }
-
-  /**
-   * Leaves out what is parked. It is asked when the heads are claimed: before that, an event could
-   * be parked between the question and the claim.
-   */
-  private List<List<WaitingEvent>> upToParked(List<List<WaitingEvent>> streams) {
-    if (streams.isEmpty()) {
-      return streams;
-    }
-    Map<String, Integer> parked = firstParked(streams);
-    return streams.stream()
-        .map(
-            stream ->
-                stream.stream()
-                    .filter(
-                        event ->
-                            event.sequence()
-                                < parked.getOrDefault(event.stream(), Integer.MAX_VALUE))
-                    .toList())
-        .toList();
-  }
-
-  /** The sequence of the first parked event of each stream that has one. */
-  private Map<String, Integer> firstParked(List<List<WaitingEvent>> streams) {
-    Query query =
-        entityManager.createNativeQuery(
-            """
-            SELECT p.stream, MIN(p.sequence) FROM outbox p
-            WHERE p.parked_at IS NOT NULL AND p.stream IN (%s)
-              AND CASE WHEN p.sent_at IS NULL THEN 1 ELSE 0 END = 1
-            GROUP BY p.stream%s"""
-                .formatted(
-                    String.join(", ", Collections.nCopies(streams.size(), "?")),
-                    database.withoutWaiting()));
-    for (int i = 0; i < streams.size(); i++) {
-      query.setParameter(i + 1, streams.get(i).get(0).stream());
-    }
-    Map<String, Integer> first = new HashMap<>();
-    for (Object row : query.getResultList()) {
-      Object[] columns = (Object[]) row;
-      first.put((String) columns[0], ((Number) columns[1]).intValue());
-    }
-    return first;
   }
 
   /**
