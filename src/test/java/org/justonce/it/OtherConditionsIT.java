@@ -3,6 +3,9 @@ package org.justonce.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +30,12 @@ class OtherConditionsIT {
 
   /** The product is locked; then all is written together. */
   private static final int OF_AN_ORDER = 2;
+
+  private static final String OPERATIONS_THAT_WAIT =
+      """
+      SELECT COUNT(*) FROM pg_stat_activity
+      WHERE datname = current_database() AND wait_event_type = 'Lock'
+      AND query LIKE 'UPDATE product SET available = available - $1 WHERE sku = $2 %'""";
 
   private final String id = UUID.randomUUID().toString();
   private final TestBed bed;
@@ -82,6 +91,32 @@ class OtherConditionsIT {
         .contains("INSERT INTO customer_order", "UPDATE idempotency_record")
         .doesNotContain(";", "UPDATE product");
     assertThat(replay).hasSize(1 + 1 + 1);
+  }
+
+  /** A claim that waited for the product would give up as if a twin held its key. */
+  @Test
+  void anOrderForALockedProductClaimsItsKeyOnceAndCostsOneRoundTripMore() throws SQLException {
+    String sku = TestArchive.sku(0);
+    site.acme().order(sku, 1).key(id + "-warm").send();
+    int before = claims().size();
+    CompletableFuture<Answer> placed;
+    try (Connection holder = database.dataSource().getConnection();
+        Statement lock = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      lock.execute("SELECT sku FROM product WHERE sku = '" + sku + "' FOR UPDATE");
+      placed = site.acme().order(sku, 1).key(id + "-waits").sendAsync();
+      await().until(() -> site.rows().count(OPERATIONS_THAT_WAIT) == 1);
+      holder.rollback();
+    }
+    assertThat(placed.join().status()).isEqualTo(201);
+
+    List<List<String>> claims = claims();
+    assertThat(claims).hasSize(before + 1);
+    assertThat(claims.get(before)).hasSize(1 + 1 + OF_AN_ORDER + 1);
+  }
+
+  private List<List<String>> claims() {
+    return log.transactionsWith("INSERT INTO idempotency_record");
   }
 
   @Test
