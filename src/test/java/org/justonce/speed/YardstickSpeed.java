@@ -40,12 +40,13 @@ class YardstickSpeed {
       plain.warmUp(Kind.UNKEYED, Kind.FIRST, Kind.READ);
       product.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
       Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-      subjects.put(PLAIN_ORDER, () -> plain.measure(Kind.UNKEYED));
+      // the two sides of a target are neighbours: a machine changes its speed within seconds
       subjects.put(FLOOR, () -> plain.measure(Kind.FIRST));
-      subjects.put(ORDER, () -> product.measure(Kind.UNKEYED));
+      subjects.put(PLAIN_ORDER, () -> plain.measure(Kind.UNKEYED));
       subjects.put(KEYED_ORDER, () -> product.measure(Kind.FIRST));
-      subjects.put(PLAIN_READ, () -> plain.measure(Kind.READ));
+      subjects.put(ORDER, () -> product.measure(Kind.UNKEYED));
       subjects.put(READ, () -> product.measure(Kind.READ));
+      subjects.put(PLAIN_READ, () -> plain.measure(Kind.READ));
       subjects.put(REPLAY, () -> product.measure(Kind.REPLAY));
       Optional<Subject> before =
           settings
