@@ -94,7 +94,7 @@ class CallTransaction {
     try {
       return store.claim(claim, claimWait);
     } catch (PersistenceException e) {
-      if (!takesQueryAlong || isDatabaseGone(e)) {
+      if (!takesQueryAlong || !headStart.mayBeOfTheQuery(e)) {
         throw e;
       }
       LOG.trace("Could not claim an idempotency key together with its first query", e);
@@ -102,11 +102,6 @@ class CallTransaction {
       transaction.begin();
       return store.claim(claim, claimWait);
     }
-  }
-
-  private boolean isDatabaseGone(PersistenceException failure) {
-    return database.classify(failure) == StoreFailure.UNAVAILABLE
-        && !database.isNoFaultOfTheWork(failure);
   }
 
   /** Whether what the operation has done can still be committed. */

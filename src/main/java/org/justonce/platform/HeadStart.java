@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * round trip. The operation itself still runs only when the key is claimed, and then takes the
  * rows. If it does not, the query is undone before the commit.
  *
- * <p>Transaction: mandatory, for all methods.
+ * <p>Transaction: mandatory, unless a method says otherwise.
  */
 @NodeSingleton
 public class HeadStart {
@@ -49,8 +49,8 @@ public class HeadStart {
   /**
    * As {@link Database#claimByInsert}, with the query that was offered.
    *
-   * @throws jakarta.persistence.PersistenceException also when that query fails, or waits for its
-   *     table as long as for a rival
+   * @throws jakarta.persistence.PersistenceException also when that query fails, or waits as long
+   *     as for a rival
    */
   public Claim claimByInsert(String insert, Duration wait, Object... values) {
     Optional<EarlyQuery<?>> offered = takeOffer();
@@ -63,6 +63,18 @@ public class HeadStart {
     return database.run(
         connection ->
             database.dialect().claimByInsert(connection, SqlChange.of(insert, values), wait, sent));
+  }
+
+  /**
+   * Whether a failure of {@link #claimByInsert} may be the query's alone: all are but that the
+   * database cannot be reached.
+   *
+   * <p>Transaction: none is needed.
+   */
+  public boolean mayBeOfTheQuery(Throwable failure) {
+    return database.classify(failure) != StoreFailure.UNAVAILABLE
+        || database.isNoFaultOfTheWork(failure)
+        || SqlFailures.hasState(failure, SqlDialect::mayBeOfOneTable);
   }
 
   private Optional<EarlyQuery<?>> takeOffer() {

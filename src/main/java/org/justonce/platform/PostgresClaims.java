@@ -20,11 +20,17 @@ final class PostgresClaims {
     try (var statement = connection.prepareStatement(limited(connection, insert, wait))) {
       return outcome(SqlDialect.bind(statement, values));
     } catch (SQLException e) {
-      return heldOrThrown(e);
+      if (isTimeout(e) && PostgresErrorContext.mayNameARow(e)) {
+        return Claim.HELD;
+      }
+      throw e;
     }
   }
 
-  /** The same. The query has the short limit, too: a loser must not wait for the query's table. */
+  /**
+   * The same. The query has the short limit, too: a loser must not wait for the query's table. So a
+   * timeout tells of a rival only if it names a row of the insert's own table.
+   */
   Claim byInsertBefore(
       Connection connection, SqlChange insert, Duration wait, SqlDialect.FollowingQuery query)
       throws SQLException {
@@ -37,15 +43,16 @@ final class PostgresClaims {
       query.read(statement.getResultSet());
       return outcome;
     } catch (SQLException e) {
-      return heldOrThrown(e);
+      if (isTimeout(e) && PostgresErrorContext.namesARowOf(tableOf(insert), e)) {
+        return Claim.HELD;
+      }
+      throw e;
     }
   }
 
-  private static Claim heldOrThrown(SQLException ofAnInsert) throws SQLException {
-    if (isTimeout(ofAnInsert) && PostgresErrorContext.mayNameARow(ofAnInsert)) {
-      return Claim.HELD;
-    }
-    throw ofAnInsert;
+  /** The word behind INSERT INTO. */
+  private static String tableOf(SqlChange insert) {
+    return insert.sql().strip().split("[\\s(]+", 4)[2];
   }
 
   /** Where others wait already the row is not named, so any wait counts as one for the row. */

@@ -1,6 +1,8 @@
 package org.justonce.platform;
 
 import java.sql.SQLException;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -26,13 +28,29 @@ final class PostgresErrorContext {
    * for a table that is slow to grow. True also where the driver does not tell.
    */
   static boolean mayNameARow(SQLException timeout) {
+    return context(timeout).map(PLACE_OF_A_ROW.asPredicate()::test).orElse(true);
+  }
+
+  /**
+   * Whether statements that have timed out were waiting for a row of this table, or of an index
+   * that is named after it. False where the driver does not tell.
+   */
+  static boolean namesARowOf(String table, SQLException timeout) {
+    return context(timeout)
+        .filter(PLACE_OF_A_ROW.asPredicate())
+        .filter(context -> context.contains(table))
+        .isPresent();
+  }
+
+  /** Empty where the driver does not tell; an empty text where the server has given none. */
+  private static Optional<String> context(SQLException failure) {
     try {
-      Object message = call(timeout, "getServerErrorMessage");
+      Object message = call(failure, "getServerErrorMessage");
       return message == null
-          || call(message, "getWhere") instanceof String context
-              && PLACE_OF_A_ROW.matcher(context).find();
+          ? Optional.empty()
+          : Optional.of(Objects.toString(call(message, "getWhere"), ""));
     } catch (ReflectiveOperationException e) {
-      return true;
+      return Optional.empty();
     }
   }
 

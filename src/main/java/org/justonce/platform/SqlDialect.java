@@ -52,6 +52,9 @@ public abstract class SqlDialect {
   private static final List<String> UNAVAILABLE =
       List.of("08", "28", "3D", "53", "57P", "58", "XSDG", "XSLA");
 
+  /** PostgreSQL's classes for resources, an object in the wrong state, and the system beneath. */
+  private static final List<String> OF_ANY_OBJECT = List.of("53", "55", "58");
+
   /** The dialect of the database behind the connection. */
   public static SqlDialect of(Connection connection) throws SQLException {
     String product = connection.getMetaData().getDatabaseProductName();
@@ -188,6 +191,11 @@ public abstract class SqlDialect {
   /** Whether the database has ended the work at a time limit. */
   static boolean isTimeLimit(String sqlState) {
     return TIME_LIMITS.contains(sqlState);
+  }
+
+  /** Whether other tables may work all the same, as they do beside one whose file is broken. */
+  static boolean mayBeOfOneTable(String sqlState) {
+    return OF_ANY_OBJECT.stream().anyMatch(sqlState::startsWith);
   }
 
   static PreparedStatement bind(PreparedStatement statement, Object... values) throws SQLException {

@@ -29,10 +29,13 @@ class HeadStartIT {
   HeadStartIT(TestBed bed) {
     this.bed = bed;
     this.site = bed.onPostgres();
+    // with their opening stock: a node would count them otherwise, and lock their rows to do so
     for (String sku : List.of(first, second)) {
       site.rows()
           .run(
-              "INSERT INTO product (sku, currency, price_minor, available) VALUES (?, 'EUR', 100, %d)"
+              """
+              INSERT INTO product (sku, currency, price_minor, available, opening)
+              VALUES (?, 'EUR', 100, %1$d, %1$d)"""
                   .formatted(PIECES),
               sku);
     }
@@ -141,6 +144,36 @@ class HeadStartIT {
     assertThat(left()).containsExactly(PIECES - 2 - 3, PIECES);
   }
 
+  /** As for a newer version of the row, which the database follows whatever it was told. */
+  @Test
+  void aWaitForARowOfProductsIsNotTakenForATwin() throws SQLException {
+    site.rows()
+        .run(
+            """
+            CREATE FUNCTION wait_for_another() RETURNS trigger LANGUAGE plpgsql AS $$
+            BEGIN PERFORM FROM product WHERE sku = '%s' FOR UPDATE; RETURN NEW; END $$"""
+                .formatted(second));
+    site.rows()
+        .run(
+            """
+            CREATE TRIGGER wait_for_another BEFORE UPDATE ON product FOR EACH ROW
+            WHEN (NEW.sku = '%s') EXECUTE FUNCTION wait_for_another()"""
+                .formatted(first));
+    try (Connection holder = bed.sharedDatabase().dataSource().getConnection();
+        Statement lock = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      lock.execute("SELECT sku FROM product WHERE sku = '" + second + "' FOR UPDATE");
+      CompletableFuture<Answer> placed = site.acme().order(first, 2).key(id).sendAsync();
+      await().until(() -> placed.isDone() || operationsThatWait() == 1);
+      holder.rollback();
+
+      assertThat(placed.join().status()).isEqualTo(201);
+    } finally {
+      site.rows().run("DROP FUNCTION wait_for_another CASCADE");
+    }
+    assertThat(left()).containsExactly(PIECES - 2, PIECES);
+  }
+
   private long operationsThatWait() {
     return site.rows()
         .count(
@@ -153,6 +186,9 @@ class HeadStartIT {
   @CsvSource({
     "22012, 500 internal-error",
     "53100, 503 store-unavailable",
+    "53200, 503 store-unavailable",
+    "55000, 503 store-unavailable",
+    "58030, 503 store-unavailable",
     "57014, 503 store-unavailable"
   })
   void aFailureOfTheProductIsNoneOfTheKeys(String sqlState, String summary) {

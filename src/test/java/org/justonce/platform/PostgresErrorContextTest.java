@@ -22,13 +22,18 @@ class PostgresErrorContextTest {
         "beim Einf\u00fcgen von Indextupel (117,40) in Relation \u00bbidempotency_record_pkey\u00ab",
       })
   void theRowIsNamedInWhateverLanguage(String context) {
-    assertThat(mayNameARow(TIMEOUT + "W" + context + "\0")).isTrue();
+    SQLException timeout = timeout(TIMEOUT + "W" + context + "\0");
+
+    assertThat(PostgresErrorContext.mayNameARow(timeout)).isTrue();
+    assertThat(PostgresErrorContext.namesARowOf("idempotency_record", timeout)).isTrue();
+    assertThat(PostgresErrorContext.namesARowOf("product", timeout)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "P13\0", "WSQL function \"f\" statement 1\0"})
   void otherwiseItIsNotOfARow(String fields) {
-    assertThat(mayNameARow(TIMEOUT + fields)).isFalse();
+    assertThat(PostgresErrorContext.mayNameARow(timeout(TIMEOUT + fields))).isFalse();
+    assertThat(PostgresErrorContext.namesARowOf("f", timeout(TIMEOUT + fields))).isFalse();
   }
 
   @Test
@@ -37,11 +42,12 @@ class PostgresErrorContextTest {
     assertThat(
             PostgresErrorContext.mayNameARow(new PSQLException("timeout", PSQLState.UNKNOWN_STATE)))
         .isTrue();
+    assertThat(PostgresErrorContext.namesARowOf("product", new SQLException("timeout", "55P03")))
+        .isFalse();
   }
 
   /** The detail is kept out of the text of the exception, as the server's data source does. */
-  private static boolean mayNameARow(String fields) {
-    return PostgresErrorContext.mayNameARow(
-        new PSQLException(new ServerErrorMessage(fields), false));
+  private static SQLException timeout(String fields) {
+    return new PSQLException(new ServerErrorMessage(fields), false);
   }
 }
