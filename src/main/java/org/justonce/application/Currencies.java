@@ -1,18 +1,20 @@
 package org.justonce.application;
 
 import java.util.Locale;
-import java.util.regex.Pattern;
+import org.justonce.platform.AsciiClass;
 
 /** Reads currencies from outside: {@code eur} means nothing else than {@code EUR}. */
 public final class Currencies {
 
-  private static final Pattern LETTERS = Pattern.compile("[A-Za-z]{3}");
+  private static final AsciiClass LETTERS = new AsciiClass("[A-Za-z]");
 
   private Currencies() {}
 
   /** A required currency; {@link CurrencyCode} says whether there is such a one. */
   public static String read(RequestDocument document, String name) {
     String text = document.text(name);
-    return text != null && LETTERS.matcher(text).matches() ? text.toUpperCase(Locale.ROOT) : text;
+    return text != null && text.length() == 3 && LETTERS.hasAll(text)
+        ? text.toUpperCase(Locale.ROOT)
+        : text;
   }
 }

@@ -47,7 +47,12 @@ public @interface CurrencyCode {
 
     @Override
     public boolean isValid(String code, ConstraintValidatorContext context) {
-      return code == null || CODES.contains(code);
+      return code == null || isKnown(code);
+    }
+
+    /** Whether the code, which must not be null, meets the constraint. */
+    public static boolean isKnown(String code) {
+      return CODES.contains(code);
     }
   }
 }

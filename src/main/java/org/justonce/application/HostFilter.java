@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.justonce.platform.AsciiClass;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemResponse;
@@ -25,19 +26,22 @@ import org.justonce.platform.ProblemResponse;
  */
 public class HostFilter implements Filter {
 
-  private static final String NAME = "([A-Za-z0-9._~!$&'()*+,;=%-]*|\\[[0-9A-Fa-f:.]+])";
+  private static final AsciiClass NAME = new AsciiClass("[A-Za-z0-9._~!$&'()*+,;=%-]");
+  private static final AsciiClass PORT = new AsciiClass("[0-9]");
+  private static final String IPV6 = "\\[[0-9A-Fa-f:.]+]";
 
-  private static final Pattern HOST = Pattern.compile(NAME + "(:[0-9]*)?");
+  private static final Pattern IPV6_HOST = Pattern.compile(IPV6 + "(:[0-9]*)?");
 
   /** What the URL has; the server's own address, without brackets, when the request names none. */
-  private static final Pattern SERVER = Pattern.compile(NAME + "|[0-9A-Fa-f:.]+(%[A-Za-z0-9]+)?");
+  private static final Pattern IPV6_SERVER =
+      Pattern.compile(IPV6 + "|[0-9A-Fa-f:.]+(%[A-Za-z0-9]+)?");
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     HttpServletRequest asked = (HttpServletRequest) request;
     if (isOneHost(Collections.list(asked.getHeaders("Host")), asked.getProtocol())
-        && SERVER.matcher(asked.getServerName()).matches()) {
+        && isServer(asked.getServerName())) {
       chain.doFilter(request, response);
       return;
     }
@@ -53,6 +57,18 @@ public class HostFilter implements Filter {
   public static boolean isOneHost(List<String> hosts, String protocol) {
     return hosts.isEmpty()
         ? !protocol.equals("HTTP/1.1")
-        : hosts.size() == 1 && HOST.matcher(hosts.get(0).strip()).matches();
+        : hosts.size() == 1 && isHost(hosts.get(0).strip());
+  }
+
+  private static boolean isHost(String host) {
+    int end = NAME.endOfRun(host, 0);
+    if (host.startsWith(":", end)) {
+      end = PORT.endOfRun(host, end + 1);
+    }
+    return end == host.length() || IPV6_HOST.matcher(host).matches();
+  }
+
+  private static boolean isServer(String name) {
+    return NAME.hasAll(name) || IPV6_SERVER.matcher(name).matches();
   }
 }

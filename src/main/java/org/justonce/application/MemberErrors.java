@@ -30,6 +30,8 @@ final class MemberErrors {
 
   /** In the order of the request. */
   List<FieldError> list() {
-    return errors.stream().sorted(Comparator.comparing(positions::get, Arrays::compare)).toList();
+    List<FieldError> sorted = new ArrayList<>(errors);
+    sorted.sort(Comparator.comparing(positions::get, Arrays::compare));
+    return List.copyOf(sorted);
   }
 }

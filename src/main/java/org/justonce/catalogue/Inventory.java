@@ -3,6 +3,7 @@ package org.justonce.catalogue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -92,7 +93,13 @@ public class Inventory {
    * caller that runs them in this transaction together with others. None for a row that is right.
    */
   public List<SqlChange> writing(Collection<Product> products) {
-    return products.stream().filter(product -> !product.isAsItsRow()).map(this::writing).toList();
+    List<SqlChange> changes = new ArrayList<>();
+    for (Product product : products) {
+      if (!product.isAsItsRow()) {
+        changes.add(writing(product));
+      }
+    }
+    return changes;
   }
 
   private SqlChange writing(Product product) {

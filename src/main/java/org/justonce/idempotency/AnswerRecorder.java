@@ -137,9 +137,7 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
   private StoredAnswer withMediaType(
       ProtectedCall call, WriterInterceptorContext context, byte[] body) {
     StoredAnswer answer = call.answer(body);
-    boolean known =
-        answer.headers().stream().anyMatch(h -> h.name().equals(HttpHeaders.CONTENT_TYPE));
-    if (known || context.getMediaType() == null) {
+    if (answer.hasHeader(HttpHeaders.CONTENT_TYPE) || context.getMediaType() == null) {
       return answer;
     }
     List<StoredAnswer.Header> headers = new ArrayList<>(answer.headers());

@@ -2,6 +2,7 @@ package org.justonce.idempotency;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.justonce.platform.AsciiClass;
 import org.justonce.platform.ProblemException;
 
 /**
@@ -39,7 +40,7 @@ record IdempotencyKey(String value) {
   private static final Pattern QUOTED =
       Pattern.compile("\"(" + STRING_CHARACTERS + ")\"(?:" + PARAMETER + ")*+");
 
-  private static final Pattern BARE = Pattern.compile("[\\x21-\\x7E&&[^\",;]]+");
+  private static final AsciiClass BARE = new AsciiClass("[\\x21-\\x7E&&[^\",;]]");
   private static final Pattern VALUE = Pattern.compile("[\\x21-\\x7E]+");
 
   /** The fields are no key; the message tells the sender why. */
@@ -89,7 +90,7 @@ record IdempotencyKey(String value) {
   }
 
   private static String bare(String field) throws Invalid {
-    if (!BARE.matcher(field).matches()) {
+    if (!BARE.hasAll(field)) {
       throw new Invalid(
           "A key without quotes may contain only visible ASCII characters, and none of '\"', ','"
               + " and ';'.");

@@ -26,6 +26,16 @@ public record StoredAnswer(int status, List<Header> headers, byte[] body) {
   /** One header field. */
   public record Header(String name, String value) {}
 
+  /** Whether it has a header that is spelled exactly so. */
+  boolean hasHeader(String name) {
+    for (Header header : headers) {
+      if (header.name().equals(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The headers as the record's column holds them: a JSON array of names and values in turn. */
   public String headersAsText() {
     StringWriter text = new StringWriter();

@@ -3,7 +3,6 @@ package org.justonce.messaging;
 import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.persistence.EntityManager;
@@ -24,7 +23,7 @@ public class Outbox {
   @PersistenceContext(name = "justonce/EntityManager")
   private EntityManager entityManager;
 
-  @Inject private Event<EventAppended> appended;
+  @Inject private RelayWakeUp relay;
   @Inject private FreshEvents fresh;
   @Inject private Database database;
 
@@ -51,7 +50,7 @@ public class Outbox {
   public void append(
       String stream, int sequence, String type, Instant occurredAt, JsonObject data) {
     WaitingEvent event = event(stream, sequence, type, occurredAt, data);
-    appended.fire(new EventAppended(Optional.empty()));
+    relay.afterCommit(Optional.empty());
     entityManager.persist(
         new OutboxEvent(
             event.id(), stream, sequence, type, event.payload(), event.traceContext(), occurredAt));
@@ -68,8 +67,7 @@ public class Outbox {
   @Transactional(Transactional.TxType.MANDATORY)
   public SqlChange appending(WaitingEvent event) {
     Optional<FreshEvents.Claim> claim = event.sequence() == 1 ? fresh.claim() : Optional.empty();
-    appended.fire(
-        new EventAppended(claim.map(own -> new FreshEvents.Fresh(event, own.deadline()))));
+    relay.afterCommit(claim.map(own -> new FreshEvents.Fresh(event, own.deadline())));
     return SqlChange.of(
         INSERT + claim.map(own -> database.nowPlus(own.duration())).orElse("NULL") + ")",
         event.id(),

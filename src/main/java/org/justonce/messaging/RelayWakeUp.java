@@ -1,26 +1,57 @@
 package org.justonce.messaging;
 
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.annotation.Resource;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.WakeUp;
 
 /** Wakes the relay of this node as soon as an event is committed, or retried, here. */
-@ApplicationScoped
+@NodeSingleton
 class RelayWakeUp {
 
+  @Resource private TransactionSynchronizationRegistry transactions;
   @Inject private FreshEvents fresh;
 
   private final WakeUp wakeUp = new WakeUp();
   private final AtomicBoolean hasRetried = new AtomicBoolean();
   private final AtomicLong events = new AtomicLong();
 
-  void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) EventAppended event) {
-    event.fresh().ifPresent(fresh::add);
+  /**
+   * An event was appended to the outbox; it is time to send it if this transaction commits.
+   *
+   * <p>Transaction: mandatory.
+   *
+   * @param claimed the event, if the relay of this node has claimed it from the start
+   */
+  void afterCommit(Optional<FreshEvents.Fresh> claimed) {
+    if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
+      return;
+    }
+    transactions.registerInterposedSynchronization(
+        new Synchronization() {
+          @Override
+          public void beforeCompletion() {}
+
+          @Override
+          public void afterCompletion(int status) {
+            if (status == Status.STATUS_COMMITTED) {
+              committed(claimed);
+            }
+          }
+        });
+  }
+
+  private void committed(Optional<FreshEvents.Fresh> claimed) {
+    claimed.ifPresent(fresh::add);
     events.incrementAndGet();
     wakeUp.now();
   }

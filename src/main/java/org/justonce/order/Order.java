@@ -385,6 +385,8 @@ public class Order {
 
   /** The lines in the order in which they were placed, however they were fetched. */
   List<OrderLine> lines() {
-    return lines.stream().sorted(Comparator.comparingInt(OrderLine::lineNumber)).toList();
+    List<OrderLine> sorted = new ArrayList<>(lines);
+    sorted.sort(Comparator.comparingInt(OrderLine::lineNumber));
+    return List.copyOf(sorted);
   }
 }

@@ -5,6 +5,7 @@ import jakarta.json.JsonValue;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.justonce.application.ComposedText;
 import org.justonce.application.RequestDocument;
@@ -41,14 +42,20 @@ public record OrderDetails(
         new OrderDetails(
             ComposedText.of(document.optionalText("reference")),
             Metadata.read(document),
-            document.optionalObjects("adjustments", MOST_ADJUSTMENTS).stream()
-                .map(Adjustment::read)
-                .toList(),
+            adjustments(document),
             TimeMember.optional(document, "expiresAt"),
             document.optionalTruth("partialPayments"));
     if (!details.equals(NONE)) {
       document.check(details);
     }
     return details;
+  }
+
+  private static List<Adjustment> adjustments(RequestDocument document) {
+    List<Adjustment> adjustments = new ArrayList<>();
+    for (RequestDocument item : document.optionalObjects("adjustments", MOST_ADJUSTMENTS)) {
+      adjustments.add(Adjustment.read(item));
+    }
+    return List.copyOf(adjustments);
   }
 }

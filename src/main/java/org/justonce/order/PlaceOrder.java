@@ -5,12 +5,14 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.justonce.application.Currencies;
 import org.justonce.application.CurrencyCode;
 import org.justonce.application.RequestDocument;
+import org.justonce.platform.AsciiClass;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
@@ -33,15 +35,28 @@ public record PlaceOrder(
    * @param quantity 1 to 1,000,000
    */
   public record Line(
-      @NotNull @Size(min = 1, max = 64) @StoredText String sku,
-      @Min(1) @Max(1_000_000) int quantity) {
+      @NotNull @Size(min = 1, max = LONGEST_SKU) @StoredText String sku,
+      @Min(1) @Max(MOST_PIECES) int quantity) {
 
     static Line read(RequestDocument document) {
       return new Line(document.text("sku"), document.int32("quantity"));
     }
+
+    private boolean isPlainlyValid() {
+      return sku != null
+          && !sku.isEmpty()
+          && sku.length() <= LONGEST_SKU
+          && VISIBLE.hasAll(sku)
+          && quantity >= 1
+          && quantity <= MOST_PIECES;
+    }
   }
 
   static final int MAX_LINES = 100;
+
+  private static final int LONGEST_SKU = 64;
+  private static final int MOST_PIECES = 1_000_000;
+  private static final AsciiClass VISIBLE = new AsciiClass("[!-~]");
 
   /** An order of which nothing else is said. */
   public PlaceOrder(String currency, List<Line> lines) {
@@ -55,12 +70,34 @@ public record PlaceOrder(
    */
   public static PlaceOrder read(RequestDocument document) {
     String currency = Currencies.read(document, "currency");
-    List<Line> lines = document.objects("lines", MAX_LINES).stream().map(Line::read).toList();
-    PlaceOrder command = new PlaceOrder(currency, lines, OrderDetails.read(document));
-    document.check(command);
+    List<Line> lines = new ArrayList<>();
+    for (RequestDocument line : document.objects("lines", MAX_LINES)) {
+      lines.add(Line.read(line));
+    }
+    PlaceOrder command = new PlaceOrder(currency, List.copyOf(lines), OrderDetails.read(document));
+    if (!command.isPlainlyValid()) {
+      document.check(command);
+    }
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return command;
+  }
+
+  /**
+   * Spares the usual order Bean Validation, the largest cost of reading it. True only if no
+   * constraint above is violated; false also for valid orders with unusual skus.
+   */
+  boolean isPlainlyValid() {
+    for (Line line : lines) {
+      if (!line.isPlainlyValid()) {
+        return false;
+      }
+    }
+    return currency != null
+        && CurrencyCode.Check.isKnown(currency)
+        && !lines.isEmpty()
+        && lines.size() <= MAX_LINES
+        && quantities().size() == lines.size();
   }
 
   /** How many pieces are wanted, by sku. */

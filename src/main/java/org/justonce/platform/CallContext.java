@@ -82,11 +82,8 @@ public final class CallContext {
 
   /** Gives the thread what it had before {@link #enter}. */
   static void leave(CallContext before) {
-    if (before == null) {
-      CURRENT.remove();
-    } else {
-      CURRENT.set(before);
-    }
+    // null too: it keeps no class of the application, and costs less than removing the entry
+    CURRENT.set(before);
   }
 
   /** Does the work with this as the thread's. */

@@ -26,6 +26,8 @@ public final class Log {
   /** Control and format characters, line and paragraph separators, halves of surrogate pairs. */
   private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}]");
 
+  private static final AsciiClass PRINTABLE = new AsciiClass("[ -~]");
+
   /** A logger that nobody holds is forgotten, and its filter with it. */
   private static final Map<String, Logger> OF_OTHERS = new ConcurrentHashMap<>();
 
@@ -44,7 +46,7 @@ public final class Log {
   public static String line(String text) {
     String cut =
         text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH).concat(" [cut]");
-    return UNSAFE.matcher(cut).replaceAll(" ");
+    return PRINTABLE.hasAll(cut) ? cut : UNSAFE.matcher(cut).replaceAll(" ");
   }
 
   /** Keeps exceptions out of the log of others that have been told of already. */

@@ -41,6 +41,8 @@ final class PostgresClaims {
       Claim outcome = outcome(SqlDialect.bind(statement, values.toArray()));
       statement.getMoreResults();
       query.read(statement.getResultSet());
+      // Open Liberty keeps only a statement whose last result was reached
+      statement.getMoreResults();
       return outcome;
     } catch (SQLException e) {
       if (isTimeout(e) && PostgresErrorContext.namesARowOf(tableOf(insert), e)) {

@@ -107,13 +107,19 @@ class PostgresDialect extends SqlDialect {
   @Override
   List<SqlChange> joined(List<SqlChange> changes) {
     int last = changes.size() - 1;
-    StringJoiner before = new StringJoiner(", ", "WITH ", " ");
+    StringJoiner sql = new StringJoiner("");
     for (int i = 0; i < last; i++) {
-      before.add("change" + i + " AS (" + changes.get(i).sql() + ")");
+      sql.add((i == 0 ? "WITH change" : ", change") + i + " AS (");
+      sql.add(changes.get(i).sql()).add(")");
     }
+    sql.add(" ").add(changes.get(last).sql());
+    return List.of(new SqlChange(sql.toString(), values(changes)));
+  }
+
+  private static List<Object> values(List<SqlChange> changes) {
     List<Object> values = new ArrayList<>();
     changes.forEach(change -> values.addAll(change.values()));
-    return List.of(new SqlChange(before + changes.get(last).sql(), values));
+    return values;
   }
 
   @Override
@@ -125,19 +131,20 @@ class PostgresDialect extends SqlDialect {
   /** One round trip: the driver sends the statements together. */
   @Override
   int executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
-    StringJoiner all = new StringJoiner("; ");
-    List<Object> values = new ArrayList<>();
-    for (SqlChange change : changes) {
-      all.add(change.sql());
-      values.addAll(change.values());
-    }
-    try (var statement = connection.prepareStatement(all.toString())) {
-      bind(statement, values.toArray()).execute();
+    SqlChange all = changes.size() == 1 ? changes.get(0) : inARow(changes);
+    try (var statement = connection.prepareStatement(all.sql())) {
+      bind(statement, all.values().toArray()).execute();
       for (int result = 1; result < changes.size(); result++) {
         statement.getMoreResults();
       }
       return statement.getUpdateCount();
     }
+  }
+
+  private static SqlChange inARow(List<SqlChange> changes) {
+    StringJoiner sql = new StringJoiner("; ");
+    changes.forEach(change -> sql.add(change.sql()));
+    return new SqlChange(sql.toString(), values(changes));
   }
 
   /** Planned each time: a plan that was made for a small table would read all of a grown one. */

@@ -8,8 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.justonce.platform.AsciiClass;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Database;
@@ -33,8 +32,8 @@ public class ApiLogin {
 
   private static final Log LOG = Log.of(ApiLogin.class);
 
-  private static final Pattern BEARER =
-      Pattern.compile("Bearer +(" + ApiKeyText.REGEX + ")", Pattern.CASE_INSENSITIVE);
+  private static final String BEARER = "Bearer ";
+  private static final AsciiClass BLANK = new AsciiClass(" ");
 
   @Inject private KnownKeys knownKeys;
   @Inject private Database database;
@@ -91,8 +90,12 @@ public class ApiLogin {
     if (headers.size() != 1) {
       return null;
     }
-    Matcher bearer = BEARER.matcher(headers.get(0).strip());
-    return bearer.matches() ? bearer.group(1) : null;
+    String header = headers.get(0).strip();
+    if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+      return null;
+    }
+    String token = header.substring(BLANK.endOfRun(header, BEARER.length()));
+    return ApiKeyText.isToken(token) ? token : null;
   }
 
   /** What changes something is behind the idempotency layer, or may be sent again as it is. */

@@ -118,7 +118,7 @@ class FailedLogins {
 
   /** Never asks a name server: what is no IPv6 address stays as it is. */
   private static String source(String address) {
-    if (!IPV6.matcher(address).matches()) {
+    if (!address.contains(":") || !IPV6.matcher(address).matches()) {
       return address;
     }
     try {

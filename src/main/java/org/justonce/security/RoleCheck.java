@@ -31,9 +31,12 @@ public class RoleCheck implements DynamicFeature {
   private record OneOf(List<String> roles) implements ContainerRequestFilter {
     @Override
     public void filter(ContainerRequestContext request) {
-      if (roles.stream().noneMatch(request.getSecurityContext()::isUserInRole)) {
-        throw new ForbiddenException();
+      for (String role : roles) {
+        if (request.getSecurityContext().isUserInRole(role)) {
+          return;
+        }
       }
+      throw new ForbiddenException();
     }
   }
 }
