@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * round trip. The operation itself still runs only when the key is claimed, and then takes the
  * rows. If it does not, the query is undone before the commit.
  *
- * <p>Transaction: mandatory, unless a method says otherwise.
+ * <p>Transaction: mandatory, for all methods.
  */
 @NodeSingleton
 public class HeadStart {
@@ -32,6 +32,11 @@ public class HeadStart {
 
   /** For the container. */
   public HeadStart() {}
+
+  HeadStart(TransactionSynchronizationRegistry transactions, Database database) {
+    this.transactions = transactions;
+    this.database = database;
+  }
 
   /**
    * Has the next claim of this transaction take the query along.
@@ -58,20 +63,23 @@ public class HeadStart {
       return database.claimByInsert(insert, wait, values);
     }
     Sent<?> sent = new Sent<>(offered.get());
+    SqlChange claim = SqlChange.of(insert, values);
     transactions.registerInterposedSynchronization(sent);
-    transactions.putResource(Sent.class, sent);
     return database.run(
-        connection ->
-            database.dialect().claimByInsert(connection, SqlChange.of(insert, values), wait, sent));
+        connection -> {
+          transactions.putResource(Sent.class, sent);
+          return database.dialect().claimByInsert(connection, claim, wait, sent);
+        });
   }
 
   /**
-   * Whether a failure of {@link #claimByInsert} may be the query's alone: all are but that the
-   * database cannot be reached.
-   *
-   * <p>Transaction: none is needed.
+   * Whether a failure of {@link #claimByInsert} may be the query's alone: it was sent, and the
+   * database is not lost. Ask before the rollback.
    */
   public boolean mayBeOfTheQuery(Throwable failure) {
+    if (transactions.getResource(Sent.class) == null) {
+      return false;
+    }
     return database.classify(failure) != StoreFailure.UNAVAILABLE
         || database.isNoFaultOfTheWork(failure)
         || SqlFailures.hasState(failure, SqlDialect::mayBeOfOneTable);
