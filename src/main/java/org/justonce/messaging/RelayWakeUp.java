@@ -25,6 +25,14 @@ class RelayWakeUp {
   private final AtomicBoolean hasRetried = new AtomicBoolean();
   private final AtomicLong events = new AtomicLong();
 
+  /** For the container. */
+  RelayWakeUp() {}
+
+  RelayWakeUp(TransactionSynchronizationRegistry transactions, FreshEvents fresh) {
+    this.transactions = transactions;
+    this.fresh = fresh;
+  }
+
   /**
    * An event was appended to the outbox; it is time to send it if this transaction commits.
    *
