@@ -256,17 +256,22 @@ class PlaceOrderTest {
             "[]",
             "currency [CurrencyCode, NotNull, Size]",
             "lines [EachSkuOnce, NotNull, Size]",
+            "items of lines []",
             "[]",
             "sku [NotNull, Size, StoredText]",
             "quantity [Max, Min]");
   }
 
-  /** Those of the whole, and of each member. */
+  /** Those of the whole, of each member, and of the items of lists. */
   private static List<String> constraints(Class<?> type) {
     BeanDescriptor bean = validator().getConstraintsForClass(type);
     List<String> all = new ArrayList<>(List.of(names(bean)));
-    bean.getConstrainedProperties()
-        .forEach(one -> all.add(one.getPropertyName() + " " + names(one)));
+    for (var member : bean.getConstrainedProperties()) {
+      all.add(member.getPropertyName() + " " + names(member));
+      for (var items : member.getConstrainedContainerElementTypes()) {
+        all.add("items of " + member.getPropertyName() + " " + names(items));
+      }
+    }
     return all;
   }
 
