@@ -106,14 +106,10 @@ final class Rounds {
     for (int round = 0; round < above.size(); round++) {
       ofRounds.add(figure.applyAsDouble(above.get(round)) / figure.applyAsDouble(below.get(round)));
     }
-    return new Ratio(
-        "%s, %s / %s".formatted(what, name, by),
-        median(ofRounds, Double::doubleValue),
-        Collections.min(ofRounds),
-        Collections.max(ofRounds));
+    return new Ratio("%s, %s / %s".formatted(what, name, by), ofRounds);
   }
 
-  private static <T> double median(List<T> seen, ToDoubleFunction<T> figure) {
+  private static double median(List<Slice> seen, ToDoubleFunction<Slice> figure) {
     double[] sorted = seen.stream().mapToDouble(figure).sorted().toArray();
     int middle = sorted.length / 2;
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
