@@ -11,7 +11,7 @@ import org.justonce.it.Site;
 
 /**
  * Prints whether events keep up with orders under a load that lasts, from the first order of a
- * server that has just started.
+ * server that has just started, and up to a durable subscriber.
  */
 class BacklogSpeed {
 
@@ -24,30 +24,39 @@ class BacklogSpeed {
   void eventsWhileOrdersArePlacedWithoutAPause() throws Exception {
     try (Laboratory laboratory = new Laboratory()) {
       Site site = laboratory.start(laboratory.createDatabase("backlog"));
-      Shop shop = Shop.open(site);
-      Clients clients = new Clients(shop, settings.clients());
       System.out.printf(
           "%n== Orders with new keys without a pause, and their events: %d clients ==%n%s%n",
           settings.clients(), Laboratory.describe(site.rows()));
-      Waiting whole = new Waiting(0, 0);
-      for (Duration time = Duration.ZERO;
-          time.compareTo(settings.lasting()) < 0;
-          time = time.plus(LINE)) {
-        Watch watch = new Watch(site.rows());
-        Slice slice = clients.send(Slice.Limit.of(LINE), Kind.FIRST);
-        Waiting seen = watch.end();
-        whole = whole.most(seen);
-        System.out.printf(
-            Locale.ROOT,
-            "from %d s: %.0f orders a second, p99 %.0f ms; %s%n",
-            time.toSeconds(),
-            slice.throughput(),
-            slice.percentileMs(0.99),
-            seen);
+      try (Subscriber subscriber = new Subscriber(site)) {
+        placeOrders(Shop.open(site), subscriber);
       }
-      System.out.printf("in all: %s%n", whole);
-      shop.require(clients.orders(), clients.keys());
     }
+  }
+
+  private void placeOrders(Shop shop, Subscriber subscriber) {
+    Clients clients = new Clients(shop, settings.clients());
+    Waiting whole = new Waiting(0, 0);
+    for (Duration time = Duration.ZERO;
+        time.compareTo(settings.lasting()) < 0;
+        time = time.plus(LINE)) {
+      Watch watch = new Watch(shop.rows());
+      Slice slice = clients.send(Slice.Limit.of(LINE), Kind.FIRST);
+      Waiting seen = watch.end();
+      whole = whole.most(seen);
+      System.out.printf(
+          Locale.ROOT,
+          "from %d s: %.0f orders a second, p99 %.0f ms; %s; the subscriber is %,d behind%n",
+          time.toSeconds(),
+          slice.throughput(),
+          slice.percentileMs(0.99),
+          seen,
+          clients.orders() - subscriber.events());
+    }
+    System.out.printf("in all: %s%n", whole);
+    shop.require(clients.orders(), clients.keys());
+    shop.awaitEvents();
+    subscriber.require(clients.orders());
+    System.out.printf(Locale.ROOT, "%,d events arrived, each once%n", subscriber.events());
   }
 
   /**
