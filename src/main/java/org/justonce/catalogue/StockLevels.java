@@ -7,7 +7,8 @@ import java.util.Map;
 public interface StockLevels {
 
   /**
-   * The levels of the products with these skus, all of one moment; unknown skus are left out.
+   * The levels of the products with these skus; unknown skus are left out. All are of one moment.
+   * On Derby each is of its own, and may count a payment that is not committed yet.
    *
    * <p>Transaction: mandatory; what it has changed and flushed counts.
    */

@@ -259,6 +259,7 @@ public class OrderService {
     return overdue.isPresent();
   }
 
+  /** Before the order is flushed: on Derby {@link OrderedPieces} reads its uncommitted status. */
   private void release(Order order) {
     List<OrderLine> lines = order.lines();
     Map<String, Product> products = inventory.lock(lines.stream().map(OrderLine::sku).toList());

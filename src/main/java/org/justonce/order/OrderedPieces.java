@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.justonce.catalogue.StockLevel;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.platform.Database;
@@ -26,6 +25,9 @@ import org.justonce.platform.SqlQuery;
  * need not wait for the row of a product that everybody buys. For a product of an earlier release,
  * and one that was inserted by SQL, "at first" is when it is counted: soon after a node has
  * started.
+ *
+ * <p>Nothing here waits for an order while it holds a product: a cancellation takes them the other
+ * way round, and on Derby readers lock, too.
  */
 @ApplicationScoped
 @Transactional(Transactional.TxType.MANDATORY)
@@ -40,15 +42,28 @@ public class OrderedPieces implements StockLevels {
         WHERE o.status = 'INVENTORY_RESERVED' AND l.sku IN (%1$s) GROUP BY l.sku) r
       ON r.sku = p.sku WHERE p.sku IN (%1$s)""";
 
-  /** Of one moment: the sum stays the same until it is stored, whatever is ordered meanwhile. */
+  private static final String RESERVED =
+      """
+      FROM customer_order o JOIN order_line l ON l.order_id = o.id
+      WHERE o.status = 'INVENTORY_RESERVED'""";
+
+  private static final SqlQuery<String> ONE_UNCOUNTED =
+      new SqlQuery<>(
+          "SELECT sku FROM product WHERE opening IS NULL FETCH FIRST ROW ONLY",
+          row -> row.getString(1));
+
+  /**
+   * A union: in a join Derby would hold a product while it waits for an order. Each sum stays the
+   * same until it is stored, whatever is ordered meanwhile.
+   */
   private static final String UNCOUNTED =
       """
-      SELECT p.sku, p.available + COALESCE(r.pieces, 0) - p.moved
-      FROM product p LEFT JOIN (
-        SELECT l.sku, SUM(CAST(l.quantity AS BIGINT)) AS pieces
-        FROM customer_order o JOIN order_line l ON l.order_id = o.id
-        WHERE o.status = 'INVENTORY_RESERVED' GROUP BY l.sku) r
-      ON r.sku = p.sku WHERE p.opening IS NULL""";
+      SELECT sku, SUM(pieces) FROM (
+        SELECT sku, available - moved, 1 FROM product WHERE opening IS NULL
+        UNION ALL
+        SELECT l.sku, CAST(l.quantity AS BIGINT), 0 %s) parts (sku, pieces, uncounted)
+      GROUP BY sku HAVING MAX(uncounted) = 1"""
+          .formatted(RESERVED);
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -69,6 +84,10 @@ public class OrderedPieces implements StockLevels {
     if (skus.isEmpty()) {
       return Map.of();
     }
+    return database.hasSnapshots() ? inOneQuery(skus) : oneByOne(skus);
+  }
+
+  private Map<String, StockLevel> inOneQuery(Collection<String> skus) {
     String places = String.join(", ", Collections.nCopies(skus.size(), "?"));
     Query query = entityManager.createNativeQuery(LEVELS.formatted(places));
     int position = 1;
@@ -81,6 +100,30 @@ public class OrderedPieces implements StockLevels {
       levels.put((String) row[0], level(number(row[1]), number(row[2]), row[3]));
     }
     return levels;
+  }
+
+  /** Derby holds a row that it has found by its key for as long as the cursor stands on it. */
+  private Map<String, StockLevel> oneByOne(Collection<String> skus) {
+    Map<String, StockLevel> levels = new HashMap<>();
+    for (String sku : skus) {
+      SqlQuery<StockLevel> held =
+          new SqlQuery<>(
+              "SELECT available, opening + moved FROM product WHERE sku = ?",
+              row -> level(row.getLong(1), reservedOfHeld(sku), row.getObject(2)));
+      database.read(held, sku).forEach(level -> levels.put(sku, level));
+    }
+    return levels;
+  }
+
+  /**
+   * Waits for no order. While the product is held none is placed or given up, but a payment may
+   * count that is not committed yet.
+   */
+  private long reservedOfHeld(String sku) {
+    String sum =
+        "SELECT SUM(CAST(l.quantity AS BIGINT)) %s AND l.sku = ?%s"
+            .formatted(RESERVED, database.withoutWaiting());
+    return database.read(new SqlQuery<>(sum, row -> row.getLong(1)), sku).get(0);
   }
 
   /**
@@ -113,33 +156,39 @@ public class OrderedPieces implements StockLevels {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   Map<String, Long> uncounted() {
-    // Derby has no snapshots. Holding the products keeps their sums still; holding the orders too
-    // would deadlock with payments
-    Set<String> held =
-        Set.copyOf(
-            database.read(
-                new SqlQuery<>(
-                    "SELECT sku FROM product WHERE opening IS NULL" + database.keepingRows(),
-                    row -> row.getString(1))));
-    if (held.isEmpty()) {
+    if (database.read(ONE_UNCOUNTED).isEmpty()) {
       return Map.of();
     }
     Map<String, Long> openings = new HashMap<>();
     for (Object[] row : rows(entityManager.createNativeQuery(UNCOUNTED))) {
       openings.put((String) row[0], number(row[1]));
     }
-    openings.keySet().retainAll(held);
     return openings;
   }
 
   /**
-   * Stores what there was of a product.
+   * Stores what there was of a product. On Derby one whose orders have changed under the count
+   * stays uncounted.
    *
    * <p>Transaction: a new one, for this product alone, so that no order waits for others.
+   *
+   * @param pieces as {@link #uncounted} gave them
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void open(String sku, long pieces) {
-    database.execute(
-        "UPDATE product SET opening = ? WHERE sku = ? AND opening IS NULL", pieces, sku);
+    if (database.hasSnapshots() || countsAgainAs(sku, pieces)) {
+      database.execute(
+          "UPDATE product SET opening = ? WHERE sku = ? AND opening IS NULL", pieces, sku);
+    }
+  }
+
+  /**
+   * The first count saw what was committed, but not at one moment. This one is of one moment, but
+   * may see a payment that is rolled back. Only both together tell.
+   */
+  private boolean countsAgainAs(String sku, long pieces) {
+    String shelf = "SELECT available - moved FROM product WHERE sku = ?";
+    List<Long> onShelf = database.lock(new SqlQuery<>(shelf, row -> row.getLong(1)), sku);
+    return onShelf.contains(pieces - reservedOfHeld(sku));
   }
 }

@@ -55,11 +55,11 @@ public abstract class DatabaseSql {
   }
 
   /**
-   * SQL for the end of a query whose rows nobody may change during a later query of the
-   * transaction. Empty on PostgreSQL, where each query has a snapshot. Transaction: mandatory.
+   * Whether each query sees the committed rows of one moment, and waits for nobody. Derby has no
+   * snapshots. Transaction: mandatory.
    */
-  public String keepingRows() {
-    return dialect().keepingRows();
+  public boolean hasSnapshots() {
+    return dialect().hasSnapshots();
   }
 
   /**

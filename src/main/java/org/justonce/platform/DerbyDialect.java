@@ -80,8 +80,8 @@ class DerbyDialect extends SqlDialect {
   }
 
   @Override
-  String keepingRows() {
-    return " WITH RS";
+  boolean hasSnapshots() {
+    return false;
   }
 
   /** Its optimizer leaves out the sort only when one table alone decides the order. */

@@ -89,8 +89,8 @@ class PostgresDialect extends SqlDialect {
   }
 
   @Override
-  String keepingRows() {
-    return "";
+  boolean hasSnapshots() {
+    return true;
   }
 
   @Override

@@ -98,8 +98,8 @@ public abstract class SqlDialect {
   /** As {@link Database#ofOneMoment}. */
   abstract String ofOneMoment();
 
-  /** As {@link Database#keepingRows}. */
-  abstract String keepingRows();
+  /** As {@link Database#hasSnapshots}. */
+  abstract boolean hasSnapshots();
 
   /** As {@link Database#sortsBeforeLimit}. */
   abstract boolean sortsBeforeLimit();

@@ -1,5 +1,6 @@
 package org.justonce.order;
 
+import static java.util.concurrent.Executors.callable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,13 +27,14 @@ abstract class OrderedPiecesContract {
 
   private final String sku = UUID.randomUUID().toString();
   private TestDatabase database;
+  private String reserved;
 
   /** As an earlier release has left it: 10 on the shelf, 3 reserved, 2 sold, 4 given back. */
   @BeforeEach
   void sell(TestDatabase itsDatabase) {
     database = itsDatabase;
     database.run(em -> em.persist(new Product(sku, "EUR", 100, 10)));
-    order(3, "INVENTORY_RESERVED");
+    reserved = order(3, "INVENTORY_RESERVED");
     order(2, "PAID");
     order(4, "CANCELLED");
   }
@@ -64,8 +67,11 @@ abstract class OrderedPiecesContract {
 
   private void count() {
     Map<String, Long> uncounted = database.commit(em -> new OrderedPieces(em).uncounted());
-    uncounted.forEach(
-        (each, pieces) -> database.run(em -> new OrderedPieces(em).open(each, pieces)));
+    uncounted.forEach(this::open);
+  }
+
+  private void open(String product, long pieces) {
+    database.run(em -> new OrderedPieces(em).open(product, pieces));
   }
 
   /** What was sold before is not known. */
@@ -116,6 +122,98 @@ abstract class OrderedPiecesContract {
           .as("each was paid before the count or after it")
           .isBetween(13L, 16L);
     }
+  }
+
+  @Test
+  void aCancellationGetsItsProductWhileItIsCounted() {
+    besideACancellation(callable(this::count));
+    count();
+    assertThat(opening()).isEqualTo(13);
+  }
+
+  @Test
+  void aCancellationGetsItsProductWhileItsLevelIsRead() {
+    assertThat(besideACancellation(this::level))
+        .isIn(new StockLevel(10, 3, 0), new StockLevel(13, 0, 0));
+    assertThat(level()).isEqualTo(new StockLevel(13, 0, 0));
+  }
+
+  @Test
+  void aLevelIsOfOneMomentWhileOrdersComeAndGo() {
+    count();
+    try (Rivals rivals = new Rivals()) {
+      Future<?> orders =
+          rivals.start(
+              () -> {
+                for (int i = 0; i < 200; i++) {
+                  database.run(em -> cancel(new Database(em)));
+                  database.run(em -> change(new Database(em), -3, "INVENTORY_RESERVED"));
+                }
+                return null;
+              });
+      do {
+        assertThat(level()).isIn(new StockLevel(10, 3, 0), new StockLevel(13, 0, 0));
+      } while (!orders.isDone());
+      Rivals.result(orders);
+    }
+  }
+
+  @Test
+  void whoeverHasReadALevelHoldsNeitherProductNorOrder() {
+    try (Rivals rivals = new Rivals()) {
+      database.run(
+          em -> {
+            new OrderedPieces(em).of(List.of(sku));
+            Rivals.result(
+                rivals.start(callable(() -> database.run(other -> cancel(new Database(other))))));
+          });
+    }
+    assertThat(level()).isEqualTo(new StockLevel(13, 0, 0));
+  }
+
+  @Test
+  void aPaymentThatIsRolledBackDoesNotFalsifyTheCount() {
+    long pieces = database.commit(em -> new OrderedPieces(em).uncounted()).get(sku);
+    try (Rivals rivals = new Rivals()) {
+      database.rollBack(
+          em -> {
+            new Database(em)
+                .execute("UPDATE customer_order SET status = 'PAID' WHERE id = ?", reserved);
+            return Rivals.result(rivals.start(callable(() -> open(sku, pieces))));
+          });
+    }
+    count();
+    assertThat(opening()).isEqualTo(13);
+  }
+
+  /** The look begins when the cancellation has its order, and not yet its product. */
+  private <T> T besideACancellation(Callable<T> look) {
+    try (Rivals rivals = new Rivals()) {
+      return Rivals.result(
+          database.commit(
+              em -> {
+                Database cancellation = new Database(em);
+                cancellation.execute(
+                    "UPDATE customer_order SET version = version + 1 WHERE id = ?", reserved);
+                Future<T> begun = rivals.start(look);
+                await().until(() -> begun.isDone() || database.someoneWaitsForALock());
+                cancel(cancellation);
+                return begun;
+              }));
+    }
+  }
+
+  private void cancel(Database transaction) {
+    change(transaction, 3, "CANCELLED");
+  }
+
+  private void change(Database transaction, int pieces, String status) {
+    transaction.execute("UPDATE product SET available = available + ? WHERE sku = ?", pieces, sku);
+    transaction.execute("UPDATE customer_order SET status = ? WHERE id = ?", status, reserved);
+  }
+
+  private long opening() {
+    return database.number("SELECT opening FROM product WHERE sku = '" + sku + "'");
   }
 
   @Test
