@@ -14,12 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -29,7 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("proof")
 @Tag("disk")
 class FullDiskIT {
@@ -130,12 +126,7 @@ class FullDiskIT {
             });
   }
 
-  /**
-   * Before the broker has crashed: afterwards the half-written file of its journal may take room
-   * until some later moment, and the disk would not stay full.
-   */
   @Test
-  @Order(1)
   void aDeadLetterStaysWhileTheBrokerHasNoRoomAndTheOperatorIsToldSo() {
     String id = UUID.randomUUID().toString();
     try (PaymentQueue queue = PaymentQueue.at(brokerUrl)) {
@@ -147,6 +138,8 @@ class FullDiskIT {
             .until(
                 () -> {
                   await("dead").until(() -> letter(id).isPresent());
+                  // a broker that has crashed lets go of its deleted journal file at any time
+                  disk.fill(TOO_LITTLE_FOR_SENDERS);
                   return redrive(id);
                 },
                 answer -> answer.status() != 200);
