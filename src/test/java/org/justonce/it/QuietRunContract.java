@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -30,9 +29,6 @@ abstract class QuietRunContract {
   private static final int COPIED = 10;
   private static final int COPIES = 10;
   private static final Duration PATIENCE = Duration.ofSeconds(120 + MESSAGES / 20);
-
-  /** A start on a busy machine: it lasts minutes, and the tests ask for readiness meanwhile. */
-  private static final Pattern OF_A_SLOW_START = Pattern.compile(" (CWWKZ0022W|CWMMH0053W): ");
 
   final Site site;
   private final String knownWarning;
@@ -101,8 +97,7 @@ abstract class QuietRunContract {
 
   @Test
   void theServerHasNothingToComplainAboutAtItsStart() {
-    assertThat(saidAtStart)
-        .allMatch(line -> line.contains(knownWarning) || OF_A_SLOW_START.matcher(line).find());
+    assertThat(saidAtStart).allMatch(line -> line.contains(knownWarning));
   }
 
   @Test
