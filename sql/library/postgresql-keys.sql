@@ -14,8 +14,7 @@ CREATE TABLE idempotency_record (
   lease_until     TIMESTAMP WITH TIME ZONE,
   first_request   VARCHAR(255),
   CONSTRAINT idempotency_record_pk PRIMARY KEY (tenant, idempotency_key),
-  CONSTRAINT idempotency_record_state CHECK (state IN ('PROCESSING', 'COMPLETED')),
-  CONSTRAINT idempotency_record_answer CHECK (state = 'PROCESSING' OR status IS NOT NULL)
+  CONSTRAINT idempotency_record_state CHECK (state = 'PROCESSING' OR state = 'COMPLETED' AND status IS NOT NULL)
 );
 CREATE INDEX idempotency_record_expiry ON idempotency_record (expires_at);
 CREATE INDEX idempotency_record_leased ON idempotency_record (lease_until) WHERE lease_until IS NOT NULL;

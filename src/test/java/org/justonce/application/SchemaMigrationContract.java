@@ -129,6 +129,24 @@ abstract class SchemaMigrationContract {
   }
 
   @Test
+  void aRecordIsRunningOrHasAnAnswer(DataSource dataSource) throws Exception {
+    SchemaMigration.migrate(dataSource, false);
+    execute(
+        dataSource,
+        """
+        INSERT INTO idempotency_record (tenant, idempotency_key, fingerprint, state, created_at, expires_at)
+        VALUES ('t', 'k', 'f', 'PROCESSING', CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)""");
+    String change = "UPDATE idempotency_record SET state = ";
+
+    for (String wrong : Set.of("'COMPLETED'", "'OTHER'", "'OTHER', status = 201")) {
+      assertThatThrownBy(() -> execute(dataSource, change + wrong))
+          .message()
+          .containsIgnoringCase("idempotency_record_state");
+    }
+    execute(dataSource, change + "'COMPLETED', status = 201");
+  }
+
+  @Test
   void everyEntityFitsTheSchema(DataSource dataSource) {
     SchemaMigration.migrate(dataSource, false);
     try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);

@@ -171,10 +171,12 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
     statement.execute(
         "DROP TABLE webhook_attempt, webhook_delivery, webhook_endpoint, webhook_subscription");
     statement.execute("DROP TABLE hourly_figure, key_refusal, closed_message");
-    statement.execute("ALTER TABLE idempotency_record DROP first_request");
-    statement.execute("DROP INDEX payment_resolved, payment_settled");
     statement.execute(
-        "DELETE FROM schema_history WHERE version IN ('17', '18', '19', '20', '21', '22', '23', '24', '25', '26', '27', '28', '29')");
+        """
+        ALTER TABLE idempotency_record DROP first_request,
+          ADD CONSTRAINT idempotency_record_answer CHECK (state = 'PROCESSING' OR status IS NOT NULL)""");
+    statement.execute("DROP INDEX payment_resolved, payment_settled");
+    statement.execute("DELETE FROM schema_history WHERE version::integer >= 17");
   }
 
   private static boolean isWaitedFor(Statement statement) throws Exception {
