@@ -30,7 +30,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("disk")
 class FullDiskIT {
 
-  private static final long SIZE = 400 * SmallDisk.MEGABYTE;
+  /**
+   * Senders wait when 2 % are left, 5 MiB. The log and the broker's smaller files must not bring
+   * the disk there before the journal needs its next file.
+   */
+  private static final long SIZE = 250 * SmallDisk.MEGABYTE;
 
   /** The broker still takes messages, but has no room for another file of its journal. */
   private static final long TOO_LITTLE_FOR_A_JOURNAL = 9 * SmallDisk.MEGABYTE;
