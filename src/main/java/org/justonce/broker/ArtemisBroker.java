@@ -39,6 +39,7 @@ final class ArtemisBroker {
 
   private final EmbeddedActiveMQ server = new EmbeddedActiveMQ();
   private final CountDownLatch hasStopped = new CountDownLatch(1);
+  private final EventIntake intake;
 
   /** Not yet started. */
   ArtemisBroker(EmbeddedBroker.Settings settings) {
@@ -47,6 +48,7 @@ final class ArtemisBroker {
       server.setSecurityManager(users(settings));
       server.createActiveMQServer();
       server.getActiveMQServer().registerActivateCallback(end());
+      intake = EventIntake.of(server.getActiveMQServer());
     } catch (Exception e) {
       throw new IllegalStateException("Cannot configure the embedded broker", e);
     }
@@ -63,9 +65,14 @@ final class ArtemisBroker {
     }
   }
 
+  /** Where it takes the events of this server. */
+  EventIntake intake() {
+    return intake;
+  }
+
   /** Whether it serves its clients. */
   boolean isRunning() {
-    return state() == SERVER_STATE.STARTED && server.getActiveMQServer().isActive();
+    return intake.isRunning();
   }
 
   private SERVER_STATE state() {

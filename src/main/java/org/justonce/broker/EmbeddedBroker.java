@@ -5,6 +5,8 @@ import jakarta.annotation.PreDestroy;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
 import jakarta.ejb.DependsOn;
+import jakarta.ejb.Local;
+import jakarta.ejb.LocalBean;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
@@ -13,6 +15,9 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.messaging.EventTopic;
+import org.justonce.messaging.EventWire;
+import org.justonce.messaging.LocalBroker;
 
 /**
  * Starts the embedded broker with the application, once the database has been accepted, and stops
@@ -21,10 +26,12 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  */
 @Singleton
 @Startup
+@LocalBean
+@Local(LocalBroker.class)
 @DependsOn("SchemaMigration")
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
-public class EmbeddedBroker {
+public class EmbeddedBroker implements LocalBroker {
 
   /**
    * What the broker is started with.
@@ -128,6 +135,11 @@ public class EmbeddedBroker {
    */
   public Optional<Runnable> restart() {
     return Optional.ofNullable(broker).map(running -> running::keepRunning);
+  }
+
+  @Override
+  public Optional<EventWire> wireTo(EventTopic topic) {
+    return Optional.ofNullable(broker).map(running -> running.wireTo(topic));
   }
 
   private static IllegalStateException missing(String name) {

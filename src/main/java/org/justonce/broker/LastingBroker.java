@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.justonce.messaging.EventTopic;
+import org.justonce.messaging.EventWire;
 import org.justonce.platform.Log;
 
 /**
@@ -25,7 +27,7 @@ final class LastingBroker {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
   private final EmbeddedBroker.Settings settings;
-  private ArtemisBroker broker;
+  private volatile ArtemisBroker broker;
   private boolean isClosed;
   private Duration pause = Duration.ZERO;
   private long startedAt = System.nanoTime();
@@ -35,6 +37,11 @@ final class LastingBroker {
     this.settings = settings;
     this.broker = new ArtemisBroker(settings);
     broker.start();
+  }
+
+  /** The way to a topic of whichever broker runs. */
+  EventWire wireTo(EventTopic topic) {
+    return (events, deadline) -> broker.intake().send(topic, events, deadline);
   }
 
   /**

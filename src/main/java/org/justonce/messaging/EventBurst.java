@@ -1,44 +1,27 @@
 package org.justonce.messaging;
 
-import jakarta.jms.CompletionListener;
-import jakarta.jms.ConnectionFactory;
-import jakarta.jms.JMSContext;
-import jakarta.jms.JMSException;
-import jakarta.jms.JMSProducer;
-import jakarta.jms.Message;
-import jakarta.jms.Topic;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.justonce.platform.Log;
 
 /**
- * Sends the next event of many streams on one connection, and waits for all confirmations together.
- * The broker then writes them to its disk together.
+ * Sends the next event of many streams at once. The broker then writes them to its disk together.
  *
  * <p>It does not find out why an event was not confirmed: {@link EventSender} sends that one again
  * by itself, under the same duplicate id.
- *
- * <p>Source: Jakarta Messaging 3.1, "Asynchronous send". A server may forbid it.
  */
 final class EventBurst {
-
   private static final Log LOG = Log.of(EventBurst.class);
 
-  private final ConnectionFactory broker;
-  private final EventTopic topic;
+  private final Supplier<EventWire> wires;
   private boolean isFailing;
 
-  /**
-   * @param broker confirms an asynchronous send only when the broker has stored the message.
-   *     Artemis without a confirmation window confirms at once, and would lose events
-   */
-  EventBurst(ConnectionFactory broker, EventTopic topic) {
-    this.broker = broker;
-    this.topic = topic;
+  /** Asks for a wire for each burst, and closes it afterwards. */
+  EventBurst(Supplier<EventWire> wires) {
+    this.wires = wires;
   }
 
   /**
@@ -53,20 +36,16 @@ final class EventBurst {
   List<WaitingEvent> send(List<List<WaitingEvent>> streams, long deadline)
       throws InterruptedException {
     List<WaitingEvent> sent = new ArrayList<>();
-    try (JMSContext jms = broker.createContext()) {
-      Topic to = jms.createTopic(topic.name());
+    try (EventWire wire = wires.get()) {
       List<List<WaitingEvent>> waiting = streams;
       while (!waiting.isEmpty()) {
-        List<List<WaitingEvent>> confirmed = sendHeads(jms, to, waiting, deadline);
-        confirmed.forEach(stream -> sent.add(stream.get(0)));
-        waiting =
-            confirmed.stream()
-                .filter(stream -> stream.size() > 1)
-                .map(stream -> stream.subList(1, stream.size()))
-                .toList();
+        List<WaitingEvent> heads = waiting.stream().map(stream -> stream.get(0)).toList();
+        List<WaitingEvent> confirmed = wire.send(heads, deadline);
+        sent.addAll(confirmed);
+        waiting = behind(confirmed, waiting);
       }
       isFailing = false;
-    } catch (JMSException | RuntimeException e) {
+    } catch (RuntimeException e) {
       if (!isFailing) {
         LOG.info("Cannot send events together; sending them one by one: " + e.getMessage());
       }
@@ -75,36 +54,13 @@ final class EventBurst {
     return sent;
   }
 
-  /** The streams whose first event was confirmed in time. */
-  private List<List<WaitingEvent>> sendHeads(
-      JMSContext jms, Topic to, List<List<WaitingEvent>> streams, long deadline)
-      throws InterruptedException, JMSException {
-    Queue<List<WaitingEvent>> confirmed = new ConcurrentLinkedQueue<>();
-    CountDownLatch open = new CountDownLatch(streams.size());
-    JMSProducer producer = jms.createProducer();
-    for (List<WaitingEvent> stream : streams) {
-      if (System.nanoTime() - deadline >= 0) {
-        break;
-      }
-      producer.setAsync(new Confirmation(() -> confirmed.add(stream), open));
-      producer.send(to, topic.fill(jms.createTextMessage(), stream.get(0)));
-    }
-    open.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-    return List.copyOf(confirmed);
-  }
-
-  private record Confirmation(Runnable onStored, CountDownLatch open)
-      implements CompletionListener {
-
-    @Override
-    public void onCompletion(Message message) {
-      onStored.run();
-      open.countDown();
-    }
-
-    @Override
-    public void onException(Message message, Exception reason) {
-      open.countDown();
-    }
+  /** What follows these heads in their streams. */
+  private static List<List<WaitingEvent>> behind(
+      List<WaitingEvent> heads, List<List<WaitingEvent>> streams) {
+    Set<String> ids = heads.stream().map(WaitingEvent::id).collect(Collectors.toSet());
+    return streams.stream()
+        .filter(stream -> stream.size() > 1 && ids.contains(stream.get(0).id()))
+        .map(stream -> stream.subList(1, stream.size()))
+        .toList();
   }
 }

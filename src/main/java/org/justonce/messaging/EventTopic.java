@@ -2,6 +2,8 @@ package org.justonce.messaging;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.TextMessage;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * Where events go, and how they look there.
@@ -14,12 +16,19 @@ public record EventTopic(String name, String duplicateIdProperty) {
   /** Writes the event into an empty message, and returns that. */
   public TextMessage fill(TextMessage message, WaitingEvent event) throws JMSException {
     message.setText(event.payload());
-    message.setStringProperty("id", event.id());
-    message.setStringProperty("type", event.type());
-    message.setStringProperty(duplicateIdProperty, event.id());
-    if (event.trace().isPresent()) {
-      BrokerSession.trace(message, event.trace().get());
+    for (Map.Entry<String, String> property : properties(event).entrySet()) {
+      message.setStringProperty(property.getKey(), property.getValue());
     }
     return message;
+  }
+
+  /** The properties of the event's message, by their names. */
+  public Map<String, String> properties(WaitingEvent event) {
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put("id", event.id());
+    properties.put("type", event.type());
+    properties.put(duplicateIdProperty, event.id());
+    event.trace().ifPresent(trace -> trace.passTo(properties::put));
+    return properties;
   }
 }

@@ -12,12 +12,14 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.jms.ConnectionFactory;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -54,6 +56,7 @@ public class OutboxRelay {
   @Inject private Database database;
   @Inject private Pace pace;
   @Inject private Figures figures;
+  @Inject private Instance<LocalBroker> localBroker;
 
   @Inject
   @ConfigProperty(name = "justonce.outbox.topic")
@@ -128,7 +131,7 @@ public class OutboxRelay {
   private void relay() {
     if (relay == null) {
       EventTopic to = new EventTopic(topic.orElseThrow(), duplicateIdProperty);
-      Optional<EventBurst> burst = asyncFactory.map(name -> new EventBurst(Broker.named(name), to));
+      Optional<EventBurst> burst = asyncFactory.map(name -> new EventBurst(wires(name, to)));
       EventSender sender = new EventSender(Broker.named(BROKER), to, burst, senders, threads);
       relay = new Relay(Identifiers.next(), claims, fresh, database, sender, claim, batch, pace);
     }
@@ -143,8 +146,19 @@ public class OutboxRelay {
     }
   }
 
+  private Supplier<EventWire> wires(String factory, EventTopic to) {
+    Optional<EventWire> local =
+        localBroker.isResolvable() ? localBroker.get().wireTo(to) : Optional.empty();
+    return local.isPresent() ? local::orElseThrow : Broker.wires(factory, to);
+  }
+
   /** A class of its own, so that the bean loads on a server without Jakarta Messaging. */
   private static final class Broker {
+
+    static Supplier<EventWire> wires(String factory, EventTopic to) {
+      ConnectionFactory broker = named(factory);
+      return () -> new JmsWire(broker, to);
+    }
 
     static ConnectionFactory named(String name) {
       try {

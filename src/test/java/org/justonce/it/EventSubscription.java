@@ -70,8 +70,9 @@ final class EventSubscription {
    *
    * @param body what it tells
    * @param traceparent null when it has none, as its state
+   * @param connection of its sender, as Artemis names it
    */
-  record Arrived(JsonObject body, String traceparent, String tracestate) {
+  record Arrived(JsonObject body, String traceparent, String tracestate, String connection) {
 
     String orderId() {
       return body.getJsonObject("data").getString("orderId");
@@ -109,7 +110,8 @@ final class EventSubscription {
       return new Arrived(
           reader.readObject(),
           message.getStringProperty("traceparent"),
-          message.getStringProperty("tracestate"));
+          message.getStringProperty("tracestate"),
+          message.getStringProperty("__AMQ_CID"));
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }

@@ -84,6 +84,24 @@ class QuietRunOnPostgresIT extends QuietRunContract {
   }
 
   @Test
+  void eventsThatWaitTogetherReachTheEmbeddedBrokerWithoutItsClient() {
+    awaitAllEventsSent();
+    EventSubscription events = EventSubscription.openEmbedded(brokerUrl(), unique());
+
+    site.rows()
+        .run(
+            """
+            INSERT INTO outbox (id, stream, sequence, type, payload, created_at)
+            SELECT 'together-' || n, 'together-' || n, 1, 'test', '{}', now() FROM generate_series(1, 3) n""");
+    awaitAllEventsSent();
+
+    assertThat(events.takeArrived())
+        .extracting(EventSubscription.Arrived::connection)
+        .hasSize(3)
+        .containsOnly("justonce-event-intake");
+  }
+
+  @Test
   void aPoisonedMessageIsGivenUpAloneAndDelaysNoOther() {
     String id = unique();
     String unreadable = "unreadable-" + id;

@@ -14,7 +14,7 @@ class RelayInBurstsTest extends RelayTest {
 
   @Override
   Optional<EventBurst> burst(EventTopic topic) {
-    return Optional.of(new EventBurst(broker.confirmingFactory(), topic));
+    return Optional.of(new EventBurst(() -> new JmsWire(broker.confirmingFactory(), topic)));
   }
 
   private static List<WaitingEvent> stream(String name) {
