@@ -67,12 +67,14 @@ final class EventIntake implements ActivateCallback {
       throws InterruptedException {
     List<WaitingEvent> small =
         events.stream().filter(event -> event.payload().length() <= LONGEST_TEXT).toList();
-    if (small.isEmpty() || !takes(topic) || !unstored.begin(small)) {
+    if (small.isEmpty() || !takes(topic)) {
       return List.of();
     }
     Batch batch = new Batch(topic, small, deadline);
-    // not in this thread: an interrupt would close the broker's files
-    batch.thread.execute(batch);
+    if (!unstored.begin(small)) {
+      return List.of();
+    }
+    batch.start();
     try {
       return batch.stored.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
@@ -147,6 +149,15 @@ final class EventIntake implements ActivateCallback {
       this.topic = topic;
       this.events = events;
       this.deadline = deadline;
+    }
+
+    /** Not in the caller's thread: an interrupt would close the broker's files. */
+    void start() {
+      try {
+        thread.execute(this);
+      } catch (RuntimeException | Error e) {
+        fail(e);
+      }
     }
 
     @Override

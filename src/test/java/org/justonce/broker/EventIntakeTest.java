@@ -170,6 +170,14 @@ class EventIntakeTest {
   }
 
   @Test
+  void aBrokerWithoutAThreadForTheEventsStopsInsteadOfRefusingThemForGood() {
+    broker.runOutOfThreads();
+
+    assertThatThrownBy(() -> send("a", "b")).hasMessageContaining("no thread");
+    broker.awaitEnd();
+  }
+
+  @Test
   void nothingIsSentAfterTheDeadline() throws Exception {
     // whether it times out, or hears first that nothing was sent, is a race
     try {

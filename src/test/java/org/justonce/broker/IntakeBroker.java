@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
@@ -19,6 +20,8 @@ import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.JournalType;
 import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.utils.ExecutorFactory;
+import org.apache.activemq.artemis.utils.actors.ArtemisExecutor;
 import org.justonce.messaging.EventTopic;
 import org.justonce.messaging.WaitingEvent;
 
@@ -32,6 +35,7 @@ final class IntakeBroker {
   final EventIntake intake;
   private final String url = "vm://" + NUMBERS.incrementAndGet();
   private final ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(url);
+  private volatile Thread starved;
 
   /** Starts it, with what an earlier one has left in the folder. */
   IntakeBroker(Path folder) throws Exception {
@@ -50,12 +54,29 @@ final class IntakeBroker {
             new CoreAddressConfiguration()
                 .setName(TOPIC.name())
                 .addRoutingType(RoutingType.MULTICAST));
-    server = new ActiveMQServerImpl(configuration);
+    server =
+        new ActiveMQServerImpl(configuration) {
+          @Override
+          public ExecutorFactory getExecutorFactory() {
+            return Thread.currentThread().equals(starved)
+                ? () -> ArtemisExecutor.delegate(IntakeBroker::reject)
+                : super.getExecutorFactory();
+          }
+        };
     intake = EventIntake.of(server);
     server.start();
     try (JMSContext jms = factory.createContext()) {
       subscribe(jms).close();
     }
+  }
+
+  /** From now on it has no thread for work of the calling one. */
+  void runOutOfThreads() {
+    starved = Thread.currentThread();
+  }
+
+  private static void reject(Runnable work) {
+    throw new RejectedExecutionException("no thread for " + work);
   }
 
   /** With noLocal, which asks the most of a message. */
