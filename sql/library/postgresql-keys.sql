@@ -13,9 +13,9 @@ CREATE TABLE idempotency_record (
   owner           VARCHAR(36),
   lease_until     TIMESTAMP WITH TIME ZONE,
   first_request   VARCHAR(255),
-  CONSTRAINT idempotency_record_pk PRIMARY KEY (tenant, idempotency_key),
-  CONSTRAINT idempotency_record_state CHECK (state = 'PROCESSING' OR state = 'COMPLETED' AND status IS NOT NULL)
+  CONSTRAINT idempotency_record_pk PRIMARY KEY (tenant, idempotency_key)
 );
+ALTER TABLE idempotency_record ADD CONSTRAINT idempotency_record_state CHECK (state = 'PROCESSING' OR state = 'COMPLETED' AND status IS NOT NULL) NOT VALID;
 CREATE INDEX idempotency_record_expiry ON idempotency_record (expires_at);
 CREATE INDEX idempotency_record_leased ON idempotency_record (lease_until) WHERE lease_until IS NOT NULL;
 

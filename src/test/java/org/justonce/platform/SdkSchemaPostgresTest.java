@@ -16,7 +16,6 @@ class SdkSchemaPostgresTest extends SdkSchemaContract {
     return table;
   }
 
-  /** NOT VALID says only that a migration has not read the rows from before it. */
   @Override
   List<String> queries() {
     return List.of(
@@ -28,7 +27,7 @@ class SdkSchemaPostgresTest extends SdkSchemaContract {
           LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
         WHERE t.relname = ? AND a.attnum > 0 AND NOT a.attisdropped""",
         """
-        SELECT c.conname, replace(pg_get_constraintdef(c.oid), ' NOT VALID', '')
+        SELECT c.conname, pg_get_constraintdef(c.oid)
         FROM pg_constraint c JOIN pg_class t ON t.oid = c.conrelid
         WHERE t.relname = ?""",
         "SELECT indexdef FROM pg_indexes WHERE tablename = ?");
