@@ -43,4 +43,11 @@
     <connectionManager maxPoolSize="2" connectionTimeout="5s" agedTimeout="1m" enableSharingForDirectLookups="false"/>
     <properties.artemis ConfirmationWindowSize="1048576"/>
   </jmsConnectionFactory>
+
+  <!-- to wait for the broker's disk before an event is repeated -->
+  <variable name="justonce.outbox.transacted-factory" defaultValue="jms/justonce-transacted"/>
+  <jmsConnectionFactory jndiName="jms/justonce-transacted">
+    <connectionManager maxPoolSize="2" connectionTimeout="5s" agedTimeout="1m" enableSharingForDirectLookups="false"/>
+    <properties.artemis AllowLocalTransactions="true"/>
+  </jmsConnectionFactory>
 </server>

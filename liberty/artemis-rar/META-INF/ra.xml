@@ -47,6 +47,10 @@
           <config-property-name>ConfirmationWindowSize</config-property-name>
           <config-property-type>java.lang.Integer</config-property-type>
         </config-property>
+        <config-property>
+          <config-property-name>AllowLocalTransactions</config-property-name>
+          <config-property-type>java.lang.Boolean</config-property-type>
+        </config-property>
         <!-- one message at a time: with a window, a look at a queue may end before the last message, as soon as the window is full -->
         <config-property>
           <config-property-name>ConsumerWindowSize</config-property-name>

@@ -25,6 +25,7 @@ import org.justonce.messaging.BrokerSession;
 import org.justonce.messaging.EventTopic;
 import org.justonce.messaging.SendLimit;
 import org.justonce.messaging.WaitingEvent;
+import org.justonce.messaging.WriteBarrier;
 import org.justonce.platform.PeriodicWork;
 
 /** Works off the resends, a page of each in turn, on every node. */
@@ -41,6 +42,9 @@ public class ResendWork {
   /** For a topic that is full. */
   private static final Duration LONGEST_SEND = Duration.ofSeconds(5);
 
+  /** To connect, and for two writes. */
+  private static final Duration LONGEST_BARRIER = LONGEST_SEND.multipliedBy(3);
+
   @EJB private PeriodicWork work;
   @Resource private ManagedScheduledExecutorService timer;
   @Inject private Resends resends;
@@ -52,6 +56,10 @@ public class ResendWork {
   @Inject
   @ConfigProperty(name = "justonce.outbox.duplicate-id-property", defaultValue = "_AMQ_DUPL_ID")
   private String duplicateIdProperty;
+
+  @Inject
+  @ConfigProperty(name = "justonce.outbox.transacted-factory")
+  private Optional<String> transactedFactory;
 
   @PostConstruct
   void begin() {
@@ -76,7 +84,7 @@ public class ResendWork {
 
   /**
    * Returns how many were sent. The duplicate id names the resend: the broker lets each event pass
-   * once more, and drops it when a page is repeated after a crash.
+   * once more, and drops it when a page is repeated after a crash. Any page may be such a repeat.
    */
   private int publish(Resend resend, PastEvents.Page page) {
     List<WaitingEvent> events =
@@ -88,6 +96,11 @@ public class ResendWork {
     try (BrokerSession jms = BrokerSession.open(InitialContext.doLookup(BROKER));
         MessageProducer producer =
             jms.session().createProducer(jms.session().createTopic(to.name()))) {
+      if (transactedFactory.isPresent()) {
+        WriteBarrier barrier =
+            new WriteBarrier(InitialContext.doLookup(transactedFactory.get()), to);
+        SendLimit.run(LONGEST_BARRIER, timer, barrier::await);
+      }
       for (WaitingEvent event : events) {
         TextMessage message = to.fill(jms.session().createTextMessage(), event);
         message.setStringProperty(duplicateIdProperty, event.id() + "-" + resend.id());

@@ -137,6 +137,7 @@ final class SettingRules {
     add(duration("PT1S", TEN_YEARS), "messages.inbox-retention", "messages.failure-retention");
     add(duration(MILLISECOND), "messages.purge-interval", "outbox.poll-interval");
     add(TEXT, "outbox.topic", "outbox.duplicate-id-property", "outbox.async-factory");
+    add(TEXT, "outbox.transacted-factory");
     add(duration("PT1S"), "outbox.claim");
     add(atLeast(1), "outbox.batch", "outbox.senders");
     add(duration("PT1S", TEN_YEARS), "outbox.retention");

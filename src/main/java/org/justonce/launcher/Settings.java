@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -20,8 +21,9 @@ final class Settings {
   static final String PREFIX = "JUSTONCE_";
   static final String DATA = "data.dir";
 
-  /** The only one whose empty value means something else than its default. */
-  private static final String MAY_BE_EMPTY = variable("outbox.async-factory");
+  /** The only ones whose empty value means something else than their default. */
+  private static final Set<String> MAY_BE_EMPTY =
+      Set.of(variable("outbox.async-factory"), variable("outbox.transacted-factory"));
 
   private final Map<String, String> byVariable = new TreeMap<>();
 
@@ -36,7 +38,7 @@ final class Settings {
   }
 
   private void take(String name, String value) {
-    if (isSetting(name) && (!value.isBlank() || inCapitals(name).equals(MAY_BE_EMPTY))) {
+    if (isSetting(name) && (!value.isBlank() || MAY_BE_EMPTY.contains(inCapitals(name)))) {
       byVariable.put(inCapitals(name), value);
     }
   }

@@ -28,6 +28,7 @@ final class EventSender {
   private final ConnectionFactory broker;
   private final EventTopic topic;
   private final Optional<EventBurst> burst;
+  private final RepeatGuard repeats;
   private final int senders;
   private final ExecutorService threads;
 
@@ -40,11 +41,13 @@ final class EventSender {
       ConnectionFactory broker,
       EventTopic topic,
       Optional<EventBurst> burst,
+      RepeatGuard repeats,
       int senders,
       ExecutorService threads) {
     this.broker = broker;
     this.topic = topic;
     this.burst = burst;
+    this.repeats = repeats;
     this.senders = senders;
     this.threads = threads;
   }
@@ -81,6 +84,12 @@ final class EventSender {
     }
   }
 
+  /** As {@link #ask}, but a broker whose disk stalls does not count as answering. */
+  void askAfterFailure() {
+    ask();
+    repeats.pass();
+  }
+
   /**
    * Sends the streams until the deadline; an event that is being sent then may still arrive.
    *
@@ -90,11 +99,33 @@ final class EventSender {
    * @param deadline by {@link System#nanoTime()}
    */
   Result send(List<List<WaitingEvent>> streams, long deadline) throws InterruptedException {
-    // a lost confirmation leaves time to send one by one
-    long halfway = deadline - (deadline - System.nanoTime()) / 2;
-    List<WaitingEvent> confirmed =
-        burst.isPresent() && streams.size() > 1 ? burst.get().send(streams, halfway) : List.of();
-    List<List<WaitingEvent>> rest = without(confirmed, streams);
+    List<WaitingEvent> confirmed = List.of();
+    List<List<WaitingEvent>> rest = streams;
+    try {
+      repeats.before(streams, deadline);
+      if (burst.isPresent() && streams.size() > 1) {
+        // a lost confirmation leaves time to send one by one
+        long halfway = deadline - (deadline - System.nanoTime()) / 2;
+        confirmed = burst.get().send(streams, halfway);
+        rest = without(confirmed, streams);
+        if (!rest.isEmpty()) {
+          repeats.pass();
+        }
+      }
+    } catch (RuntimeException e) {
+      List<WaitingEvent> heads = rest.stream().map(stream -> stream.get(0)).toList();
+      return new Result(confirmed, heads, List.of(), Optional.of(e));
+    }
+    Result result = sendOneByOne(confirmed, rest, deadline);
+    if (!result.refused().isEmpty() || result.failure().isPresent()) {
+      repeats.noteUnconfirmed();
+    }
+    return result;
+  }
+
+  private Result sendOneByOne(
+      List<WaitingEvent> confirmed, List<List<WaitingEvent>> rest, long deadline)
+      throws InterruptedException {
     Run run = new Run(new ConcurrentLinkedQueue<>(rest), deadline);
     run.sent.addAll(confirmed);
     int atOnce = Math.min(senders, rest.size());

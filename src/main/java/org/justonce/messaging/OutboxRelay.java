@@ -28,6 +28,7 @@ import org.justonce.platform.Figures;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Pace;
 import org.justonce.platform.PeriodicWork;
+import org.justonce.platform.StoredInstant;
 
 /**
  * Sends what waits in the outbox to its topic, on every node: soon after a commit on this node, and
@@ -86,6 +87,10 @@ public class OutboxRelay {
   @ConfigProperty(name = "justonce.outbox.async-factory")
   private Optional<String> asyncFactory;
 
+  @Inject
+  @ConfigProperty(name = "justonce.outbox.transacted-factory")
+  private Optional<String> transactedFactory;
+
   private ExecutorService threads;
   private volatile Relay relay;
 
@@ -132,7 +137,10 @@ public class OutboxRelay {
     if (relay == null) {
       EventTopic to = new EventTopic(topic.orElseThrow(), duplicateIdProperty);
       Optional<EventBurst> burst = asyncFactory.map(name -> new EventBurst(wires(name, to)));
-      EventSender sender = new EventSender(Broker.named(BROKER), to, burst, senders, threads);
+      Runnable barrier = transactedFactory.map(name -> Broker.barrier(name, to)).orElse(() -> {});
+      RepeatGuard repeats = new RepeatGuard(barrier, StoredInstant::now);
+      EventSender sender =
+          new EventSender(Broker.named(BROKER), to, burst, repeats, senders, threads);
       relay = new Relay(Identifiers.next(), claims, fresh, database, sender, claim, batch, pace);
     }
     if (wakeUp.takeRetried()) {
@@ -158,6 +166,10 @@ public class OutboxRelay {
     static Supplier<EventWire> wires(String factory, EventTopic to) {
       ConnectionFactory broker = named(factory);
       return () -> new JmsWire(broker, to);
+    }
+
+    static Runnable barrier(String factory, EventTopic to) {
+      return new WriteBarrier(named(factory), to)::await;
     }
 
     static ConnectionFactory named(String name) {

@@ -160,7 +160,11 @@ final class Relay {
 
   private void lookForBroker() {
     try {
-      sender.ask();
+      if (brokerIsDoubtful) {
+        sender.askAfterFailure();
+      } else {
+        sender.ask();
+      }
     } catch (RuntimeException e) {
       brokerIsDoubtful = true;
       throw e;

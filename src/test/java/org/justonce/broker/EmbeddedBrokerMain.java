@@ -1,7 +1,12 @@
 package org.justonce.broker;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
 import java.time.Duration;
+import org.apache.activemq.artemis.core.server.ActiveMQServer;
+import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.justonce.it.BrokerStall;
 
 /** The embedded broker in a process of its own, for servers that cannot embed it. */
 public final class EmbeddedBrokerMain {
@@ -15,8 +20,9 @@ public final class EmbeddedBrokerMain {
    *
    * @param arguments the folder of its messages
    */
-  public static void main(String[] arguments) throws IOException {
-    new ArtemisBroker(
+  public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+    ArtemisBroker broker =
+        new ArtemisBroker(
             new EmbeddedBroker.Settings(
                 arguments[0],
                 setting("user", null),
@@ -26,8 +32,12 @@ public final class EmbeddedBrokerMain {
                 Integer.parseInt(setting("max-delivery-attempts", "10")),
                 Duration.parse(setting("redelivery-delay", "PT1S")),
                 Double.parseDouble(setting("redelivery-multiplier", "2")),
-                Duration.parse(setting("max-redelivery-delay", "PT30S"))))
-        .start();
+                Duration.parse(setting("max-redelivery-delay", "PT30S"))));
+    broker.start();
+    Field inside = ArtemisBroker.class.getDeclaredField("server");
+    inside.setAccessible(true);
+    ActiveMQServer server = ((EmbeddedActiveMQ) inside.get(broker)).getActiveMQServer();
+    server.registerBrokerPlugin(new BrokerStall(server, Path.of(arguments[0])));
     System.out.println(READY);
     System.in.readAllBytes();
     System.exit(0);

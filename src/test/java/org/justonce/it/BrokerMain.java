@@ -1,5 +1,6 @@
 package org.justonce.it;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +12,7 @@ import org.apache.activemq.artemis.core.config.FileDeploymentManager;
 import org.apache.activemq.artemis.core.config.impl.FileConfiguration;
 import org.apache.activemq.artemis.core.config.impl.SecurityConfiguration;
 import org.apache.activemq.artemis.core.security.Role;
+import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.spi.core.security.ActiveMQJAASSecurityManager;
@@ -34,7 +36,8 @@ final class BrokerMain {
   /**
    * Runs a broker until the process ends.
    *
-   * @param arguments the URL of the configuration, whose variables are properties of this JVM
+   * @param arguments the URL of the configuration, whose variables are properties of this JVM; the
+   *     folder of the process
    */
   public static void main(String[] arguments) throws Exception {
     FileConfiguration configuration = new FileConfiguration();
@@ -83,6 +86,8 @@ final class BrokerMain {
     server.setSecurityManager(
         new ActiveMQJAASSecurityManager(InVMLoginModule.class.getName(), users));
     server.start();
+    ActiveMQServer broker = server.getActiveMQServer();
+    broker.registerBrokerPlugin(new BrokerStall(broker, Path.of(arguments[1])));
     System.out.println(READY);
   }
 }

@@ -105,7 +105,8 @@ final class BrokerProcess implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 BrokerMain.class.getName(),
-                CONFIGURATION.toUri().toString()));
+                CONFIGURATION.toUri().toString(),
+                folder.toString()));
     return new BrokerProcess(port, folder, command, BrokerMain.READY, parameters, disk).launched();
   }
 
@@ -227,6 +228,10 @@ final class BrokerProcess implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  Path folder() {
+    return folder;
   }
 
   int port() {

@@ -86,6 +86,21 @@ abstract class OtherServerContract extends ProofsOnPostgres {
   }
 
   @Test
+  void anEventIsNotRepeatedWhileTheDiskOfTheBrokerStalls() throws IOException {
+    awaitAllEventsSent();
+    try (StalledBroker stalled = new StalledBroker(broker)) {
+      site.acme().newOrder();
+      stalled.assertTheEventIsNotRepeated();
+    }
+    awaitAllEventsSent();
+  }
+
+  private void awaitAllEventsSent() {
+    await()
+        .until(() -> site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
+  }
+
+  @Test
   void aCallbackAndAnOperatorPayOnce() {
     Settlement called = Settlement.of(site.acme().newOrder());
     Settlement marked = Settlement.of(site.acme().newOrder());

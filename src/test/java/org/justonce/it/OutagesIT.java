@@ -3,6 +3,7 @@ package org.justonce.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -44,7 +46,7 @@ class OutagesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120 + TORN / 10);
   private static final Duration POLL = Duration.ofMillis(2);
   private static final List<String> EVENTS = List.of("1 order.placed", "2 order.paid");
-  private static final byte[] IN_EACH_EVENT = "_AMQ_DUPL_ID".getBytes(StandardCharsets.UTF_16LE);
+  private static final byte[] IN_EACH_EVENT = "\"sequence\"".getBytes(StandardCharsets.UTF_16LE);
   private static final String DUPLICATE = "Duplicate message detected";
 
   private final TestBed bed;
@@ -177,6 +179,42 @@ class OutagesIT {
     Map<String, List<String>> told = subscription.takeByOrder();
     assertThat(told.keySet()).containsExactlyInAnyOrderElementsOf(orders);
     assertThat(told.values()).allMatch(List.of("1 order.paid")::equals);
+  }
+
+  @Test
+  void anEventAndItsResendOutlastABrokerThatEndsWhileItsDiskStalls() throws IOException {
+    awaitAllEventsSent();
+    final EventSubscription subscription = EventSubscription.open(broker.url(), "stalled");
+    String order = whileTheDiskStallsToTheEnd(first.acme()::newOrder);
+    awaitAllEventsSent();
+    assertThat(subscription.takeByOrder()).isEqualTo(Map.of(order, List.of("1 order.placed")));
+
+    String event = rows.run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
+    String resend = "{\"topic\":true,\"reason\":\"lost\",\"eventId\":\"%s\"}".formatted(event);
+    whileTheDiskStallsToTheEnd(
+        first.as(Api.OPERATOR).post(Api.ADMIN + "/event-resends", resend)::send);
+    awaitSoon(
+        "the resend",
+        () -> rows.count("SELECT count(*) FROM event_resend WHERE ended_at IS NULL") == 0);
+    assertThat(subscription.takeByOrder()).isEqualTo(Map.of(order, List.of("1 order.placed")));
+  }
+
+  private <T> T whileTheDiskStallsToTheEnd(Supplier<T> causeOfAnEvent) throws IOException {
+    // the barrier of a relay that recovers would look like a second try
+    for (Site site : List.of(first, second)) {
+      await("the relay is at rest")
+          .during(Duration.ofSeconds(2))
+          .until(
+              () -> site.acme().get("/health/ready").send().text().contains("\"degraded\":false"));
+    }
+    try (StalledBroker stalled = new StalledBroker(broker)) {
+      T result = causeOfAnEvent.get();
+      stalled.assertTheEventIsNotRepeated();
+      broker.kill();
+      return result;
+    } finally {
+      broker.restartIfStopped();
+    }
   }
 
   private void killBroker() {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import jakarta.jms.JMSRuntimeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +73,9 @@ class RelayTest {
   private EventSender sender(
       String duplicateIdProperty, Function<EventTopic, Optional<EventBurst>> burst) {
     EventTopic topic = new EventTopic(VmBroker.TOPIC, duplicateIdProperty);
-    return new EventSender(broker.factory(), topic, burst.apply(topic), SENDERS, threads);
+    RepeatGuard repeats =
+        new RepeatGuard(new WriteBarrier(broker.factory(), topic)::await, Instant::now);
+    return new EventSender(broker.factory(), topic, burst.apply(topic), repeats, SENDERS, threads);
   }
 
   /** How events are sent together: not at all. */

@@ -74,7 +74,8 @@ final class VmBroker implements AutoCloseable {
                     boolean direct,
                     boolean noAutoCreateQueue)
                     throws ActiveMQException {
-                  if (refused.contains(message.getStringProperty("id"))) {
+                  String id = message.getStringProperty("id");
+                  if (id != null && refused.contains(id)) {
                     throw new ActiveMQIllegalStateException("refused");
                   }
                 }

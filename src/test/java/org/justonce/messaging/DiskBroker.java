@@ -1,0 +1,161 @@
+package org.justonce.messaging;
+
+import static org.awaitility.Awaitility.await;
+
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.activemq.artemis.api.core.Message;
+import org.apache.activemq.artemis.api.core.RoutingType;
+import org.apache.activemq.artemis.api.core.SimpleString;
+import org.apache.activemq.artemis.core.config.CoreAddressConfiguration;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.paging.PagingStore;
+import org.apache.activemq.artemis.core.server.ActiveMQServer;
+import org.apache.activemq.artemis.core.server.JournalType;
+import org.apache.activemq.artemis.core.server.RoutingContext;
+import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
+import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerMessagePlugin;
+import org.apache.activemq.artemis.core.transaction.Transaction;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+
+/** A persistent broker in this JVM whose disk can stall, with a topic. */
+final class DiskBroker {
+
+  static final EventTopic TOPIC = new EventTopic("events", "_AMQ_DUPL_ID");
+
+  private static final AtomicInteger NUMBERS = new AtomicInteger(20_000);
+
+  final ActiveMQServer server;
+  private final StalledJournal stall = new StalledJournal();
+  private final String url = "vm://" + NUMBERS.incrementAndGet();
+  private final List<ActiveMQConnectionFactory> factories = new ArrayList<>();
+  private final CompletableFuture<Transaction> firstTransaction = new CompletableFuture<>();
+  private final Path folder;
+
+  /** Starts it with what is in the folder. */
+  DiskBroker(Path folder) throws Exception {
+    this.folder = folder;
+    ConfigurationImpl configuration = new ConfigurationImpl();
+    configuration.setBrokerInstance(folder.toFile());
+    configuration
+        .setJournalType(JournalType.NIO)
+        .setJournalFileSize(1 << 20)
+        .setMaxDiskUsage(-1)
+        .setSecurityEnabled(false)
+        .setJMXManagementEnabled(false)
+        .addAcceptorConfiguration("vm", url)
+        .addAddressConfiguration(
+            new CoreAddressConfiguration()
+                .setName(TOPIC.name())
+                .addRoutingType(RoutingType.MULTICAST));
+    server = new ActiveMQServerImpl(configuration);
+    server.registerBrokerPlugin(
+        new ActiveMQServerMessagePlugin() {
+          @Override
+          public void beforeMessageRoute(
+              Message message, RoutingContext context, boolean direct, boolean rejectDuplicates) {
+            if (message.getDuplicateProperty() != null && !message.containsProperty("id")) {
+              firstTransaction.complete(context.getTransaction());
+            }
+          }
+        });
+    server.start();
+  }
+
+  /** For calls that are to succeed. */
+  ConnectionFactory patient() {
+    return factory(30_000);
+  }
+
+  /** For calls that are to fail. */
+  ConnectionFactory impatient() {
+    return factory(1000);
+  }
+
+  private ConnectionFactory factory(int timeoutMillis) {
+    String options = "?confirmationWindowSize=1048576&callTimeout=" + timeoutMillis;
+    ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(url + options);
+    factories.add(factory);
+    return factory;
+  }
+
+  /** Keeps from now on what matches the selector; null for all. */
+  void subscribe(String selector) {
+    try (JMSContext jms = patient().createContext()) {
+      jms.createSharedDurableConsumer(jms.createTopic(TOPIC.name()), "shop", selector).close();
+    }
+  }
+
+  /** The texts that a subscription to all has kept: those before one that is sent now. */
+  List<String> take() {
+    try (JMSContext jms = patient().createContext()) {
+      jms.createProducer().send(jms.createTopic(TOPIC.name()), "end");
+      JMSConsumer consumer = jms.createSharedDurableConsumer(jms.createTopic(TOPIC.name()), "shop");
+      return Stream.generate(() -> consumer.receiveBody(String.class))
+          .takeWhile(text -> !"end".equals(text))
+          .toList();
+    }
+  }
+
+  /** From now on the topic's messages go to pages, as when a subscriber is far behind. */
+  PagingStore page() throws Exception {
+    PagingStore store = server.getPagingManager().getPageStore(SimpleString.of(TOPIC.name()));
+    store.getCursorProvider().disableCleanup();
+    store.startPaging();
+    return store;
+  }
+
+  void stallJournal() {
+    stall.begin(server);
+  }
+
+  /** Waits until the first transaction of a client is rolled back, and that is in the journal. */
+  void stallJournalAfterARollback() throws Exception {
+    Transaction first = firstTransaction.get();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> first.getState() == Transaction.State.ROLLEDBACK);
+    server.getStorageManager().getMessageJournal().flush();
+    server.getStorageManager().getJournalSequentialFileFactory().flush();
+    stallJournal();
+  }
+
+  void resumeJournal() {
+    stall.end();
+  }
+
+  /** Ends it, and starts another one on what its files held before that. */
+  DiskBroker crash() throws Exception {
+    // it may just be renaming a spare file of its journal
+    Path copy =
+        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(this::copy, Files::exists);
+    stop();
+    return new DiskBroker(copy);
+  }
+
+  private Path copy() throws IOException {
+    Path copy = folder.resolveSibling("copy-" + NUMBERS.incrementAndGet());
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(folder.relativize(file)));
+      }
+    }
+    return copy;
+  }
+
+  void stop() throws Exception {
+    stall.end();
+    factories.forEach(ActiveMQConnectionFactory::close);
+    server.stop();
+  }
+}
