@@ -191,12 +191,33 @@ class OutagesIT {
 
     String event = rows.run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
     String resend = "{\"topic\":true,\"reason\":\"lost\",\"eventId\":\"%s\"}".formatted(event);
-    whileTheDiskStallsToTheEnd(
-        first.as(Api.OPERATOR).post(Api.ADMIN + "/event-resends", resend)::send);
-    awaitSoon(
-        "the resend",
-        () -> rows.count("SELECT count(*) FROM event_resend WHERE ended_at IS NULL") == 0);
+    whileTheDiskStallsToTheEnd(() -> resendUntilItsSecondTry(resend));
+    awaitSoon("the resend", () -> openResends().isEmpty());
     assertThat(subscription.takeByOrder()).isEqualTo(Map.of(order, List.of("1 order.placed")));
+  }
+
+  /** That comes only after its claim, and a relay may have passed a barrier long before. */
+  private Answer resendUntilItsSecondTry(String resend) {
+    final Answer asked = first.as(Api.OPERATOR).post(Api.ADMIN + "/event-resends", resend).send();
+    await("the first claim")
+        .until(
+            () ->
+                rows.count(
+                        "SELECT count(*) FROM event_resend WHERE due_at > now() + interval '5 s'")
+                    == 1);
+    List<String> claimed = openResends();
+    await("the second claim").atMost(PATIENCE).until(() -> !openResends().equals(claimed));
+    await("it does not end while the disk stalls")
+        .failFast(() -> openResends().isEmpty())
+        .during(OUTAGE)
+        .atMost(PATIENCE.plus(OUTAGE))
+        .until(() -> !openResends().isEmpty());
+    return asked;
+  }
+
+  /** When each is due. */
+  private List<String> openResends() {
+    return rows.run("SELECT due_at FROM event_resend WHERE ended_at IS NULL");
   }
 
   private <T> T whileTheDiskStallsToTheEnd(Supplier<T> causeOfAnEvent) throws IOException {
