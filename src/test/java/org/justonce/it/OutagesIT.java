@@ -225,8 +225,7 @@ class OutagesIT {
     for (Site site : List.of(first, second)) {
       await("the relay is at rest")
           .during(Duration.ofSeconds(2))
-          .until(
-              () -> site.acme().get("/health/ready").send().text().contains("\"degraded\":false"));
+          .until(() -> site.server().readiness().contains("\"degraded\":false"));
     }
     try (StalledBroker stalled = new StalledBroker(broker)) {
       T result = causeOfAnEvent.get();

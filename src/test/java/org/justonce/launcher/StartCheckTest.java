@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StartCheckTest {
 
@@ -44,6 +45,17 @@ class StartCheckTest {
     assertThat(
             String.join(" ", settings.httpKind(), settings.databaseKind(), settings.brokerKind()))
         .isEqualTo(kinds);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"outbox.async-factory", "outbox.transacted-factory"})
+  void anEmptyFactoryReachesTheServerUnlikeOtherEmptySettings(String name) {
+    Settings settings = settings(name, "", "outbox.topic", "");
+
+    assertThat(SettingRules.faults(settings)).isEmpty();
+    assertThat(settings.forServer())
+        .containsEntry(Settings.variable(name), "")
+        .doesNotContainKey(Settings.variable("outbox.topic"));
   }
 
   @Test

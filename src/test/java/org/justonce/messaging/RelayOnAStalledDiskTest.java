@@ -1,0 +1,97 @@
+package org.justonce.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.messaging.DiskBroker.TOPIC;
+
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSRuntimeException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.justonce.platform.Database;
+import org.justonce.platform.OnPostgres;
+import org.justonce.platform.Pace;
+import org.justonce.platform.TestDatabase;
+
+/** What the health check hears of a broker that answers, but does not write. */
+@OnPostgres
+@Timeout(180)
+class RelayOnAStalledDiskTest {
+
+  private final ExecutorService threads = Executors.newSingleThreadExecutor();
+  private DiskBroker broker;
+  private OutboxRows outbox;
+  private Relay relay;
+
+  @BeforeEach
+  void start(TestDatabase database, @TempDir Path folder) throws Exception {
+    database.execute("DELETE FROM outbox");
+    outbox = new OutboxRows(database);
+    broker = new DiskBroker(folder.resolve("broker"));
+    broker.subscribe(null);
+    ConnectionFactory factory = broker.impatient();
+    Instant muchLater = Instant.now().plus(Duration.ofDays(1));
+    RepeatGuard repeats = new RepeatGuard(new WriteBarrier(factory, TOPIC)::await, () -> muchLater);
+    EventSender sender = new EventSender(factory, TOPIC, Optional.empty(), repeats, 1, threads);
+    relay =
+        new Relay(
+            "relay",
+            outbox,
+            new FreshEvents(System::nanoTime),
+            new Database(),
+            sender,
+            Duration.ofMinutes(10),
+            10,
+            new Pace());
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    threads.shutdownNow();
+    broker.stop();
+  }
+
+  @Test
+  void itIsNotReachedUntilItWritesAgainEvenIfAnotherRelayHasTheEvent() {
+    runUntilAllIsSent();
+    assertThat(relay.reachesBroker()).isTrue();
+
+    broker.stallJournal();
+    outbox.append("e1", "a", 1);
+    assertThatThrownBy(relay::run).isInstanceOf(JMSRuntimeException.class);
+    assertThat(relay.reachesBroker()).isFalse();
+
+    assertThat(outbox.claimed("another", Duration.ofMinutes(10), 1)).hasSize(1);
+    assertThatThrownBy(relay::run).isInstanceOf(JMSRuntimeException.class);
+    assertThat(relay.reachesBroker()).isFalse();
+
+    broker.resumeJournal();
+    outbox.endClaims();
+    runUntilAllIsSent();
+    assertThat(relay.reachesBroker()).isTrue();
+    assertThat(broker.take()).containsExactly("payload of e1");
+  }
+
+  /** On a busy machine an impatient relay may give up on a healthy broker, too. */
+  private void runUntilAllIsSent() {
+    await()
+        .pollInSameThread()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptionsInstanceOf(JMSRuntimeException.class)
+        .until(
+            () -> {
+              relay.run();
+              return outbox.unsent() == 0;
+            });
+  }
+}
