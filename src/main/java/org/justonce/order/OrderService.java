@@ -7,11 +7,9 @@ import jakarta.persistence.PersistenceException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.catalogue.Inventory;
-import org.justonce.catalogue.Product;
 import org.justonce.platform.Database;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.SqlChange;
@@ -21,9 +19,9 @@ import org.justonce.platform.StoredInstant;
  * The domain's transactions: lock, check, then change. A refusal is a result, and leaves all as it
  * was, so the transaction that carries it can be committed.
  *
- * <p>Locks are taken in one order everywhere: the order's row, then stock rows by sku. A lock that
- * is not to be had in time is a {@link PersistenceException}: 503 {@code busy} to a client,
- * redelivery to a broker.
+ * <p>Locks are taken in one order everywhere: the order's row, then stock rows by sku; on Derby
+ * {@linkplain ReservedPieces#lockBeforeOrder the stock rows first}. A lock that is not to be had in
+ * time is a {@link PersistenceException}: 503 {@code busy} to a client, redelivery to a broker.
  */
 @Stateless
 public class OrderService {
@@ -32,6 +30,7 @@ public class OrderService {
   @Inject private OrderPlacement placement;
   @Inject private OrderSettlement settlement;
   @Inject private Inventory inventory;
+  @Inject private ReservedPieces pieces;
   @Inject private PaymentLedger payments;
   @Inject private MoneyBackLedger moneyBack;
   @Inject private OrderHistory history;
@@ -213,6 +212,7 @@ public class OrderService {
    * <p>Transaction: required.
    */
   public CancelResult cancel(String tenant, String orderId) {
+    pieces.lockBeforeOrder(orderId);
     Optional<Order> found = orders.lock(tenant, orderId);
     if (found.isEmpty()) {
       return new CancelResult.Refused(Refusal.orderNotFound(orderId));
@@ -225,7 +225,7 @@ public class OrderService {
     Instant now = StoredInstant.now();
     moneyBack.release(order, "order-cancelled", Arrival.byApi(), now);
     if (order.cancel()) {
-      release(order);
+      pieces.release(order);
       orders.tell(order, "order.cancelled", now);
       history.cancelled(order.id(), now);
       orders.flush();
@@ -245,25 +245,18 @@ public class OrderService {
    */
   public boolean expire(String orderId) {
     database.connect();
+    pieces.lockBeforeOrder(orderId);
     Optional<Order> overdue = orders.lockOverdue(orderId);
     overdue.ifPresent(
         order -> {
           Instant now = StoredInstant.now();
           moneyBack.release(order, "order-expired", Arrival.byNobody(), now);
           order.expire();
-          release(order);
+          pieces.release(order);
           orders.tell(order, "order.expired", now);
           history.expired(order.id(), now);
           orders.flush();
         });
     return overdue.isPresent();
-  }
-
-  /** Before the order is flushed: on Derby {@link OrderedPieces} reads its uncommitted status. */
-  private void release(Order order) {
-    List<OrderLine> lines = order.lines();
-    Map<String, Product> products = inventory.lock(lines.stream().map(OrderLine::sku).toList());
-    lines.forEach(line -> products.get(line.sku()).release(line.quantity()));
-    orders.write(inventory.writing(products.values()));
   }
 }

@@ -26,8 +26,8 @@ import org.justonce.platform.SqlQuery;
  * and one that was inserted by SQL, "at first" is when it is counted: soon after a node has
  * started.
  *
- * <p>Nothing here waits for an order while it holds a product: a cancellation takes them the other
- * way round, and on Derby readers lock, too.
+ * <p>Nothing here waits for an order while it holds a product: on Derby readers lock, too, and all
+ * who want the product would wait with them.
  */
 @ApplicationScoped
 @Transactional(Transactional.TxType.MANDATORY)

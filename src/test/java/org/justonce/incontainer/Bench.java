@@ -113,12 +113,12 @@ public class Bench {
         .intValue();
   }
 
-  /** Whether a transaction waits for a lock at this moment; asked in a transaction of its own. */
-  public boolean someoneWaitsForALock() throws Exception {
+  /** How many transactions wait for a lock at this moment; asked in a transaction of its own. */
+  public long waitingForLocks() throws Exception {
     return commit(
         () -> {
           Object waiting = entityManager.createNativeQuery(lockWaits()).getSingleResult();
-          return ((Number) waiting).longValue() > 0;
+          return ((Number) waiting).longValue();
         });
   }
 

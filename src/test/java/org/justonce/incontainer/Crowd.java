@@ -41,13 +41,18 @@ final class Crowd implements AutoCloseable {
   /** Starts one caller while this transaction holds a lock; returns when it waits for it. */
   <T> Future<T> startUntilItWaits(Callable<T> call, Bench bench) throws Exception {
     Future<T> waiting = start(call);
+    awaitWaiting(1, bench);
+    return waiting;
+  }
+
+  /** Returns when so many transactions wait for locks, at least; this one may hold them. */
+  void awaitWaiting(int count, Bench bench) throws Exception {
     start(
             () -> {
-              await().until(bench::someoneWaitsForALock);
+              await().until(() -> bench.waitingForLocks() >= count);
               return null;
             })
         .get();
-    return waiting;
   }
 
   /** Lets all call at the same instant; returns what each got. */
