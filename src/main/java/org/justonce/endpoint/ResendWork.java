@@ -97,8 +97,7 @@ public class ResendWork {
         MessageProducer producer =
             jms.session().createProducer(jms.session().createTopic(to.name()))) {
       if (transactedFactory.isPresent()) {
-        WriteBarrier barrier =
-            new WriteBarrier(InitialContext.doLookup(transactedFactory.get()), to);
+        WriteBarrier barrier = WriteBarrier.on(transactedFactory.get(), to);
         SendLimit.run(LONGEST_BARRIER, timer, barrier::await);
       }
       for (WaitingEvent event : events) {

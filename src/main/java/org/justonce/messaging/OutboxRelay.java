@@ -164,12 +164,12 @@ public class OutboxRelay {
   private static final class Broker {
 
     static Supplier<EventWire> wires(String factory, EventTopic to) {
-      ConnectionFactory broker = named(factory);
+      ConnectionFactory broker = NamedFactory.of("justonce.outbox.async-factory", factory);
       return () -> new JmsWire(broker, to);
     }
 
     static Runnable barrier(String factory, EventTopic to) {
-      return new WriteBarrier(named(factory), to)::await;
+      return WriteBarrier.on(factory, to)::await;
     }
 
     static ConnectionFactory named(String name) {

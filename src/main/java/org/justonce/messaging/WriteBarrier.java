@@ -23,6 +23,13 @@ public final class WriteBarrier {
   /** A paged event gets into the journal only when its page is written, which the first awaits. */
   private static final int ROLLBACKS = 2;
 
+  private static final String SETTING = "justonce.outbox.transacted-factory";
+  private static final String NO_TRANSACTIONS =
+      SETTING + " must name a factory that allows local transactions";
+
+  /** How Artemis' resource adapter refuses them; it sets no error code. */
+  private static final String REFUSED_BY_ADAPTER = "AMQ159007";
+
   private final ConnectionFactory broker;
   private final EventTopic topic;
 
@@ -30,9 +37,18 @@ public final class WriteBarrier {
    * On a factory that gives transacted sessions outside the server's transactions. Its user must be
    * allowed to send to the topic: a refused message is not written, and nobody is told.
    */
-  public WriteBarrier(ConnectionFactory broker, EventTopic topic) {
+  WriteBarrier(ConnectionFactory broker, EventTopic topic) {
     this.broker = broker;
     this.topic = topic;
+  }
+
+  /**
+   * On the factory with this JNDI name, which {@code justonce.outbox.transacted-factory} gives.
+   *
+   * @throws IllegalStateException when the server has no such factory
+   */
+  public static WriteBarrier on(String factory, EventTopic topic) {
+    return new WriteBarrier(NamedFactory.of(SETTING, factory), topic);
   }
 
   /**
@@ -49,9 +65,7 @@ public final class WriteBarrier {
     try (Connection connection = broker.createConnection()) {
       Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
       if (!session.getTransacted()) {
-        throw new IllegalStateException(
-            "justonce.outbox.transacted-factory must name a factory that allows local"
-                + " transactions");
+        throw new IllegalStateException(NO_TRANSACTIONS);
       }
       MessageProducer producer = session.createProducer(null);
       for (int i = 0; i < ROLLBACKS; i++) {
@@ -62,6 +76,9 @@ public final class WriteBarrier {
         session.rollback();
       }
     } catch (JMSException e) {
+      if (String.valueOf(e.getMessage()).contains(REFUSED_BY_ADAPTER)) {
+        throw new IllegalStateException(NO_TRANSACTIONS, e);
+      }
       throw BrokerSession.unchecked(e);
     }
   }

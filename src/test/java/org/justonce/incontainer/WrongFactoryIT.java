@@ -1,0 +1,36 @@
+package org.justonce.incontainer;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+import org.justonce.messaging.EventTopic;
+import org.justonce.messaging.WriteBarrier;
+
+/** A wrong factory holds up all events, so the failure must say which setting to correct. */
+@InContainer
+class WrongFactoryIT {
+
+  private static final String SETTING = "justonce.outbox.transacted-factory";
+  private static final EventTopic TOPIC = new EventTopic("justonce.order-events", "_AMQ_DUPL_ID");
+
+  @Deployment
+  static WebArchive archive() {
+    return TestedArchive.create();
+  }
+
+  @Test
+  void aNameOfNothingOrOfSomethingElse() {
+    for (String name : List.of("jms/nothing", "jdbc/justonce")) {
+      assertThatThrownBy(() -> WriteBarrier.on(name, TOPIC)).hasMessageContainingAll(SETTING, name);
+    }
+  }
+
+  @Test
+  void aFactoryWithoutLocalTransactions() {
+    assertThatThrownBy(WriteBarrier.on("jms/justonce", TOPIC)::await)
+        .hasMessageContainingAll(SETTING, "local transactions");
+  }
+}
