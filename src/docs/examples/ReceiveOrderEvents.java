@@ -8,7 +8,7 @@ import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 /**
  * Prints the events of orders, each once, until it is stopped. Arguments: the name of the durable subscription; what
  * is sent while it is stopped waits under that name. A real subscriber keeps the ids that it has taken in the database
- * of its effects, in the same transaction.
+ * of its effects, in the same transaction. With {@code --unsubscribe} after the name, it deletes the subscription.
  */
 public class ReceiveOrderEvents {
 
@@ -19,6 +19,11 @@ public class ReceiveOrderEvents {
     Set<String> taken = new HashSet<>();
     try (ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(url);
         JMSContext jms = factory.createContext(user, password, JMSContext.CLIENT_ACKNOWLEDGE)) {
+      if (arguments.length > 1 && arguments[1].equals("--unsubscribe")) {
+        jms.unsubscribe(arguments[0]);
+        System.out.println("deleted " + arguments[0]);
+        return;
+      }
       JMSConsumer events = jms.createSharedDurableConsumer(jms.createTopic("justonce.order-events"), arguments[0]);
       System.out.println("subscribed as " + arguments[0]);
       for (Message event = events.receive(); event != null; event = events.receive()) {
