@@ -20,8 +20,8 @@ import org.justonce.platform.StoredInstant;
  * was, so the transaction that carries it can be committed.
  *
  * <p>Locks are taken in one order everywhere: the order's row, then stock rows by sku; on Derby
- * {@linkplain ReservedPieces#lockBeforeOrder the stock rows first}. A lock that is not to be had in
- * time is a {@link PersistenceException}: 503 {@code busy} to a client, redelivery to a broker.
+ * {@linkplain ReservedPieces the stock rows first}. A lock that is not to be had in time is a
+ * {@link PersistenceException}: 503 {@code busy} to a client, redelivery to a broker.
  */
 @Stateless
 public class OrderService {

@@ -21,7 +21,7 @@ import org.justonce.platform.StoredInstant;
  * Gives money of paid orders back. A refund is recorded in the transaction of whoever asks for it;
  * {@link RefundAnswers} then takes what its provider says.
  *
- * <p>Locks are taken as everywhere: the order's row, then stock rows by sku.
+ * <p>Locks are taken in the same order as by {@link OrderService}.
  */
 @ApplicationScoped
 @Transactional
@@ -32,6 +32,7 @@ public class RefundService {
   @Inject private RefundStore refunds;
   @Inject private OrderHistory history;
   @Inject private Catalogue catalogue;
+  @Inject private ReservedPieces pieces;
   @Inject private Database database;
   @Inject private Event<RefundAsked> asked;
 
@@ -51,6 +52,7 @@ public class RefundService {
    */
   public RefundResult ask(String tenant, String orderId, AskRefund command, Arrival arrival) {
     database.connect();
+    pieces.lockBeforeOrder(command.returnLines());
     Optional<Order> found = orders.lock(tenant, orderId);
     if (found.isEmpty()) {
       return new RefundResult.Refused(Refusal.orderNotFound(orderId));

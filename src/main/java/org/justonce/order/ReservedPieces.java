@@ -10,8 +10,11 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Puts the pieces of an order back that is given up. All methods join the caller's transaction, and
- * wait for rivals up to the database's lock timeout.
+ * The stock rows of whoever puts pieces of an order back. All methods join the caller's
+ * transaction, and wait for rivals up to the database's lock timeout.
+ *
+ * <p>On Derby they must be locked before the order: a repeated placement reads the order while it
+ * holds them, and there readers wait. Elsewhere they are locked last, and so held for less time.
  */
 @ApplicationScoped
 class ReservedPieces {
@@ -29,10 +32,8 @@ class ReservedPieces {
   @Inject private Database database;
 
   /**
-   * On Derby, locks the products of an order that waits for its payment. Call it before the order
-   * is locked: a repeated placement reads the order while it holds them, and there readers wait.
-   *
-   * <p>Not by JPA, which would keep the order as it was before its lock.
+   * On Derby, locks the products of an order that waits for its payment. Not by JPA, which would
+   * keep the order as it was before its lock.
    */
   void lockBeforeOrder(String orderId) {
     if (!database.hasSnapshots()) {
@@ -42,7 +43,14 @@ class ReservedPieces {
     }
   }
 
-  /** Puts back those of an order that the caller has locked, after {@link #lockBeforeOrder}. */
+  /** On Derby, locks the products of lines that come back. */
+  void lockBeforeOrder(List<PlaceOrder.Line> returned) {
+    if (!database.hasSnapshots()) {
+      inventory.lock(returned.stream().map(PlaceOrder.Line::sku).toList());
+    }
+  }
+
+  /** Puts back all pieces of an order that the caller has locked. */
   void release(Order order) {
     List<OrderLine> lines = order.lines();
     Map<String, Product> products = inventory.lock(lines.stream().map(OrderLine::sku).toList());

@@ -14,19 +14,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Inventory;
+import org.justonce.order.Arrival;
+import org.justonce.order.AskRefund;
 import org.justonce.order.OrderDetails;
 import org.justonce.order.OrderService;
+import org.justonce.order.PaymentFact;
 import org.justonce.order.PlaceOrder;
 import org.justonce.order.PlaceResult;
+import org.justonce.order.RefundService;
 import org.justonce.platform.CommonProblem;
 
-/** An order is placed again under its reference while others give it up: nobody deadlocks. */
+/**
+ * An order is placed again under its reference while others put its pieces back: nobody deadlocks.
+ */
 @InContainer
 class RepeatedOrderIT {
 
   private static final String TENANT = "acme";
 
   @Inject private OrderService orders;
+  @Inject private RefundService refunds;
   @Inject private Inventory inventory;
   @Inject private Bench bench;
 
@@ -72,6 +79,20 @@ class RepeatedOrderIT {
     assertThat(((PlaceResult.Refused) repeat).refusal().problem()).isEqualTo(CommonProblem.BUSY);
     assertThat(bench.events(orderId, "order.expired")).isOne();
     assertThat(bench.available(sku)).isEqualTo(10);
+  }
+
+  @Test
+  void besideTwoRefundsOfReturnedPieces() throws Exception {
+    PaymentFact paid = new PaymentFact("bank", sku, orderId, 300, "EUR");
+    AskRefund onePiece = new AskRefund(100, null, null, List.of(new PlaceOrder.Line(sku, 1)));
+
+    PlaceResult repeat =
+        repeatBesideTwo(
+            () -> orders.markPaid(TENANT, paid, Arrival.byApi()),
+            () -> refunds.ask(TENANT, orderId, onePiece, Arrival.byApi()));
+
+    assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
+    assertThat(bench.available(sku)).isEqualTo(9);
   }
 
   private int endItsTime() {
