@@ -5,10 +5,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A look at the database that is made again and again, and takes no more than a twentieth of the
- * time: after one that took long the next are left out. A look for a few rows takes long while a
- * transaction that is open for long keeps the database from clearing away what the rows were
- * before. For one thread.
+ * A look at the database that is made again and again, and is held to a twentieth of the time:
+ * while it takes long, the next are left out. A look for a few rows takes long while a transaction
+ * that is open for long keeps the database from clearing away what the rows were before. For one
+ * thread.
+ *
+ * <p>The quicker of the last two looks counts: one alone may just have waited for a lock.
  */
 public final class SparingLook {
 
@@ -17,6 +19,7 @@ public final class SparingLook {
   private final LongSupplier nanos;
   private boolean hasLooked;
   private long nextAt;
+  private long tookBefore = Long.MAX_VALUE;
 
   /** By the clock of the JVM. */
   public SparingLook() {
@@ -36,7 +39,8 @@ public final class SparingLook {
     hasLooked = false;
     T found = look.get();
     long end = nanos.getAsLong();
-    nextAt = end + REST * (end - begin);
+    nextAt = end + REST * Math.min(end - begin, tookBefore);
+    tookBefore = end - begin;
     hasLooked = true;
     return Optional.of(found);
   }

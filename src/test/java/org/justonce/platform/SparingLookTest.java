@@ -22,6 +22,17 @@ class SparingLookTest {
   }
 
   @Test
+  void oneSlowLookAfterAQuickOneBringsNoLongRestButTwoDo() {
+    sparing.look(() -> clock.addAndGet(1));
+    clock.addAndGet(19);
+    assertThat(sparing.look(() -> clock.addAndGet(1000))).isPresent();
+    clock.addAndGet(19);
+    assertThat(sparing.look(() -> clock.addAndGet(1000))).isPresent();
+    clock.addAndGet(18_999);
+    assertThat(sparing.look(() -> "too soon")).isEmpty();
+  }
+
+  @Test
   void afterALookThatFailedTheNextIsMade() {
     assertThatThrownBy(
             () ->
