@@ -18,7 +18,7 @@ import org.justonce.broker.EmbeddedBrokerMain;
  * A stand-alone broker in a process of its own, configured by the {@code broker.xml} that the
  * src/docs/installation.md tells operators to take.
  */
-final class BrokerProcess implements AutoCloseable {
+public final class BrokerProcess implements AutoCloseable {
 
   private static final Path CONFIGURATION =
       Path.of("src/docs/examples/broker.xml").toAbsolutePath();
@@ -158,6 +158,11 @@ final class BrokerProcess implements AutoCloseable {
 
   /** Creates a broker as operators do, from Artemis' own distribution, and starts it. */
   static BrokerProcess startDistribution() {
+    return startDistribution(QUICK_START);
+  }
+
+  /** The same in a JVM with its own defaults, but for these options. */
+  public static BrokerProcess startDistribution(List<String> jvmOptions) {
     int port = Ports.free();
     Path folder = newFolder();
     Path instance = folder.resolve("instance");
@@ -166,7 +171,7 @@ final class BrokerProcess implements AutoCloseable {
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
     command
         .environment()
-        .put("JAVA_ARGS", String.join(" ", QUICK_START) + " -Djustonce.broker.port=" + port);
+        .put("JAVA_ARGS", String.join(" ", jvmOptions) + " -Djustonce.broker.port=" + port);
     return new BrokerProcess(port, folder, command, "AMQ221007", "", Optional.empty()).launched();
   }
 
@@ -234,7 +239,7 @@ final class BrokerProcess implements AutoCloseable {
     return folder;
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 

@@ -156,7 +156,7 @@ public record ServerSetup(
   }
 
   /** The same with a broker of another kind. */
-  ServerSetup withBroker(String kind) {
+  public ServerSetup withBroker(String kind) {
     return new ServerSetup(
         name, application, databaseKind, kind, settings, jvmOptions, clock, disk);
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.justonce.it.AppServer;
+import org.justonce.it.BrokerProcess;
 import org.justonce.it.ClassArchive;
 import org.justonce.it.Postgres;
 import org.justonce.it.PostgresDatabase;
@@ -31,6 +32,7 @@ final class Laboratory implements AutoCloseable {
 
   private final Postgres postgres;
   private final Deque<AppServer> servers = new ArrayDeque<>();
+  private final List<BrokerProcess> brokers = new ArrayList<>();
 
   Laboratory() {
     this.postgres = Postgres.startDurable();
@@ -52,6 +54,18 @@ final class Laboratory implements AutoCloseable {
     for (Map.Entry<String, String> setting : settings.entrySet()) {
       setup = setup.with(setting.getKey(), setting.getValue());
     }
+    return new Site(start(setup), database.rows());
+  }
+
+  /** Starts Artemis in a JVM of its own, and a server that reaches it by TCP. */
+  Site startWithStandAloneBroker(PostgresDatabase database) {
+    BrokerProcess broker = BrokerProcess.startDistribution(List.of(HEAP));
+    brokers.add(broker);
+    ServerSetup setup =
+        ServerSetup.postgres("speed-" + database.name(), TestArchive.product(), database)
+            .withBroker("remote")
+            .without("justonce.broker.acceptor")
+            .with("justonce.broker.port", String.valueOf(broker.port()));
     return new Site(start(setup), database.rows());
   }
 
@@ -97,7 +111,7 @@ final class Laboratory implements AutoCloseable {
   AppServer startForDevelopment(PostgresDatabase database) {
     return start(
         ServerSetup.postgres("speed-development", TestArchive.product(), database),
-        List.of("-XX:TieredStopAtLevel=1"));
+        List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"));
   }
 
   /** The same with everything embedded. */
@@ -156,6 +170,7 @@ final class Laboratory implements AutoCloseable {
   @Override
   public void close() throws IOException {
     servers.forEach(AppServer::close);
+    brokers.forEach(BrokerProcess::close);
     postgres.close();
   }
 }

@@ -1,6 +1,5 @@
 package org.justonce.speed;
 
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.PostgresDatabase;
-import org.justonce.it.Site;
 
 /**
  * Prints how near the product comes to a plain application that writes the same orders, on the same
@@ -34,8 +32,8 @@ class YardstickSpeed {
   void besideAPlainApplication() throws Exception {
     try (Laboratory laboratory = new Laboratory()) {
       PostgresDatabase database = laboratory.createDatabase("yardstick");
-      Subject product = new Subject(laboratory.start(database));
-      Subject plain = new Subject(laboratory.startPlain(database));
+      Subject product = new Subject(laboratory.start(database), settings);
+      Subject plain = new Subject(laboratory.startPlain(database), settings);
       System.out.printf("%n%s", Laboratory.describe(database.rows()));
       plain.warmUp(Kind.UNKEYED, Kind.FIRST, Kind.READ);
       product.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
@@ -54,7 +52,8 @@ class YardstickSpeed {
               .map(
                   war ->
                       new Subject(
-                          laboratory.startEarlier(laboratory.createDatabase("earlier"), war)));
+                          laboratory.startEarlier(laboratory.createDatabase("earlier"), war),
+                          settings));
       before.ifPresent(earlier -> addEarlier(subjects, earlier, product));
       Rounds seen = Rounds.of(settings.rounds(), subjects);
       plain.check();
@@ -102,59 +101,5 @@ class YardstickSpeed {
         + seen.p99(FLOOR, PLAIN_ORDER).line()
         + seen.busy(FLOOR, PLAIN_ORDER).line()
         + seen.throughput(KEYED_ORDER, FLOOR).line();
-  }
-
-  /** A server, and clients of a shop of their own. */
-  private final class Subject {
-
-    private final Site site;
-    private final Shop shop;
-    private final Clients clients;
-    private final PaymentResults payments;
-
-    Subject(Site site) {
-      this.site = site;
-      this.payments = new PaymentResults(site);
-      this.shop = Shop.open(site);
-      this.clients = new Clients(shop, settings.clients());
-    }
-
-    void warmUp(Kind... kinds) {
-      clients.warmUp(site.server(), settings.warmUp(), kinds);
-      shop.awaitEvents();
-    }
-
-    void warmUpPayments() {
-      ServerJvm.untilCompiled(site.server(), () -> takePayments().requests());
-    }
-
-    Slice measure(Kind kind) {
-      Duration busy = ServerJvm.busy(site.server());
-      DatabaseWork database = DatabaseWork.of(site.rows());
-      long begun = System.nanoTime();
-      Slice sent = clients.send(Slice.Limit.of(settings.slice()), kind);
-      shop.awaitEvents();
-      return new Slice(
-          Duration.ofNanos(System.nanoTime() - begun),
-          sent.latenciesNs(),
-          ServerJvm.busy(site.server()).minus(busy),
-          DatabaseWork.of(site.rows()).since(database));
-    }
-
-    Slice takePayments() {
-      Slice taken = payments.consume("paid-", settings.messages());
-      shop.awaitEvents();
-      long untilSentMs =
-          site.rows()
-              .count(
-                  """
-                  SELECT CEIL(1000 * EXTRACT(EPOCH FROM
-                    (SELECT MAX(sent_at) FROM outbox) - (SELECT MAX(recorded_at) FROM payment)))""");
-      return Slice.of(taken.elapsed().plusMillis(untilSentMs), List.of(taken.latenciesNs()));
-    }
-
-    void check() {
-      shop.require(clients.orders(), clients.keys());
-    }
   }
 }

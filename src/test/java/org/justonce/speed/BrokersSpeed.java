@@ -1,0 +1,58 @@
+package org.justonce.speed;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.justonce.it.PostgresDatabase;
+
+/**
+ * Prints what a stand-alone broker costs orders with new keys, beside the embedded one and the
+ * plain application. It shares the machine, and its processor time is not counted as the server's.
+ */
+class BrokersSpeed {
+  private static final String EMBEDDED = "embedded broker";
+  private static final String PLAIN = "plain order";
+  private static final String STAND_ALONE = "stand-alone broker";
+
+  private final SpeedSettings settings = SpeedSettings.given();
+
+  @Test
+  void withEitherBroker() throws Exception {
+    try (Laboratory laboratory = new Laboratory()) {
+      // a database for each: relays would send one another's events
+      PostgresDatabase database = laboratory.createDatabase("embedded");
+      Subject embedded = new Subject(laboratory.start(database), settings);
+      embedded.warmUp(Kind.FIRST);
+      Subject plain = new Subject(laboratory.startPlain(database), settings);
+      plain.warmUp(Kind.UNKEYED);
+      Subject standAlone =
+          new Subject(
+              laboratory.startWithStandAloneBroker(laboratory.createDatabase("remote")), settings);
+      standAlone.warmUp(Kind.FIRST);
+
+      Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
+      subjects.put(EMBEDDED, () -> embedded.measure(Kind.FIRST));
+      subjects.put(PLAIN, () -> plain.measure(Kind.UNKEYED));
+      subjects.put(STAND_ALONE, () -> standAlone.measure(Kind.FIRST));
+      Rounds seen = Rounds.of(settings.rounds(), subjects);
+      List.of(embedded, plain, standAlone).forEach(Subject::check);
+
+      System.out.printf(
+          "%n%s%n== With either broker: %d clients ==%n%s%n%s",
+          Laboratory.describe(database.rows()),
+          settings.clients(),
+          seen.table(),
+          toPlain(seen, EMBEDDED)
+              + toPlain(seen, STAND_ALONE)
+              + seen.throughput(STAND_ALONE, EMBEDDED).line());
+    }
+  }
+
+  private static String toPlain(Rounds seen, String subject) {
+    return seen.throughput(subject, PLAIN).line()
+        + seen.p99(subject, PLAIN).line()
+        + seen.busy(subject, PLAIN).line();
+  }
+}
