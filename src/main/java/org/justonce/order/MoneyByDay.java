@@ -23,7 +23,7 @@ import org.justonce.platform.Database;
 
 /**
  * The money of all tenants by day, provider and currency, to be compared with what providers have
- * settled. Days are in UTC. Changes and locks nothing.
+ * settled. Days are in UTC. Changes nothing.
  *
  * <ul>
  *   <li>A payment counts once, on the day on which it was first told, as what it is now: it pays an
@@ -221,7 +221,7 @@ public class MoneyByDay {
 
   /**
    * The sums over all time beside those of all orders, at one moment. It reads all payments and
-   * orders; on Derby, whoever changes some waits for it.
+   * orders; on Derby, whoever changes some, or a product, waits for it.
    *
    * <p>Transaction: required.
    *
@@ -229,6 +229,7 @@ public class MoneyByDay {
    */
   public List<MoneyCheck> check() {
     database.connect();
+    lockProductsBeforeOrders();
     Map<String, Map<MoneyFigure, MoneyCheck>> checks = new TreeMap<>();
     for (Object[] row : rows(CHECK + database.ofOneMoment(), Instant.EPOCH, END)) {
       String currency = (String) row[0];
@@ -248,6 +249,16 @@ public class MoneyByDay {
       }
     }
     return checks.values().stream().flatMap(ofCurrency -> ofCurrency.values().stream()).toList();
+  }
+
+  /**
+   * On Derby even readers of orders queue up behind a check that waits for their table. One of them
+   * may hold a product, which the writer that the check waits for is about to change.
+   */
+  private void lockProductsBeforeOrders() {
+    if (!database.hasSnapshots()) {
+      database.execute("LOCK TABLE product IN SHARE MODE");
+    }
   }
 
   private static MoneyCheck ofOrders(String currency, MoneyFigure figure, Object sum) {

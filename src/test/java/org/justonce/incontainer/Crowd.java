@@ -47,9 +47,20 @@ final class Crowd implements AutoCloseable {
 
   /** Returns when so many transactions wait for locks, at least; this one may hold them. */
   void awaitWaiting(int count, Bench bench) throws Exception {
+    awaitAside(() -> bench.waitingForLocks() >= count);
+  }
+
+  /** Returns when at least as many transactions wait for locks as these callers have not ended. */
+  void awaitEndedOrWaiting(List<Future<?>> callers, Bench bench) throws Exception {
+    awaitAside(
+        () -> bench.waitingForLocks() >= callers.stream().filter(one -> !one.isDone()).count());
+  }
+
+  /** Asks outside the caller's transaction. */
+  private void awaitAside(Callable<Boolean> condition) throws Exception {
     start(
             () -> {
-              await().until(() -> bench.waitingForLocks() >= count);
+              await().until(condition);
               return null;
             })
         .get();

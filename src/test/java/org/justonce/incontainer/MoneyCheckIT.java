@@ -1,0 +1,77 @@
+package org.justonce.incontainer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.justonce.catalogue.Inventory;
+import org.justonce.catalogue.StockLevels;
+import org.justonce.order.MoneyByDay;
+import org.justonce.order.OrderService;
+import org.justonce.order.PlaceOrder;
+import org.justonce.order.PlaceResult;
+
+/** All money is compared with all orders in the middle of another transaction: nobody deadlocks. */
+@InContainer
+class MoneyCheckIT {
+
+  private static final String TENANT = "acme";
+
+  @Inject private OrderService orders;
+  @Inject private MoneyByDay money;
+  @Inject private Inventory inventory;
+  @Inject private StockLevels levels;
+  @Inject private Bench bench;
+
+  private final List<Future<?>> callers = new ArrayList<>();
+  private Crowd crowd;
+  private String sku;
+  private String orderId;
+
+  @Deployment
+  static WebArchive archive() {
+    return TestedArchive.create();
+  }
+
+  @BeforeEach
+  void place() throws Exception {
+    crowd = new Crowd();
+    sku = bench.product(10);
+    PlaceOrder order = new PlaceOrder("EUR", List.of(new PlaceOrder.Line(sku, 3)));
+    orderId = ((PlaceResult.Placed) orders.place(TENANT, order)).order().id();
+  }
+
+  @AfterEach
+  void sendHome() {
+    crowd.close();
+  }
+
+  @Test
+  void withinACancellationWhileItsProductIsRead() throws Exception {
+    bench.commit(
+        () -> {
+          inventory.lock(List.of(sku));
+          orders.lockDue(TENANT, orderId);
+          queueUp(money::check);
+          queueUp(() -> bench.commit(() -> levels.of(List.of(sku))));
+          return orders.cancel(TENANT, orderId);
+        });
+
+    assertThat(callers).allSatisfy(Crowd::result);
+    assertThat(bench.available(sku)).isEqualTo(10);
+  }
+
+  /** Lets one more caller go as far as it can. */
+  private void queueUp(Callable<?> call) throws Exception {
+    callers.add(crowd.start(call));
+    crowd.awaitEndedOrWaiting(callers, bench);
+  }
+}
