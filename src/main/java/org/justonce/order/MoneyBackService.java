@@ -35,7 +35,8 @@ public class MoneyBackService {
    *
    * @return other than {@code TAKEN} when an operator must look at it, as when it is about an
    *     unapplied payment and does not resolve that
-   * @throws PessimisticLockException when an operator applies the payment at this moment
+   * @throws PessimisticLockException when the payment is applied to an order, or taken from one, at
+   *     this moment
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public MoneyBackResult take(MoneyBackFact fact, Arrival arrival) {

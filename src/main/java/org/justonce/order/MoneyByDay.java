@@ -108,7 +108,6 @@ public class MoneyByDay {
       WHERE (m.moved_at > ?1 OR m.id > ?3)%s%s
       ORDER BY m.moved_at, m.id FETCH FIRST %d ROWS ONLY""";
 
-  /** The orders come first, as whoever changes them and their payments locks them first. */
   private static final String CHECK =
       """
       SELECT o.currency, CAST('ORDERS' AS VARCHAR(16)) AS state,
@@ -229,7 +228,7 @@ public class MoneyByDay {
    */
   public List<MoneyCheck> check() {
     database.connect();
-    lockProductsBeforeOrders();
+    awaitWritersOnDerby();
     Map<String, Map<MoneyFigure, MoneyCheck>> checks = new TreeMap<>();
     for (Object[] row : rows(CHECK + database.ofOneMoment(), Instant.EPOCH, END)) {
       String currency = (String) row[0];
@@ -252,12 +251,17 @@ public class MoneyByDay {
   }
 
   /**
-   * On Derby even readers of orders queue up behind a check that waits for their table. One of them
-   * may hold a product, which the writer that the check waits for is about to change.
+   * All who write money {@linkplain OrderStore#lock hold the table of orders}, so behind its lock
+   * the check waits for none of them.
+   *
+   * <p>Products come first: even readers of orders queue up behind a check that waits for their
+   * table. One of them may hold a product, which the writer that the check waits for is about to
+   * change.
    */
-  private void lockProductsBeforeOrders() {
+  private void awaitWritersOnDerby() {
     if (!database.hasSnapshots()) {
       database.execute("LOCK TABLE product IN SHARE MODE");
+      database.execute("LOCK TABLE customer_order IN SHARE MODE");
     }
   }
 

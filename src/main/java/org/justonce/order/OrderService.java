@@ -119,15 +119,14 @@ public class OrderService {
    * @param claimedOrderId the order that it names, up to 255 characters; null when it names none
    */
   public void keepUnreadable(String provider, String claimedOrderId, Arrival arrival) {
+    Optional<Order> claimed = orders.lockCopy(null, claimedOrderId);
     Instant now = StoredInstant.now();
     payments.recordUnreadable(provider, claimedOrderId, arrival, now);
     outcomes.fire(PaymentOutcome.UNAPPLIED);
-    orders
-        .find(null, claimedOrderId)
-        .ifPresent(
-            order ->
-                history.attemptedUnreadably(
-                    order.id(), provider, arrival, PaymentLedger.UNREADABLE_DATA, now));
+    claimed.ifPresent(
+        order ->
+            history.attemptedUnreadably(
+                order.id(), provider, arrival, PaymentLedger.UNREADABLE_DATA, now));
   }
 
   /**

@@ -52,9 +52,11 @@ class OrderStore {
    * Locks an order until the transaction ends; a rival that holds it is waited for.
    *
    * @param tenant who must own it; null for any
+   * @param orderId null for none. Whoever writes payments or money that goes back asks first, even
+   *     then: on Derby {@link MoneyByDay#check} and they take turns at the table of orders
    */
   Optional<Order> lock(String tenant, String orderId) {
-    return known(orderId)
+    return idToLock(orderId)
         .map(id -> entityManager.find(Order.class, id, LockModeType.PESSIMISTIC_WRITE))
         .filter(order -> tenant == null || order.belongsTo(tenant));
   }
@@ -64,9 +66,14 @@ class OrderStore {
    * transaction must not have read the order by JPA before.
    */
   Optional<Order> lockCopy(String tenant, String orderId) {
-    return known(orderId)
+    return idToLock(orderId)
         .flatMap(id -> database.lock(COPY, id).stream().findFirst())
         .filter(order -> tenant == null || order.belongsTo(tenant));
+  }
+
+  /** Derby holds the table for a writer even when it finds no row. */
+  private Optional<String> idToLock(String orderId) {
+    return known(orderId).or(() -> database.hasSnapshots() ? Optional.empty() : Optional.of(""));
   }
 
   /** The entity of a locked order, which may be an unchanged copy. */

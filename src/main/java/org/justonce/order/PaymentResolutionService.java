@@ -221,8 +221,7 @@ public class PaymentResolutionService {
   /** The history of an order is written under its lock, which comes before the payment's. */
   private ResolutionResult end(String paymentId, ResolutionAction action, Decision decision) {
     database.connect();
-    Optional<Order> claimed =
-        payments.claimedOrderId(paymentId).flatMap(orderId -> orders.lock(null, orderId));
+    Optional<Order> claimed = orders.lock(null, payments.claimedOrderId(paymentId).orElse(null));
     Optional<Payment> found = payments.lock(paymentId);
     if (found.isEmpty()) {
       return new ResolutionResult.Refused(Refusal.paymentNotFound(paymentId));

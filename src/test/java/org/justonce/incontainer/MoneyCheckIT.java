@@ -14,8 +14,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.StockLevels;
+import org.justonce.order.Arrival;
+import org.justonce.order.Decision;
+import org.justonce.order.Door;
+import org.justonce.order.DueResult;
+import org.justonce.order.MoneyBackFact;
+import org.justonce.order.MoneyBackService;
 import org.justonce.order.MoneyByDay;
 import org.justonce.order.OrderService;
+import org.justonce.order.PaymentFact;
+import org.justonce.order.PaymentResolutionService;
 import org.justonce.order.PlaceOrder;
 import org.justonce.order.PlaceResult;
 
@@ -27,6 +35,8 @@ class MoneyCheckIT {
 
   @Inject private OrderService orders;
   @Inject private MoneyByDay money;
+  @Inject private MoneyBackService moneyBack;
+  @Inject private PaymentResolutionService resolutions;
   @Inject private Inventory inventory;
   @Inject private StockLevels levels;
   @Inject private Bench bench;
@@ -67,6 +77,58 @@ class MoneyCheckIT {
 
     assertThat(callers).allSatisfy(Crowd::result);
     assertThat(bench.available(sku)).isEqualTo(10);
+  }
+
+  @Test
+  void afterAnUnreadablePaymentOfAnOrder() throws Exception {
+    checkAfter(() -> orders.keepUnreadable("bank", orderId, callback()));
+  }
+
+  @Test
+  void afterAnUnreadablePaymentOfNoOrder() throws Exception {
+    checkAfter(() -> orders.keepUnreadable("bank", null, callback()));
+  }
+
+  @Test
+  void afterAPaymentOfWhatIsNoOrder() throws Exception {
+    checkAfter(() -> orders.markPaid(null, payment("invoice 7"), callback()));
+  }
+
+  @Test
+  void afterARefundOfNoOrder() throws Exception {
+    MoneyBackFact refund =
+        new MoneyBackFact(MoneyBackFact.Change.REFUNDED, payment(null), sku, null);
+    checkAfter(() -> moneyBack.take(refund, callback()));
+  }
+
+  @Test
+  void afterADecisionAboutAPaymentOfNoOrder() throws Exception {
+    String provider = orderId.replace("-", "");
+    orders.keepUnreadable(provider, null, callback());
+    String paymentId = bench.id("payment", "provider", provider);
+    checkAfter(() -> resolutions.dismiss(paymentId, new Decision("ops", "no money")));
+  }
+
+  /** A check that holds the orders while it waits for the written money would stop its writer. */
+  private void checkAfter(Runnable writing) throws Exception {
+    DueResult due =
+        bench.commit(
+            () -> {
+              writing.run();
+              queueUp(money::check);
+              return orders.lockDue(TENANT, orderId);
+            });
+
+    assertThat(due).isInstanceOf(DueResult.Due.class);
+    assertThat(callers).allSatisfy(Crowd::result);
+  }
+
+  private PaymentFact payment(String claimedOrderId) {
+    return new PaymentFact("bank", sku, claimedOrderId, 300, "EUR");
+  }
+
+  private Arrival callback() {
+    return new Arrival(Door.CALLBACK, sku, "{}");
   }
 
   /** Lets one more caller go as far as it can. */
