@@ -46,7 +46,7 @@ public class MoneyBackService {
     Optional<Order> named = orders.lock(null, settled.orElse(told.orderId()));
     Optional<Payment> payment = payments.find(told).flatMap(found -> payments.lock(found.id()));
     if (!payments.settledOrderId(told).equals(settled)) {
-      String why = "The payment has found an order meanwhile.";
+      String why = "The payment has found or lost an order meanwhile.";
       throw new PessimisticLockException(why, new SQLTransactionRollbackException(why, "40001"));
     }
     if (payment.filter(found -> !told.currency().equals(found.currency())).isPresent()) {
