@@ -114,7 +114,8 @@ public class OrderService {
    * Keeps a settled event whose data cannot be read as an unapplied payment: money may have
    * arrived. A later event with readable data for the same payment is a fact of its own.
    *
-   * <p>Transaction: required.
+   * <p>Transaction: required. The row of the order that it names is locked first; a rival that
+   * holds it is waited for.
    *
    * @param claimedOrderId the order that it names, up to 255 characters; null when it names none
    */

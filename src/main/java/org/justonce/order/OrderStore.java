@@ -51,9 +51,11 @@ class OrderStore {
   /**
    * Locks an order until the transaction ends; a rival that holds it is waited for.
    *
+   * <p>Call it before writing a payment, refund or dispute, even one without an order. On Derby
+   * that makes {@link MoneyByDay#check} wait for the writer; else the two can deadlock.
+   *
    * @param tenant who must own it; null for any
-   * @param orderId null for none. Whoever writes payments or money that goes back asks first, even
-   *     then: on Derby {@link MoneyByDay#check} and they take turns at the table of orders
+   * @param orderId null for none
    */
   Optional<Order> lock(String tenant, String orderId) {
     return idToLock(orderId)
