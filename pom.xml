@@ -685,7 +685,7 @@
               junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
               junit.jupiter.execution.parallel.config.strategy = fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism = 3
-              junit.jupiter.testclass.order.default = org.justonce.it.RunOrder
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
         </configuration>
@@ -831,7 +831,7 @@
       <id>purge</id>
       <properties>
         <unit.skip>true</unit.skip>
-        <it.include>org/justonce/it/PurgeUnderTrafficIT.java</it.include>
+        <it.include>org/justonce/it/chaos/PurgeUnderTrafficIT.java</it.include>
         <it.excluded.groups/>
         <it.jit/>
         <failsafe.systemPropertiesFile>${project.basedir}/src/test/long/purge.properties</failsafe.systemPropertiesFile>
@@ -841,7 +841,7 @@
       <id>messages</id>
       <properties>
         <unit.skip>true</unit.skip>
-        <it.include>org/justonce/it/OutagesIT.java, org/justonce/it/QuietRun*IT.java</it.include>
+        <it.include>org/justonce/it/chaos/OutagesIT.java, org/justonce/it/chaos/QuietRun*IT.java</it.include>
         <it.excluded.groups/>
         <failsafe.systemPropertiesFile>${project.basedir}/src/test/long/messages.properties</failsafe.systemPropertiesFile>
       </properties>
@@ -850,7 +850,7 @@
       <id>campaign</id>
       <properties>
         <unit.skip>true</unit.skip>
-        <it.include>org/justonce/it/Campaign.java</it.include>
+        <it.include>org/justonce/it/chaos/Campaign.java</it.include>
         <it.excluded.groups/>
         <failsafe.systemPropertiesFile>${project.basedir}/src/test/long/campaign.properties</failsafe.systemPropertiesFile>
       </properties>
@@ -859,7 +859,7 @@
       <id>weakened-campaign</id>
       <properties>
         <unit.skip>true</unit.skip>
-        <it.include>org/justonce/it/WeakenedCampaignIT.java</it.include>
+        <it.include>org/justonce/it/chaos/WeakenedCampaignIT.java</it.include>
         <it.excluded.groups/>
         <failsafe.systemPropertiesFile>${project.basedir}/src/test/long/weakened-campaign.properties</failsafe.systemPropertiesFile>
       </properties>

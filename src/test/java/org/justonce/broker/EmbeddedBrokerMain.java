@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
-import org.justonce.it.BrokerStall;
+import org.justonce.it.rig.BrokerStall;
 
 /** The embedded broker in a process of its own, for servers that cannot embed it. */
 public final class EmbeddedBrokerMain {

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.it.Receiver;
-import org.justonce.it.TestCertificate;
+import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.TestCertificate;
 
 /** With a resolver and servers of its own. Every address that it could connect to is loopback. */
 class EndpointClientTest {

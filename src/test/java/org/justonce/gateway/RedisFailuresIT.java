@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.RecordId;
-import org.justonce.it.RedisProcess;
+import org.justonce.it.rig.RedisProcess;
 import org.justonce.platform.ProblemException;
 import redis.clients.jedis.Jedis;
 

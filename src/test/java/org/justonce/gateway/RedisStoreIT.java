@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.justonce.it.RedisProcess;
+import org.justonce.it.rig.RedisProcess;
 
 /** The contract on one Redis. */
 @Tag("proof")

@@ -16,8 +16,8 @@ import org.jboss.arquillian.container.spi.event.SetupContainer;
 import org.jboss.arquillian.core.api.annotation.Observes;
 import org.jboss.arquillian.core.spi.LoadableExtension;
 import org.jboss.arquillian.test.spi.event.suite.AfterSuite;
-import org.justonce.it.BuildOutput;
-import org.justonce.it.ClassArchive;
+import org.justonce.it.rig.BuildOutput;
+import org.justonce.it.rig.ClassArchive;
 
 /**
  * Lays down the server of the in-container tests before Arquillian starts it: the product's own

@@ -10,7 +10,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.justonce.idempotency.RecordedCalls;
-import org.justonce.it.BuildOutput;
+import org.justonce.it.rig.BuildOutput;
 
 /** The product's archive as it is shipped, with the tests' own classes and libraries beside it. */
 final class TestedArchive {

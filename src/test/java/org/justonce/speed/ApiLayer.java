@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.justonce.it.Site;
+import org.justonce.it.rig.Site;
 
 /**
  * What the API layer of a server costs: the same orders without keys, with new keys, and once more;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.PostgresDatabase;
-import org.justonce.it.Site;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.Site;
 
 /** Prints what the API layer costs beside the same orders without it. */
 class ApiLayerSpeed {

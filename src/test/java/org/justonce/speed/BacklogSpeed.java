@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.Rows;
-import org.justonce.it.Site;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.Site;
 
 /**
  * Prints whether events keep up with orders under a load that lasts, from the first order of a

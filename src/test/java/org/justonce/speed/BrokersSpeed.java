@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.PostgresDatabase;
+import org.justonce.it.rig.PostgresDatabase;
 
 /**
  * Prints what a stand-alone broker costs orders with new keys, beside the embedded one and the

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.PostgresDatabase;
-import org.justonce.it.SentStatement;
-import org.justonce.it.Site;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.SentStatement;
+import org.justonce.it.rig.Site;
 
 /**
  * Prints what the database alone makes of an order with a new key, and the most that other

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.justonce.it.AppServer;
+import org.justonce.it.rig.AppServer;
 
 /** All callers of a shop: each has a connection and a thread, and sends when it has its answer. */
 final class Clients {

@@ -3,7 +3,7 @@ package org.justonce.speed;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.justonce.it.Rows;
+import org.justonce.it.rig.Rows;
 
 /** The processor time that each process of a PostgreSQL on this machine had used at one moment. */
 record DatabaseWork(Map<Long, Duration> byProcess) {

@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.Ports;
-import org.justonce.it.Receiver;
-import org.justonce.it.Rows;
-import org.justonce.it.Site;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.Site;
 
 /** Prints what hundreds of dead endpoints with millions of events cost one that works. */
 class EndpointsSpeed {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
-import org.justonce.it.Rows;
-import org.justonce.it.ServerSetup;
-import org.justonce.it.Site;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
 
 /** When events reach a subscriber. */
 final class EventArrivals implements AutoCloseable {

@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.ApiKeys;
-import org.justonce.it.RedisProcess;
-import org.justonce.it.Site;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.RedisProcess;
+import org.justonce.it.rig.Site;
 import org.justonce.platform.Rivals;
 
 /** Prints what the gateway costs beside its service alone, and Redis beside PostgreSQL. */

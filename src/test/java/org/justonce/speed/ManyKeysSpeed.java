@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.PostgresDatabase;
-import org.justonce.it.Site;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.Site;
 
 /**
  * Prints what a table of many answered keys costs: databases with a server each, of which one at a

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.Site;
+import org.justonce.it.rig.Site;
 import org.justonce.speed.archive.InboxForSome;
 
 /** Prints what the message layer costs and how soon events arrive. */

@@ -16,8 +16,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
-import org.justonce.it.ServerSetup;
-import org.justonce.it.Site;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
 
 /** Payment results in the queue, each for an order that waits for it. */
 final class PaymentResults {

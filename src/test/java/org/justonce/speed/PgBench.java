@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.justonce.it.PostgresDatabase;
-import org.justonce.it.SentStatement;
-import org.justonce.it.StatementLog;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.SentStatement;
+import org.justonce.it.rig.StatementLog;
 
 /**
  * What the database alone makes of the statements of orders: pgbench sends what a server has sent,

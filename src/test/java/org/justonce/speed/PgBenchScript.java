@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.it.SentStatement;
+import org.justonce.it.rig.SentStatement;
 import org.justonce.platform.EarlyQuery;
 
 /**

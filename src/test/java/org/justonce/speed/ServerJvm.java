@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.it.AppServer;
+import org.justonce.it.rig.AppServer;
 
 /** What the JVM of a server does beside its requests. */
 final class ServerJvm {

@@ -7,9 +7,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
-import org.justonce.it.ApiKeys;
-import org.justonce.it.Rows;
-import org.justonce.it.Site;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.Site;
 
 /**
  * The tenant that places the measured orders: products, an API key and a tenant of its own, so that

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.justonce.it.OnLibertyOnly;
-import org.justonce.it.PostgresDatabase;
-import org.justonce.it.TestBed;
-import org.justonce.it.TestBedExtension;
+import org.justonce.it.rig.OnLibertyOnly;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
 
 /** The measurements' short form: that the answers are right, and that a wrong one is seen. */
 @ExtendWith(TestBedExtension.class)

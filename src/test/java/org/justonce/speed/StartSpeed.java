@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.AppServer;
+import org.justonce.it.rig.AppServer;
 
 /**
  * Prints how soon a server serves: at its first start, on an empty database; at its later ones; and

@@ -2,7 +2,7 @@ package org.justonce.speed;
 
 import java.time.Duration;
 import java.util.List;
-import org.justonce.it.Site;
+import org.justonce.it.rig.Site;
 
 /** A server, and clients of a shop of their own. */
 final class Subject {

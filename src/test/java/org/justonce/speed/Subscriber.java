@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
-import org.justonce.it.ServerSetup;
-import org.justonce.it.Site;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
 
 /**
  * Counts the events of a durable subscription. Only for such a one does the broker write events to

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.justonce.it.PostgresDatabase;
+import org.justonce.it.rig.PostgresDatabase;
 
 /**
  * Prints how near the product comes to a plain application that writes the same orders, on the same

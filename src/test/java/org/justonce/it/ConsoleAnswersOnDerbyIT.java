@@ -1,9 +1,0 @@
-package org.justonce.it;
-
-@OnLibertyOnly("Derby")
-class ConsoleAnswersOnDerbyIT extends ConsoleAnswersContract {
-
-  ConsoleAnswersOnDerbyIT(TestBed bed) {
-    super(bed.onDerby());
-  }
-}

@@ -1,8 +1,0 @@
-package org.justonce.it;
-
-class ConsoleAnswersOnPostgresIT extends ConsoleAnswersContract {
-
-  ConsoleAnswersOnPostgresIT(TestBed bed) {
-    super(bed.onPostgres());
-  }
-}

@@ -1,0 +1,61 @@
+package org.justonce.it.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** The long forms of the campaign; see src/docs/contributing.md. */
+@ExtendWith(TestBedExtension.class)
+class Campaign {
+
+  private static final int SERVER_BLOWS = Integer.getInteger("campaign.server-blows");
+  private static final int PART_BLOWS = Integer.getInteger("campaign.part-blows");
+  private static final int CLIENTS = Integer.getInteger("campaign.clients");
+  private static final long SEED = Long.getLong("campaign.seed", System.nanoTime());
+
+  private final CampaignRun run;
+
+  Campaign(TestBed bed) {
+    this.run = new CampaignRun(bed, "campaign", SEED, CLIENTS, true, Optional.empty());
+  }
+
+  @Test
+  void onTwoServersWithPostgresAndAStandAloneBroker() throws Exception {
+    CampaignAudit audit =
+        run.onTwoServers(
+            (schedule, parts) -> schedule.strikeServers(SERVER_BLOWS),
+            (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+    assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
+  }
+
+  @Test
+  void onTwoServersWithAStandbyOfTheDatabase() throws Exception {
+    CampaignAudit audit =
+        run.onTwoServersWithStandby(
+            (schedule, parts) -> schedule.strikeServers(SERVER_BLOWS),
+            (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+    assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
+  }
+
+  @Test
+  void inTheMiddleOfRefunds() throws Exception {
+    CampaignAudit audit =
+        run.onTwoServers(
+            (schedule, parts) -> schedule.killServersInRefunds(SERVER_BLOWS),
+            (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+    assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
+  }
+
+  @Test
+  void onOneServerWithEverythingInside() throws Exception {
+    CampaignAudit audit =
+        run.onOneServer(
+            (schedule, parts) -> schedule.strikeServers(SERVER_BLOWS),
+            (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+    assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
+  }
+}

@@ -1,0 +1,31 @@
+package org.justonce.it.chaos;
+
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.RunOrder;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** The crash on PostgreSQL, which outlives the server. */
+@OwnServers
+@Order(RunOrder.LONG)
+@ExtendWith(TestBedExtension.class)
+class CrashOnPostgresIT extends CrashContract {
+
+  CrashOnPostgresIT(TestBed bed) {
+    super(bed, site(bed));
+  }
+
+  private static Site site(TestBed bed) {
+    PostgresDatabase database = bed.postgres().create("crash");
+    // a broker that outlives the server offers the message to each of its dying consumers
+    ServerSetup setup =
+        ServerSetup.postgres("crash-postgres", bed.testArchive(), database)
+            .without("justonce.broker.max-delivery-attempts");
+    return new Site(bed.start(setup), database.rows());
+  }
+}

@@ -1,0 +1,189 @@
+package org.justonce.it.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.jms.JMSRuntimeException;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.EventSubscription;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.SmallDisk;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * A server whose disk, with its embedded broker and its log, is full and then has room again. Its
+ * database is elsewhere. Nobody restarts it.
+ */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("proof")
+@Tag("disk")
+class FullDiskIT {
+
+  /**
+   * Senders wait when 2 % are left, 5 MiB. The log and the broker's smaller files must not bring
+   * the disk there before the journal needs its next file.
+   */
+  private static final long SIZE = 250 * SmallDisk.MEGABYTE;
+
+  /** The broker still takes messages, but has no room for another file of its journal. */
+  private static final long TOO_LITTLE_FOR_A_JOURNAL = 9 * SmallDisk.MEGABYTE;
+
+  /** The broker lets its senders wait. */
+  private static final long TOO_LITTLE_FOR_SENDERS = 4 * SmallDisk.MEGABYTE;
+
+  private static final int ORDERS = 20;
+
+  /** Larger than what a sender may send before it asks the broker for room. */
+  private static final String LARGE = "x".repeat(40_000);
+
+  private final SmallDisk disk;
+  private final Site site;
+  private final String brokerUrl;
+
+  FullDiskIT(TestBed bed) {
+    this.disk = bed.keep(SmallDisk.mount(SIZE));
+    PostgresDatabase database = bed.postgres().create("full_disk");
+    ServerSetup setup =
+        ServerSetup.postgres("full-disk", bed.testArchive(), database).givingUpSoon().on(disk);
+    this.site = new Site(bed.start(setup), database.rows());
+    this.brokerUrl = setup.brokerUrl();
+  }
+
+  @AfterEach
+  void free() {
+    disk.free();
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+    disk.close();
+  }
+
+  @Test
+  void ordersGoOnWhileItIsFullAndEventsAndPaymentsWhenThereIsRoomAgain() {
+    EventSubscription events = EventSubscription.openEmbedded(brokerUrl, "full-disk");
+    List<String> orders = new ArrayList<>(placeOrders());
+    InsistentSender sender = new InsistentSender(brokerUrl);
+    sender.send(payments(orders)).join();
+
+    disk.fill(TOO_LITTLE_FOR_A_JOURNAL);
+    writeUntilTheBrokerStops();
+    disk.fill(0);
+    List<String> later = placeOrders();
+    orders.addAll(later);
+    CompletableFuture<Void> sent = sender.send(payments(later));
+    await("noticed").until(() -> site.server().readiness().contains("\"degraded\":true"));
+    await("told").until(() -> site.server().console().contains("No room for the embedded broker"));
+    assertThat(site.server().status("/health/ready")).isEqualTo(200);
+    assertThat(sent).isNotDone();
+
+    disk.free();
+    sent.join();
+    await("paid")
+        .until(() -> orders.stream().allMatch(id -> site.acme().statusOf(id).equals("PAID")));
+    await("all events are sent")
+        .until(() -> site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
+    Map<String, List<String>> arrived = events.takeByOrder();
+    assertThat(arrived).containsOnlyKeys(orders);
+    assertThat(arrived.values()).allMatch(List.of("1 order.placed", "2 order.paid")::equals);
+    assertThat(orders).allMatch(id -> site.rows().payments(id) == 1);
+    assertThat(site.server().console()).containsOnlyOnce("Embedded broker failed; retrying");
+  }
+
+  private List<String> placeOrders() {
+    return IntStream.range(0, ORDERS).mapToObj(i -> site.acme().newOrder()).toList();
+  }
+
+  private static List<InsistentSender.Letter> payments(List<String> orders) {
+    return orders.stream()
+        .map(id -> new InsistentSender.Letter("paid-" + id, Settlement.of(id).asEvent()))
+        .toList();
+  }
+
+  /** To where nobody takes the messages, since their room would be used again. */
+  private void writeUntilTheBrokerStops() {
+    await("the broker has stopped")
+        .until(
+            () -> {
+              try (PaymentQueue dead = PaymentQueue.at(brokerUrl, PaymentQueue.DEAD)) {
+                for (int i = 0; i < 100; i++) {
+                  dead.send(
+                      jms -> jms.createTextMessage(LARGE),
+                      producer -> producer.setProperty("_AMQ_ORIG_QUEUE", "of-others"));
+                }
+                return false;
+              } catch (JMSRuntimeException e) {
+                return true;
+              }
+            });
+  }
+
+  @Test
+  void aDeadLetterStaysWhileTheBrokerHasNoRoomAndTheOperatorIsToldSo() {
+    String id = UUID.randomUUID().toString();
+    try (PaymentQueue queue = PaymentQueue.at(brokerUrl)) {
+      queue.send(id, LARGE);
+    }
+    disk.fill(TOO_LITTLE_FOR_SENDERS);
+    Answer refused =
+        await("refused")
+            .until(
+                () -> {
+                  await("dead").until(() -> letter(id).isPresent());
+                  // a broker that has crashed lets go of its deleted journal file at any time
+                  disk.fill(TOO_LITTLE_FOR_SENDERS);
+                  return redrive(id);
+                },
+                answer -> answer.status() != 200);
+    assertThat(refused.summary()).isEqualTo("503 broker-unavailable");
+    assertThat(refused.json().getString("detail")).contains("still a dead letter", "Make room");
+    assertThat(refused.header("Retry-After")).isPresent();
+    JsonObject letter = letter(id).orElseThrow();
+    Answer all = site.as(Api.OPERATOR).post(Api.DEAD_LETTERS + "/redrive").send();
+    assertThat(all.summary()).isEqualTo("503 broker-unavailable");
+    assertThat(letter(id)).contains(letter);
+
+    disk.free();
+    await("sent again").until(() -> redrive(id).status() == 200);
+    await("dead again").until(() -> letter(id).filter(now -> !now.equals(letter)).isPresent());
+    assertThat(letters(id)).hasSize(1);
+  }
+
+  private Answer redrive(String messageId) {
+    return site.as(Api.OPERATOR).redrive(letter(messageId).orElseThrow().getString("id")).send();
+  }
+
+  private Optional<JsonObject> letter(String messageId) {
+    return letters(messageId).stream().findFirst();
+  }
+
+  private List<JsonObject> letters(String messageId) {
+    Answer answer = site.as(Api.OPERATOR).get(Api.DEAD_LETTERS + "?messageId=" + messageId).send();
+    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class);
+  }
+}

@@ -1,0 +1,262 @@
+package org.justonce.it.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.Gate;
+import org.justonce.it.rig.HttpRows;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.StatementLog;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * A server on a database of its own, whose statements are logged and whose clock can be set. It
+ * takes callbacks by other settings than the default ones, and has no memory of answers.
+ */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OtherConditionsIT {
+
+  private static final int SECONDS_OF_AN_HOUR = 3600;
+  private static final Duration AHEAD = Duration.ofHours(1);
+
+  /** The product is locked; then all is written together. */
+  private static final int OF_AN_ORDER = 2;
+
+  private static final String OPERATIONS_THAT_WAIT =
+      """
+      SELECT COUNT(*) FROM pg_stat_activity
+      WHERE datname = current_database() AND wait_event_type = 'Lock'
+      AND query LIKE 'UPDATE product SET available = available - $1 WHERE sku = $2 %'""";
+
+  private final String id = UUID.randomUUID().toString();
+  private final TestBed bed;
+  private final PostgresDatabase database;
+  private final StatementLog log;
+  private final Site site;
+
+  OtherConditionsIT(TestBed bed) {
+    this.bed = bed;
+    this.database = bed.postgres().create("other_conditions");
+    this.log = StatementLog.of(database);
+    ServerSetup setup =
+        ServerSetup.postgres("other-conditions", bed.testArchive(), database)
+            .withProviders(bed.providerUrl())
+            .with("justonce.db.lock.timeout", "20s")
+            .with("justonce.db.abandon.timeout", "2m")
+            .with("justonce.idempotency.cache-bytes", "0")
+            .with("justonce.payment.webhook-tolerance", "PT1H")
+            .with("justonce.payment.webhook-max-concurrent", "1");
+    this.site = new Site(bed.start(setup), database.rows());
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+  }
+
+  /** Each line but BEGIN is a round trip to the database. */
+  @Test
+  void aKeyAddsNoRoundTripToAnOrderAndAReplayIsOne() {
+    site.acme().order(TestArchive.sku(0), 1).key(id + "-first").send();
+    int before = orders().size();
+    site.acme().newOrder();
+    Call order = site.acme().order(TestArchive.sku(0), 1).key(id);
+    assertThat(order.send().isReplay()).isFalse();
+    assertThat(order.send().isReplay()).isTrue();
+
+    List<List<String>> orders = orders().subList(before, before + 2);
+    List<String> unkeyed = print("an order without a key", orders.get(0));
+    List<String> first = print("the first execution under a key", orders.get(1));
+    List<String> replay =
+        print(
+            "a replay",
+            log.transactionsWith("CURRENT_TIMESTAMP FROM idempotency_record").stream()
+                .reduce((one, later) -> later)
+                .orElseThrow());
+    assertThat(unkeyed).hasSize(1 + OF_AN_ORDER + 1);
+    assertThat(first).hasSameSizeAs(unkeyed);
+    assertThat(first.get(1))
+        .contains("; INSERT INTO idempotency_record", "lock_timeout", "; UPDATE product");
+    assertThat(first.get(2))
+        .as("one statement for all that is left")
+        .contains("INSERT INTO customer_order", "UPDATE idempotency_record")
+        .doesNotContain(";", "UPDATE product");
+    assertThat(replay).hasSize(1 + 1 + 1);
+  }
+
+  /** A claim that waited for the product would give up as if a twin held its key. */
+  @Test
+  void anOrderForALockedProductClaimsItsKeyOnceAndCostsOneRoundTripMore() throws SQLException {
+    String sku = TestArchive.sku(0);
+    site.acme().order(sku, 1).key(id + "-warm").send();
+    int before = claims().size();
+    CompletableFuture<Answer> placed;
+    try (Connection holder = database.dataSource().getConnection();
+        Statement lock = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      lock.execute("SELECT sku FROM product WHERE sku = '" + sku + "' FOR UPDATE");
+      placed = site.acme().order(sku, 1).key(id + "-waits").sendAsync();
+      await().until(() -> site.rows().count(OPERATIONS_THAT_WAIT) == 1);
+      holder.rollback();
+    }
+    assertThat(placed.join().status()).isEqualTo(201);
+
+    List<List<String>> claims = claims();
+    assertThat(claims).hasSize(before + 1);
+    assertThat(claims.get(before)).hasSize(1 + 1 + OF_AN_ORDER + 1);
+  }
+
+  private List<List<String>> claims() {
+    return log.transactionsWith("INSERT INTO idempotency_record");
+  }
+
+  @Test
+  void aPaymentResultByMessageIsFiveRoundTrips() {
+    String order = site.acme().newOrder();
+    try (PaymentQueue queue = site.queue()) {
+      queue.send(id, Settlement.of(order).asEvent());
+      await().until(() -> site.rows().payments(order) == 1);
+    }
+
+    List<List<String>> messages = log.transactionsWith("DELETE FROM message_failure");
+    List<String> payment = print("a payment result", messages.get(messages.size() - 1));
+    assertThat(payment).as("BEGIN goes with the first").hasSize(1 + 5);
+    assertThat(payment.get(4))
+        .contains("DELETE FROM message_failure", "UPDATE customer_order")
+        .doesNotContain(";");
+  }
+
+  @Test
+  void eachSessionHasTheTimeoutsThatAreSet() {
+    Rows sessions = new HttpRows(site.as(Api.OPERATOR));
+    assertThat(sessions.run("SHOW lock_timeout")).containsExactly("20s");
+    assertThat(sessions.run("SHOW idle_in_transaction_session_timeout")).containsExactly("2min");
+  }
+
+  private List<List<String>> orders() {
+    return log.transactionsWith("INSERT INTO customer_order");
+  }
+
+  private static List<String> print(String what, List<String> statements) {
+    System.out.printf("%d statements of %s:%n", statements.size(), what);
+    statements.forEach(each -> System.out.println("  " + each));
+    return statements;
+  }
+
+  @Test
+  void aCallbackMayBeAsOldAsTheToleranceThatIsSet() {
+    String body = Settlement.of(site.acme().newOrder()).asCallback();
+    assertThat(deliverLate(SECONDS_OF_AN_HOUR + 60, body).summary())
+        .isEqualTo("401 signature-invalid");
+    assertThat(deliverLate(SECONDS_OF_AN_HOUR - 300, body).text()).contains("\"APPLIED\"");
+  }
+
+  private Answer deliverLate(long seconds, String body) {
+    String time = String.valueOf(Instant.now().getEpochSecond() - seconds);
+    return site.webhooks().deliver(id + "-late", time, body).send();
+  }
+
+  @Test
+  void oneCallbackMoreThanMayTakeEffectAtOnceIsBusyAndOthersAreServed() {
+    Settlement held = Settlement.of(site.acme().newOrder());
+    String other = Settlement.of(site.acme().newOrder()).asCallback();
+    String payment = "payment-" + id;
+    CompletableFuture<Answer> waiting;
+    try (Gate gate = bed.gate()) {
+      CompletableFuture<Answer> holding =
+          site.acme()
+              .pay(held.withReference("refused-" + id).withAmount(1))
+              .key(payment)
+              .pausing("after-effect", gate.file())
+              .sendAsync();
+      await().until(() -> site.inside("after-effect", payment) == 1);
+      waiting = site.webhooks().deliver(id + "-1", held.asCallback()).sendAsync();
+      await("the first waits for the order").until(() -> site.waitingForLocks() == 1);
+
+      Answer busy = site.webhooks().deliver(id + "-2", other).send();
+      assertThat(busy.summary()).isEqualTo("503 busy");
+      assertThat(busy.header("Retry-After")).isPresent();
+      assertThat(site.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
+      assertThat(site.webhooks().as("nobody").deliver(id, other).send().summary())
+          .as("whoever is not genuine waits for nobody")
+          .isEqualTo("401 signature-invalid");
+      gate.open();
+      assertThat(holding.join().summary()).isEqualTo("422 amount-mismatch");
+    }
+    assertThat(waiting.join().text()).contains("\"APPLIED\"");
+    assertThat(site.webhooks().deliver(id + "-2", other).send().text()).contains("\"APPLIED\"");
+  }
+
+  /** Orders live for half an hour: by the node's own clock they would be over when they begin. */
+  @Test
+  void ordersLiveByTheClockOfTheDatabase() {
+    setAhead();
+    try {
+      await("the clocks are compared")
+          .until(() -> says("This node's clock differs from the database's"));
+      Instant before = Instant.now().plus(AHEAD);
+      Answer order = site.acme().order(TestArchive.sku(1), 1).send();
+      assertThat(Instant.parse(order.json().getString("createdAt")))
+          .isBetween(before.minusSeconds(2), Instant.now().plus(AHEAD).plusSeconds(2));
+    } finally {
+      setRight();
+    }
+    await("the clocks agree again").until(() -> says("correcting stored times by PT0S"));
+  }
+
+  private boolean says(String text) {
+    return site.server().log().contains(text);
+  }
+
+  /** For all that the product asks of the clock on the wall, over new connections. */
+  private void setAhead() {
+    site.rows().run("CREATE SCHEMA ahead AUTHORIZATION " + PostgresDatabase.USER);
+    site.rows()
+        .run(
+            """
+            CREATE FUNCTION ahead.clock_timestamp() RETURNS timestamptz LANGUAGE sql
+            RETURN pg_catalog.clock_timestamp() + interval '%d seconds'"""
+                .formatted(AHEAD.toSeconds()));
+    site.rows()
+        .run("ALTER DATABASE " + database.name() + " SET search_path = public, ahead, pg_catalog");
+    endConnections();
+  }
+
+  private void setRight() {
+    site.rows().run("ALTER DATABASE " + database.name() + " RESET search_path");
+    endConnections();
+  }
+
+  private void endConnections() {
+    site.rows()
+        .run(
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = ? AND usename = ?",
+            database.name(),
+            PostgresDatabase.USER);
+  }
+}

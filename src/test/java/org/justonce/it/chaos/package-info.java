@@ -1,0 +1,2 @@
+/** Crashes, outages, full disks and the chaos tests. */
+package org.justonce.it.chaos;

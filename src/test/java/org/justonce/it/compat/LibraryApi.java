@@ -1,0 +1,171 @@
+package org.justonce.it.compat;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.model.AccessModifier;
+import japicmp.model.JApiBehavior;
+import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiMethod;
+import japicmp.model.JApiParameter;
+import japicmp.output.OutputFilter;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javassist.CtMethod;
+import javassist.bytecode.AccessFlag;
+import javassist.bytecode.AnnotationDefaultAttribute;
+import javassist.bytecode.AnnotationsAttribute;
+import javassist.bytecode.ClassFile;
+import javassist.bytecode.ConstantAttribute;
+import javassist.bytecode.ExceptionsAttribute;
+import javassist.bytecode.FieldInfo;
+import javassist.bytecode.InnerClassesAttribute;
+import javassist.bytecode.MethodInfo;
+import javassist.bytecode.SignatureAttribute;
+
+/** The public and protected part of a library's classes. */
+final class LibraryApi {
+
+  private static final LocalDateTime ANY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+  private static final Set<String> OF_SIGNATURES =
+      Set.of(
+          AnnotationDefaultAttribute.tag,
+          AnnotationsAttribute.visibleTag,
+          ConstantAttribute.tag,
+          ExceptionsAttribute.tag,
+          InnerClassesAttribute.tag,
+          SignatureAttribute.tag);
+
+  private LibraryApi() {}
+
+  /**
+   * What no longer compiles or links against the later jar, each in a sentence.
+   *
+   * @param released a library, or its signatures
+   */
+  static List<String> broken(File released, File later) {
+    Options options = Options.newDefault();
+    options.setAccessModifier(AccessModifier.PROTECTED);
+    options.setIgnoreMissingClasses(true);
+    List<JApiClass> classes =
+        new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
+            .compare(new JApiCmpArchive(released, "released"), new JApiCmpArchive(later, "later"));
+    new OutputFilter(options).filter(classes);
+    return classes.stream().flatMap(LibraryApi::broken).distinct().toList();
+  }
+
+  private static Stream<String> broken(JApiClass type) {
+    String name = type.getFullyQualifiedName();
+    return Stream.of(
+            broken(name, type),
+            broken(name, type.getSuperclass()),
+            type.getInterfaces().stream().flatMap(each -> broken(name, each)),
+            type.getFields().stream().flatMap(each -> broken(name + "." + each.getName(), each)),
+            type.getConstructors().stream().flatMap(each -> broken(name + parameters(each), each)),
+            type.getMethods().stream()
+                .flatMap(each -> broken(name + "." + each.getName() + parameters(each), each)))
+        .flatMap(sentences -> sentences);
+  }
+
+  private static Stream<String> broken(String name, JApiBehavior behavior) {
+    return Stream.concat(
+        broken(name, (JApiCompatibility) behavior),
+        behavior.getParameters().stream().flatMap(parameter -> broken(name, parameter)));
+  }
+
+  /** An annotation may get a new member if that has a default, and none may lose its default. */
+  private static Stream<String> broken(String name, JApiMethod method) {
+    boolean hasDefault = hasDefault(method.getNewMethod());
+    if (method.getOldMethod().isEmpty() && hasDefault) {
+      return Stream.empty();
+    }
+    boolean lostDefault =
+        hasDefault(method.getOldMethod()) && method.getNewMethod().isPresent() && !hasDefault;
+    return Stream.of(
+            broken(name, (JApiBehavior) method),
+            broken(name, method.getReturnType()),
+            lostDefault ? Stream.of(name + ": default removed") : Stream.<String>empty())
+        .flatMap(sentences -> sentences);
+  }
+
+  private static boolean hasDefault(Optional<CtMethod> method) {
+    return method
+        .map(CtMethod::getMethodInfo)
+        .map(info -> info.getAttribute(AnnotationDefaultAttribute.tag))
+        .isPresent();
+  }
+
+  private static String parameters(JApiBehavior behavior) {
+    return behavior.getParameters().stream()
+        .map(JApiParameter::getType)
+        .collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  /** As {@code org.justonce.idempotency.Idempotent.lease(): method removed}. */
+  private static Stream<String> broken(String name, JApiCompatibility element) {
+    return element.getCompatibilityChanges().stream()
+        .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
+        .map(change -> change.getType().name().toLowerCase(Locale.ROOT).replace('_', ' '))
+        .map(change -> name + ": " + change);
+  }
+
+  /** Writes the classes of a jar without their code, and without what only they themselves see. */
+  static void writeSignatures(File library, Path target) throws IOException {
+    try (JarFile jar = new JarFile(library);
+        JarOutputStream signatures = new JarOutputStream(Files.newOutputStream(target))) {
+      for (String name : classes(jar)) {
+        JarEntry entry = new JarEntry(name);
+        entry.setTimeLocal(ANY_TIME);
+        signatures.putNextEntry(entry);
+        try (DataInputStream code =
+            new DataInputStream(new BufferedInputStream(jar.getInputStream(jar.getEntry(name))))) {
+          signatureOf(new ClassFile(code)).write(new DataOutputStream(signatures));
+        }
+      }
+    }
+  }
+
+  private static Set<String> classes(JarFile jar) {
+    return jar.stream()
+        .map(JarEntry::getName)
+        .filter(name -> name.endsWith(".class"))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static ClassFile signatureOf(ClassFile type) {
+    type.getMethods().removeIf(method -> isHidden(method.getAccessFlags()));
+    type.getFields().removeIf(field -> isHidden(field.getAccessFlags()));
+    Stream.of(
+            Stream.of(type.getAttributes()),
+            type.getMethods().stream().map(MethodInfo::getAttributes),
+            type.getFields().stream().map(FieldInfo::getAttributes))
+        .flatMap(attributes -> attributes)
+        .forEach(
+            attributes -> attributes.removeIf(each -> !OF_SIGNATURES.contains(each.getName())));
+    type.compact();
+    return type;
+  }
+
+  private static boolean isHidden(int access) {
+    return AccessFlag.isPrivate(access) || AccessFlag.isPackage(access);
+  }
+}

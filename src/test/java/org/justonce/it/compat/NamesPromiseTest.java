@@ -1,0 +1,87 @@
+package org.justonce.it.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Settings keep their names, and so do the queue, the topic and the resources that a server, a
+ * broker or an application defines for this one.
+ *
+ * <p>A name with a part that operators choose has {@code *} for it.
+ */
+class NamesPromiseTest {
+
+  private static final String FILE = "names.txt";
+
+  /** A whole text of a Java file, an attribute or a variable of the server, or a property. */
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?m)(?:\"|\\$\\{|^)"
+              + "(justonce\\.(?:[a-z0-9-]+\\.)*[a-z0-9-]+|justonce/[\\w-]+|(?:jdbc|jms)/justonce)"
+              + "(?:\"|}|=)");
+
+  private static final Pattern BEGINNING = Pattern.compile("\"(justonce\\.(?:[a-z0-9-]+\\.)+)\"");
+  private static final Pattern END = Pattern.compile("\"(\\.[a-z0-9-]+)\"");
+
+  @Test
+  void everyReleasedNameIsStillKnown() throws IOException {
+    Set<String> names = new TreeSet<>();
+    for (String folder : List.of("src/main/java", "src/main/resources/META-INF", "liberty")) {
+      try (Stream<Path> files = Files.walk(Path.of(folder))) {
+        files.filter(Files::isRegularFile).forEach(file -> names.addAll(names(read(file))));
+      }
+    }
+    Promises.write(FILE, names);
+    assertThat(Promises.gone(FILE, names)).as("released names that nothing reads").isEmpty();
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Set<String> names(String text) {
+    Set<String> names = new TreeSet<>(found(NAME, text));
+    for (String beginning : found(BEGINNING, text)) {
+      found(END, text).forEach(end -> names.add(beginning + "*" + end));
+    }
+    return names;
+  }
+
+  private static List<String> found(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(result -> result.group(1)).toList();
+  }
+
+  @Test
+  void aNameIsKnownWhereItIsReadAndNotWhereATextTellsOfIt() {
+    assertThat(
+            names(
+                """
+                @ConfigProperty(name = "justonce.lease")
+                "justonce.gone is not negative"
+                <dataSource jndiName="jdbc/justonce" host="${justonce.db.host}"/>
+                justonce.outbox.topic=justonce.order-events
+                String prefix = "justonce.providers." + name;
+                prefix + ".url";
+                """))
+        .containsExactly(
+            "jdbc/justonce",
+            "justonce.db.host",
+            "justonce.lease",
+            "justonce.outbox.topic",
+            "justonce.providers.*.url");
+  }
+}

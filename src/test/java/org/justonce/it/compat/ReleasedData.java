@@ -1,0 +1,158 @@
+package org.justonce.it.compat;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonWriter;
+import jakarta.json.JsonWriterFactory;
+import jakarta.json.stream.JsonGenerator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.justonce.it.rig.JdbcRows;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.ServerFolder;
+import org.justonce.it.rig.ServerSetup;
+
+/**
+ * What a release had stored when its server was stopped, and what its users had been told: a
+ * database, the folder of the embedded broker, and {@code memory.json}. {@link ReleasedDataWriter}
+ * makes it.
+ *
+ * @param files where it is kept
+ * @param folder where a server has it
+ * @param database which a server has it in
+ */
+record ReleasedData(Path files, Path folder, StoredDatabase database) {
+
+  private static final Path ALL = Path.of("src/test/resources/released");
+  private static final String STOPPED_AT = "stoppedAt";
+
+  /**
+   * Of a server with everything embedded.
+   *
+   * @param release the name of its folder
+   */
+  static ReleasedData onDerby(String release) {
+    Path folder = folder(release, "derby");
+    return new ReleasedData(
+        ALL.resolve(release).resolve("derby"), folder, new StoredDerby(folder.resolve("derby")));
+  }
+
+  /** Of a server whose broker is embedded. */
+  static ReleasedData onPostgres(String release, PostgresDatabase database) {
+    return new ReleasedData(
+        ALL.resolve(release).resolve("postgres"),
+        folder(release, "postgres"),
+        new StoredPostgres(database));
+  }
+
+  private static Path folder(String release, String kind) {
+    Path folder = ServerFolder.ofTests().resolve("data-of-" + release + "-" + kind);
+    ServerFolder.delete(folder);
+    try {
+      return Files.createDirectories(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A server that has these data. */
+  ServerSetup server(String name, Path war) {
+    return database.server(name, war).with("justonce.data.dir", folder.toString());
+  }
+
+  private Path memoryFile() {
+    return files.resolve("memory.json");
+  }
+
+  private PackedFolder packedBroker() {
+    return new PackedFolder(files.resolve("broker.zip"));
+  }
+
+  private Path broker() {
+    return folder.resolve("broker");
+  }
+
+  /** Keeps what the server, which has ended, has stored. */
+  void save(JsonObject memory) {
+    try {
+      Files.createDirectories(files);
+      database.save(files);
+      packedBroker().pack(broker());
+      JsonWriterFactory pretty =
+          Json.createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true));
+      try (JsonWriter writer = pretty.createWriter(Files.newBufferedWriter(memoryFile()))) {
+        writer.write(
+            Json.createObjectBuilder(memory).add(STOPPED_AT, Instant.now().toString()).build());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** What the users had been told. */
+  JsonObject memory() {
+    try (JsonReader reader = Json.createReader(Files.newBufferedReader(memoryFile()))) {
+      return reader.readObject();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Lays the data down for a server, as if the release had been stopped just now: all times in the
+   * database are later by the same, and nothing else is changed.
+   *
+   * @return by how much they are later
+   */
+  Duration layDown() {
+    database.load(files);
+    packedBroker().unpack(broker());
+    Instant stoppedAt = Instant.parse(memory().getString(STOPPED_AT));
+    Duration age = Duration.ofSeconds(stoppedAt.until(Instant.now(), ChronoUnit.SECONDS));
+    database.change(dataSource -> moveTimes(dataSource, age));
+    return age;
+  }
+
+  private static void moveTimes(DataSource dataSource, Duration by) {
+    Rows rows = new JdbcRows(dataSource);
+    for (String change : changesOfTimes(dataSource, by)) {
+      rows.run(change);
+    }
+  }
+
+  private static List<String> changesOfTimes(DataSource dataSource, Duration by) {
+    try (Connection connection = dataSource.getConnection();
+        ResultSet columns =
+            connection.getMetaData().getColumns(null, connection.getSchema(), "%", "%")) {
+      List<String> changes = new ArrayList<>();
+      while (columns.next()) {
+        if (columns.getInt("DATA_TYPE") == Types.TIMESTAMP) {
+          changes.add(
+              "UPDATE \"%1$s\" SET \"%2$s\" = {fn TIMESTAMPADD(SQL_TSI_SECOND, %3$d, \"%2$s\")}"
+                  .formatted(
+                      columns.getString("TABLE_NAME"),
+                      columns.getString("COLUMN_NAME"),
+                      by.toSeconds()));
+        }
+      }
+      return changes;
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package org.justonce.it.compat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Data of a node with everything embedded. */
+@Tag("proof")
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+class ReleasedDataOnDerbyIT extends ReleasedDataContract {
+
+  ReleasedDataOnDerbyIT(TestBed bed) {
+    super(bed, ReleasedData.onDerby("schema-15"), "released-derby");
+  }
+}

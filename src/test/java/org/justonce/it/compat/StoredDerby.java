@@ -1,0 +1,79 @@
+package org.justonce.it.compat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.apache.derby.jdbc.EmbeddedDataSource;
+import org.justonce.it.rig.JdbcRows;
+import org.justonce.it.rig.ServerFolder;
+import org.justonce.it.rig.ServerSetup;
+
+/**
+ * A database of Derby, kept as its packed folder.
+ *
+ * @param folder where the server has it
+ */
+record StoredDerby(Path folder) implements StoredDatabase {
+
+  private static final String DATABASE_HAS_SHUT_DOWN = "08006";
+
+  static {
+    System.setProperty(
+        "derby.stream.error.file", ServerFolder.ofTests().resolve("derby.log").toString());
+  }
+
+  @Override
+  public ServerSetup server(String name, Path war) {
+    return ServerSetup.derby(name, war);
+  }
+
+  @Override
+  public void change(Consumer<DataSource> work) {
+    EmbeddedDataSource dataSource = new EmbeddedDataSource();
+    dataSource.setDatabaseName(folder.toString());
+    work.accept(dataSource);
+    dataSource.setShutdownDatabase("shutdown");
+    try {
+      dataSource.getConnection().close();
+    } catch (SQLException e) {
+      if (!e.getSQLState().equals(DATABASE_HAS_SHUT_DOWN)) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+
+  /** Opened and shut once more, it has nothing left to recover. */
+  @Override
+  public void save(Path files) {
+    change(dataSource -> new JdbcRows(dataSource).run("VALUES 1"));
+    forgetPlace();
+    packed(files).pack(folder);
+  }
+
+  /** A comment says where the database was made. */
+  private void forgetPlace() {
+    Path properties = folder.resolve("service.properties");
+    try {
+      List<String> lines = Files.readAllLines(properties, StandardCharsets.ISO_8859_1);
+      lines.removeIf(line -> line.startsWith("#") && line.contains(folder.toString()));
+      Files.write(properties, lines, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void load(Path files) {
+    packed(files).unpack(folder);
+  }
+
+  private static PackedFolder packed(Path files) {
+    return new PackedFolder(files.resolve("database.zip"));
+  }
+}

@@ -1,0 +1,299 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.it.rig.ConsolePages.encode;
+
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBedExtension;
+
+/** The console says what is wrong and what to do, and offers what can work, on each database. */
+@ExtendWith(TestBedExtension.class)
+abstract class ConsoleAnswersContract {
+
+  private final String id = UUID.randomUUID().toString();
+  private final long amount = Enquiries.rareAmount();
+  private final Site site;
+  private final Enquiries shop;
+  private final ConsolePages operator;
+
+  ConsoleAnswersContract(Site site) {
+    this.site = site;
+    this.shop = new Enquiries(site);
+    this.operator = ConsolePages.of(site, Api.OPERATOR);
+  }
+
+  private String found(String text) {
+    String place =
+        operator
+            .open("search.xhtml?q=" + encode(text))
+            .header("Location")
+            .orElse("/admin/search.xhtml");
+    return place.substring(place.indexOf("/admin/") + "/admin/".length());
+  }
+
+  @Test
+  void aKeySaysWhatItWasUsedForAndHowOftenItRefused() {
+    String order = site.acme().order(TestArchive.sku(46), 1).key(id).send().orderId();
+    String page = found(id);
+    assertThat(operator.read(page))
+        .contains("First request POST /api/v1/orders ", "No request with this key was refused");
+
+    site.acme().order(TestArchive.sku(46), 2).key(id).send();
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(operator.read(page))
+                    .contains(
+                        "Its body or query was not", "new key for it. 1 POST /api/v1/orders "));
+    site.acme().pay(Settlement.of(order)).key(id).send();
+    site.acme().pay(Settlement.of(order)).key(id).send();
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(operator.read(page))
+                    .contains(
+                        "Its method or path was not",
+                        " 3 POST /api/v1/orders/" + order + "/payments"));
+  }
+
+  @Test
+  void aKeyThatIsUsedAnewNamesItsNewRequest() {
+    String order = site.acme().order(TestArchive.sku(46), 1).key(id).send().orderId();
+    String page = found(id);
+    operator.submit(page, "expiry", "do", Map.of("expiry:reason", "on purpose"));
+
+    await().until(() -> site.acme().pay(Settlement.of(order)).key(id).send().status() == 201);
+
+    assertThat(operator.read(page))
+        .contains("First request POST /api/v1/orders/" + order + "/payments");
+  }
+
+  @Test
+  void anOrderSaysWhereItsPaymentIs() {
+    String order = shop.order("W-" + id, amount);
+    String page = "order.xhtml?id=" + order;
+    assertThat(operator.read(page))
+        .doesNotContain("arrived for", "arrived with", "A provider sent");
+
+    shop.money("less-" + id, order, amount - 1);
+    shop.money("number-" + id, "W-" + id, 77);
+    shop.money("lost-" + id, "other-" + id, amount);
+    site.webhooks()
+        .deliver(
+            id, "{\"type\":\"payment.blessed\",\"data\":{\"orderId\":\"%s\"}}".formatted(order))
+        .send();
+
+    assertThat(operator.read(page))
+        .contains(
+            "arrived for this order, but was not applied: another amount or currency is due.",
+            "A provider sent something about this order that took no effect.",
+            "€0.77 arrived with this order's number",
+            "which is what is due, arrived with the reference lost-" + id);
+  }
+
+  @Test
+  void onlyOrdersThatCanTakeThePaymentAreProposed() {
+    String waiting = shop.order("W-" + id, amount);
+    String paid = shop.order("P-" + id, amount);
+    String dearer = shop.order("D-" + id, amount + 1);
+    shop.money("first-" + id, paid, amount);
+    String page = "payment.xhtml?id=" + shop.money("second-" + id, paid, amount);
+
+    assertThat(operator.open(page).text())
+        .contains("name=\"candidate0\" value=\"" + waiting + "\"")
+        .doesNotContain("candidate1", dearer, "dismissal:dismiss");
+    assertThat(operator.read(page))
+        .contains("It is the money of the customer whose order it names.");
+    assertThat(operator.read("order.xhtml?id=" + waiting)).doesNotContain("second-" + id);
+    Map<String, String> shown =
+        Map.of("candidate0", waiting, "accepted0", "", "candidates:reason", "because");
+    assertThat(operator.submit(page, "candidates", "apply0", shown).status()).isEqualTo(302);
+    assertThat(site.acme().statusOf(waiting)).isEqualTo("PAID");
+  }
+
+  @Test
+  void aDifferenceThatThePageHasNotNamedIsNotAccepted() {
+    String order = shop.order("W-" + id, amount);
+    String page = "payment.xhtml?id=" + shop.money("tx-" + id, order, amount - 1);
+
+    Answer refused =
+        operator.submit(
+            page,
+            "candidates",
+            "apply0",
+            Map.of(
+                "candidate0",
+                order,
+                "accepted0",
+                "The order counts as paid with €0.02 less than is due. ",
+                "candidates:reason",
+                "because " + id));
+
+    assertThat(refused.text()).contains("has changed meanwhile", "value=\"because " + id + "\"");
+    assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
+    operator.submit(
+        page,
+        "resolution",
+        "apply",
+        Map.of(
+            "resolution:order",
+            "W-" + id,
+            "resolution:difference",
+            "on",
+            "resolution:reason",
+            "a fee"));
+    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+  }
+
+  @Test
+  void aNumberThatSeveralTenantsHaveNamesNoOrder() {
+    String ours = shop.order(id, amount);
+    assertThat(site.acme().cancel(ours).send().status()).isEqualTo(200);
+    String theirs = shop.order(site.globex(), id, amount);
+    String page = "payment.xhtml?id=" + shop.money("tx-" + id, id, amount);
+
+    assertThat(operator.read(page)).doesNotContain("The payment names it.");
+    assertThat(
+            operator
+                .submit(
+                    page,
+                    "resolution",
+                    "apply",
+                    Map.of("resolution:order", id, "resolution:reason", "because"))
+                .text())
+        .contains("Orders of several tenants have this number.");
+    assertThat(site.globex().statusOf(theirs)).isEqualTo("INVENTORY_RESERVED");
+  }
+
+  @Test
+  void aDiscardedLetterIsGoneButItsTextIsKept() {
+    try (PaymentQueue queue = site.queue()) {
+      queue.send(id, "hopeless " + id);
+      await().until(() -> queue.deadMessages().contains(id));
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(operator.read("index.xhtml"))
+                      .containsPattern("dead letters? of payment-results"));
+      String page = found(id);
+      assertThat(page).startsWith("dead-letter.xhtml");
+      assertThat(operator.submit(page, "redrive", "discard", Map.of("redrive:reason", "")).text())
+          .contains("Give a reason");
+      assertThat(queue.deadMessages()).contains(id);
+
+      assertThat(
+              operator
+                  .submit(page, "redrive", "discard", Map.of("redrive:reason", "no payment"))
+                  .status())
+          .isEqualTo(302);
+
+      assertThat(queue.deadMessages()).doesNotContain(id);
+    }
+    assertThat(site.rows().count("SELECT COUNT(*) FROM message_failure WHERE message_id = ?", id))
+        .isZero();
+    assertThat(operator.read(found(id)))
+        .contains("Dead letter discarded", "hopeless " + id, "no payment")
+        .doesNotContain("not confirmed");
+    assertThat(
+            operator.open("audit.xhtml?hours=1&action=DEAD_LETTER_DISCARDED&target=" + id).text())
+        .contains("closed-message.xhtml?id=" + id);
+    assertThat(operator.read("audit.xhtml?operator=nobody&target=" + id))
+        .contains("No actions found.");
+  }
+
+  @Test
+  void anAcknowledgedFailureIsBackWhenItFailsAgain() {
+    Settlement payment = Settlement.of(site.acme().newOrder());
+    site.webhooks().deliver(id, payment.asCallback()).send();
+    site.webhooks().deliver(id, payment.withAmount(1).asCallback()).send();
+    String list = "message-failures.xhtml?messageId=" + id;
+    assertThat(operator.read("index.xhtml")).containsPattern("[0-9] failed message");
+    Matcher box =
+        Pattern.compile("name=\"ticked\" value=\"([^\"]+)\"").matcher(operator.open(list).text());
+    assertThat(box.find()).isTrue();
+    assertThat(operator.submit(list, "chosen", "do", Map.of("chosen:reason", "known")).text())
+        .contains("Tick at least one message.");
+
+    operator.submit(list, "chosen", "do", Map.of("ticked", box.group(1), "chosen:reason", "known"));
+
+    assertThat(operator.read(list)).contains("No failed messages found.");
+    assertThat(operator.read("closed-message.xhtml?id=" + id))
+        .contains("Failure acknowledged", "known", "another body");
+    site.webhooks().deliver(id, payment.withAmount(1).asCallback()).send();
+    assertThat(operator.read(list)).contains("another body");
+  }
+
+  @Test
+  void aKeyThatIsHeldForLongNeedsAttention() {
+    String row =
+        """
+        INSERT INTO idempotency_record (tenant, idempotency_key, fingerprint, state, owner, lease_until, created_at, expires_at)
+        VALUES ('acme', ?, 'v1:f', 'PROCESSING', 'run', '2999-01-01 00:00:00', '2020-01-01 00:00:00', '2999-01-01 00:00:00')""";
+    site.rows().run(row, id);
+    try {
+      assertThat(operator.read("index.xhtml"))
+          .containsPattern("stuck keys? (oldest: )?1 Jan 2020, 00:00");
+      assertThat(operator.open("orders.xhtml").text())
+          .containsPattern("Idempotency keys</a>\\s*<span class=\"count\">");
+    } finally {
+      site.rows()
+          .run("DELETE FROM idempotency_record WHERE tenant = 'acme' AND idempotency_key = ?", id);
+    }
+    assertThat(operator.read("index.xhtml")).doesNotContain("1 Jan 2020");
+  }
+
+  @Test
+  void duplicatesAreAddedToTheFiguresOfTheirHour() {
+    String sum =
+        "SELECT COALESCE(SUM(amount), 0) FROM hourly_figure WHERE figure = 'DUPLICATES_CAUGHT'";
+    long before = site.rows().count(sum);
+
+    IntStream.range(0, 4).forEach(i -> site.acme().order(TestArchive.sku(46), 1).key(id).send());
+
+    await().until(() -> site.rows().count(sum) >= before + 3);
+  }
+
+  @Test
+  void aDayStandsBesideTheDayAndTheWeekBefore() {
+    LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(20);
+    String move = "UPDATE customer_order SET created_at = '%s' WHERE id = ?";
+    for (String time :
+        List.of(day + " 05:00:00", day + " 05:59:59", day.minusDays(1) + " 06:00:00")) {
+      site.rows().run(move.formatted(time), site.acme().newOrder());
+    }
+    site.rows()
+        .run(
+            "INSERT INTO hourly_figure VALUES ('%s 05:00:00', 'ORDERS_PLACED', 1700)"
+                .formatted(day.minusDays(7)));
+
+    assertThat(operator.read("hours.xhtml?day=" + day))
+        .containsSubsequence(
+            "Orders placed this day 2, the day before 1, a week before 1,700",
+            "05:00 2 0 1,700 06:00 0 1 0");
+    assertThat(
+            site.rows()
+                .count(
+                    "SELECT amount FROM hourly_figure WHERE begins_at = '%s 05:00:00' AND figure = 'ORDERS_PLACED'"
+                        .formatted(day)))
+        .isEqualTo(2);
+    assertThat(operator.read("hours.xhtml?day=2020-01-01")).contains("Day must be between");
+  }
+}

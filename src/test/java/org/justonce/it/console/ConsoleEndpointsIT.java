@@ -1,0 +1,104 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.Subscriber;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** An operator finds out why a shop hears nothing, and puts it right, in a real browser. */
+@Tag("proof")
+@Tag("browser")
+@ExtendWith(TestBedExtension.class)
+class ConsoleEndpointsIT {
+
+  private final Receiver receiver = new Receiver();
+  private final Site site;
+  private final Subscriber shop;
+  private final Browser browser;
+
+  ConsoleEndpointsIT(TestBed bed) {
+    this.site = bed.onPostgres();
+    this.shop = new Subscriber(site);
+    this.browser = new Browser(site.server().uri("/admin/"));
+  }
+
+  @AfterEach
+  void end() {
+    browser.close();
+    shop.close();
+    receiver.close();
+  }
+
+  @Test
+  void anEndpointThatIsOffIsFoundEnabledAndSentItsEventsAgain() {
+    String id = shop.subscribe(receiver);
+    receiver.behave(Receiver.answering(410, "<b>moved away</b>"));
+    String order = shop.api.newOrder();
+    await().until(() -> shop.read(id).getString("state").equals("GONE"));
+    browser.open("login.xhtml");
+    browser.type("API key", Api.OPERATOR);
+    browser.press("Log in");
+    browser.followPart("failing webhook endpoint");
+    browser.awaitText("Off: answered 410");
+    browser.assertServesEverybody("endpoints");
+    browser.follow(receiver.url());
+    browser.awaitText("410 <b>moved away</b>");
+    browser.assertServesEverybody("endpoint");
+
+    receiver.behave(Receiver.answering(200, "thanks"));
+    browser.pressWithoutReason("Enable");
+    browser.type("Reason", "the shop is back");
+    browser.press("Enable");
+    browser.awaitText("The endpoint is enabled");
+    shop.awaitNothingWaits(id);
+    browser.follow(receiver.requests().get(0).id());
+    browser.awaitText("thanks");
+    browser.assertServesEverybody("delivery");
+
+    browser.follow("Send it again");
+    browser.awaitText("To one endpoint");
+    sendAgain("Sending again has begun");
+    shop.awaitNothingWaits(id);
+    sendAgain("From is required");
+    browser.set(
+        "From", LocalDateTime.now(ZoneOffset.UTC).minusMinutes(1).toString().substring(0, 16));
+    sendAgain("Sending again has begun");
+    await().until(() -> receiver.steps(order).size() == 4);
+    browser.assertServesEverybody("resends-to-endpoint");
+
+    String event = receiver.requests().get(0).id();
+    await()
+        .until(
+            () -> site.rows().count("SELECT COUNT(sent_at) FROM outbox WHERE id = ?", event) == 1);
+    browser.open("outbox-event.xhtml?id=" + event);
+    browser.follow("Send it to the topic again");
+    browser.awaitText("Every subscriber");
+    sendAgain("Sending again has begun");
+    await()
+        .until(
+            () ->
+                site.rows()
+                        .count(
+                            "SELECT COUNT(*) FROM event_resend WHERE event_id = ? AND endpoint_id IS NULL AND events = 1",
+                            event)
+                    == 1);
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private void sendAgain(String expected) {
+    browser.type("Reason", "the shop has lost them");
+    browser.pressAndConfirm("Send again");
+    browser.awaitText(expected);
+  }
+}

@@ -1,0 +1,232 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.KeptPayments;
+import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** What operators type into the console is kept, understood, and never lost without a word. */
+@ExtendWith(TestBedExtension.class)
+class ConsoleFormsIT {
+
+  private final String id = UUID.randomUUID().toString();
+  private final Site site;
+  private final ProviderProcess provider;
+  private final ConsolePages operator;
+
+  ConsoleFormsIT(TestBed bed) {
+    this.site = bed.onPostgres();
+    this.provider = bed.provider();
+    this.operator = ConsolePages.of(site, Api.OPERATOR);
+  }
+
+  private static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void aSearchFindsTextInAnyLanguage() {
+    String reference = "tx-é日本-" + id;
+    String order = site.globex().newOrder();
+    site.webhooks().deliver(id, Settlement.of(order).withReference(reference).asCallback()).send();
+    String found = operator.open("orders.xhtml?providerRef=" + encode(reference)).text();
+    assertThat(found).contains(order).contains("value=\"" + reference + "\"");
+  }
+
+  @Test
+  void aReferenceIsFoundHoweverItIsTyped() {
+    String order = site.globex().newOrder();
+    site.webhooks()
+        .deliver(id, Settlement.of(order).withReference("caf\u00e9-" + id).asCallback())
+        .send();
+    assertThat(
+            operator.open("orders.xhtml?providerRef=" + encode("  cafe\u0301-" + id + " ")).text())
+        .contains(order);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "createdAfter=2030-12-31, Created after must be a UTC time",
+    "providerRef=a%09b, Payment reference must not contain",
+    "after=x, This link to a page of the list is not valid"
+  })
+  void aSearchThatIsNotUnderstoodDoesNotSayThatNothingWasFound(String query, String message) {
+    assertThat(operator.open("orders.xhtml?" + query).text())
+        .contains(message)
+        .doesNotContain("No orders found");
+  }
+
+  @Test
+  void aTimeThatIsNoneIsRefusedInAListOfMessages() {
+    assertThat(operator.read("message-failures.xhtml?failedBefore=yesterday"))
+        .contains("must be a UTC time such as");
+  }
+
+  /** Browsers ask for it before they send the form; the server does not rely on that. */
+  @Test
+  void theServerRefusesEachActionWithoutAReason() {
+    String order = site.acme().newOrder();
+    site.acme().pay(Settlement.of(order)).send();
+    String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
+    ApiKeys.add(site.rows(), id, "acme", "orders");
+
+    assertNeedsAReason("payment.xhtml?id=" + new KeptPayments(site).lost(), "return", "refund");
+    assertNeedsAReason("api-key.xhtml?id=" + id, "revocation", "do");
+    assertNeedsAReason("outbox-event.xhtml?id=" + event, "park", "do");
+    assertNeedsAReason("dead-letters.xhtml", "all", "do");
+    assertNeedsAReason("dead-letter.xhtml", "redrive", "do");
+    assertNeedsAReason("endpoint.xhtml", "on", "do");
+    assertThat(
+            operator
+                .submit(
+                    "order.xhtml?id=" + order,
+                    "refund",
+                    "do",
+                    Map.of("refund:refundAmount", "0.30", "refund:refundReason", ""))
+                .text())
+        .contains("Give a reason");
+  }
+
+  private void assertNeedsAReason(String page, String form, String button) {
+    assertThat(operator.submit(page, form, button, Map.of(form + ":reason", "")).text())
+        .as(page)
+        .contains("Give a reason");
+  }
+
+  @Test
+  void aRefusedFormKeepsItsAddressAndWhatWasTyped() {
+    String order = site.globex().newOrder();
+    String address = "order.xhtml?id=" + order;
+    String page = operator.open(address).text();
+    assertThat(page).contains("action=\"" + address + "\"");
+    Answer refused =
+        operator
+            .sending(
+                address,
+                "payment",
+                ConsolePages.view(page),
+                Map.of(
+                    "payment:provider", "acme-pay",
+                    "payment:do", "",
+                    "primefaces.nonce", ConsolePages.nonce(page)))
+            .send();
+    assertThat(refused.text())
+        .contains("Reference is required")
+        .contains("value=\"acme-pay\"")
+        .contains("action=\"" + address + "\"");
+  }
+
+  @Test
+  void anAttemptToPayEndsOnceHoweverOftenTheFormIsSent() {
+    String order = site.globex().newOrder();
+    provider.answer(order, 500, "");
+    site.globex().requestPayment(order, "test-pay").send();
+    String address = "order.xhtml?id=" + order;
+    String page = operator.open(address).text();
+    Map<String, String> fields =
+        Map.of(
+            "which",
+            "test-pay:1",
+            "attempt:reason",
+            "because " + id,
+            "attempt:do",
+            "",
+            "primefaces.nonce",
+            ConsolePages.nonce(page));
+    Map<String, String> withoutReason = new HashMap<>(fields);
+    withoutReason.put("attempt:reason", "");
+    assertThat(
+            operator
+                .sending(address, "attempt", ConsolePages.view(page), withoutReason)
+                .send()
+                .text())
+        .contains("Give a reason", "selected=\"selected\">test-pay, attempt 1");
+    Call form = operator.sending(address, "attempt", ConsolePages.view(page), fields);
+    assertThat(form.send().status()).isEqualTo(302);
+    assertThat(operator.open(address).text())
+        .contains("Ended, see the timeline", "because " + id)
+        .doesNotContain("End this attempt");
+    site.globex().requestPayment(order, "test-pay").send();
+    assertThat(form.send().status()).isEqualTo(302);
+    assertThat(operator.open(address).text()).contains("End this attempt", "Under way");
+    assertThat(
+            site.rows()
+                .count(
+                    "SELECT COUNT(*) FROM order_note WHERE order_id = ? AND type = 'payment-attempt-ended'",
+                    order))
+        .isOne();
+  }
+
+  @Test
+  void aFormOfAnEndedSessionSaysThatNothingWasChangedAndLeadsBack() {
+    String order = site.globex().newOrder();
+    String address = "/admin/order.xhtml?id=" + order;
+    Answer sent = site.as(null).post(address, "payment_SUBMIT=1").send();
+    String login = sent.header("Location").orElseThrow();
+    assertThat(login).endsWith("/admin/login.xhtml?refused=" + encode(address));
+    assertThat(site.as(null).get(login.substring(login.indexOf("/admin/"))).send().text())
+        .contains("Your session ended. Nothing was changed.")
+        .contains("name=\"page\" value=\"" + address + "\"");
+    assertThat(ConsolePages.login(site, Api.OPERATOR, address).header("Location").orElseThrow())
+        .endsWith(address);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://evil.example/",
+    "//evil.example/admin/order.xhtml",
+    "/admin/../api/v1/orders",
+    "/admin/order.xhtml.evil.example"
+  })
+  void aLoginLeadsNowhereButToTheConsole(String page) {
+    assertThat(ConsolePages.login(site, Api.OPERATOR, page).header("Location").orElseThrow())
+        .endsWith("/admin/index.xhtml");
+  }
+
+  @Test
+  void aPaymentThatCannotBeReadShowsWhatWasReceivedAndWhatCanBeDone() {
+    String unreadable = new KeptPayments(site).unreadable(site.globex().newOrder());
+    assertThat(operator.open("payment.xhtml?id=" + unreadable).text())
+        .contains("Event as received", "payment.settled", "Dismiss")
+        .doesNotContain("Apply to order");
+    String readable = new KeptPayments(site).lost();
+    String page = operator.open("payment.xhtml?id=" + readable).text();
+    assertThat(page).contains("Apply to order").doesNotContain("id=\"dismissal:dismiss\"");
+    assertThat(
+            operator
+                .sending(
+                    "payment.xhtml?id=" + readable,
+                    "resolution",
+                    ConsolePages.view(page),
+                    Map.of(
+                        "resolution:reason",
+                        "because " + id,
+                        "resolution:order",
+                        "nope",
+                        "resolution:apply",
+                        "",
+                        "primefaces.nonce",
+                        ConsolePages.nonce(page)))
+                .send()
+                .text())
+        .contains("value=\"because " + id + "\"", "value=\"nope\"");
+  }
+}

@@ -1,0 +1,298 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+import org.openqa.selenium.Keys;
+
+/**
+ * The questions that operators bring, in a real browser, each with the clicks that it takes from
+ * the overview. What is typed or pasted is no click.
+ */
+@Tag("proof")
+@Tag("browser")
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ConsoleJobsIT {
+
+  private final Site site;
+  private final Browser browser;
+  private final Enquiries shop;
+  private String id;
+
+  ConsoleJobsIT(TestBed bed) {
+    this.site = bed.onPostgres();
+    this.shop = new Enquiries(site);
+    this.browser = new Browser(site.server().uri("/admin/"));
+    browser.open("login.xhtml");
+    logIn();
+    browser.awaitText("Needs attention");
+  }
+
+  private void logIn() {
+    browser.type("API key", Api.OPERATOR);
+    browser.press("Log in");
+  }
+
+  @BeforeEach
+  void begin() {
+    id = UUID.randomUUID().toString();
+    browser.width(1280);
+  }
+
+  @AfterAll
+  void end() {
+    browser.close();
+  }
+
+  private void fromTheOverview() {
+    browser.open("index.xhtml");
+    browser.clicks();
+  }
+
+  private void assertClicks(int clicks) {
+    assertThat(browser.clicks()).as("clicks").isEqualTo(clicks);
+  }
+
+  @Test
+  void atNightWithATelephoneAMissingPaymentIsFoundAndPutRight() {
+    long amount = Enquiries.rareAmount();
+    String order = shop.order("W-" + id, amount);
+    shop.money("tx-" + id, "mistyped-" + id, amount);
+    browser.width(360);
+    fromTheOverview();
+    browser.screenshot("night-1-overview");
+
+    browser.search("W-" + id + " ");
+    browser.awaitText("which is what is due, arrived with the reference tx-" + id);
+    browser.screenshot("night-2-order");
+    browser.follow("Check this payment");
+    browser.awaitText("no order has the id that it names");
+    browser.type("Reason", "the customer has sent the receipt");
+    browser.screenshot("night-3-payment");
+    browser.press("Apply to this order");
+    browser.awaitQuestion();
+    browser.assertAccessible();
+    browser.screenshot("night-4-question");
+    browser.awaitQuestion().click();
+    browser.awaitText("The order is paid.");
+
+    assertThat(browser.clicks() + 1).as("clicks").isEqualTo(3);
+    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+  }
+
+  @Test
+  void moneyIsBookedWithTheKeyboardAlone() {
+    long amount = Enquiries.rareAmount();
+    String order = shop.order("W-" + id, amount);
+    shop.money("tx-" + id, order, amount - 50);
+    fromTheOverview();
+
+    browser.keys("/", "tx-" + id, Keys.ENTER);
+    browser.awaitText("The order counts as paid with €0.50 less than is due.");
+    browser.tabTo("Reason");
+    browser.keys("the bank has kept a fee", Keys.ENTER);
+    browser.awaitQuestion();
+    browser.tabTo("Apply to this order");
+    browser.keys(Keys.ENTER);
+    browser.awaitText("The order is paid.");
+
+    assertClicks(0);
+    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+  }
+
+  @Test
+  void whatNeedsAttentionLeadsToTheMoneyAndItsOrder() {
+    long amount = Enquiries.rareAmount();
+    String order = shop.order("W-" + id, amount);
+    shop.money("tx-" + id, "W-" + id, amount);
+    fromTheOverview();
+
+    assertThat(browser.text())
+        .containsSubsequence(
+            "Payments",
+            "Needs attention",
+            "unapplied payment",
+            "Apply it to its order",
+            "Orders placed",
+            "in this hour");
+    browser.followPart("unapplied payment");
+    browser.follow("tx-" + id);
+    browser.awaitText("The payment names it.");
+    assertThat(browser.attribute("nav [aria-current=true]", "href")).isEqualTo("payments.xhtml");
+    browser.type("Reason", "it names the shop's number");
+    browser.pressAndConfirm("Apply to this order");
+    browser.awaitText("The order is paid.");
+
+    assertClicks(4);
+    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+  }
+
+  @Test
+  void aKeySaysWhyARetryGot409() {
+    site.acme().order(TestArchive.sku(0), 1).key(id).send();
+    site.acme().order(TestArchive.sku(0), 2).key(id).send();
+    await()
+        .until(
+            () ->
+                site.rows().count("SELECT COUNT(*) FROM key_refusal WHERE idempotency_key = ?", id)
+                    == 1);
+    fromTheOverview();
+
+    browser.search(id);
+    browser.awaitText("Its body or query was not that of the first request");
+
+    assertClicks(0);
+    browser.assertServesEverybody("record-refused");
+  }
+
+  @Test
+  void aPartOfAnIdOpensItsOrderWhoseIdIsCopied() {
+    String order = site.acme().newOrder();
+    fromTheOverview();
+
+    browser.search("…" + order.substring(19).toUpperCase(Locale.ROOT));
+    browser.awaitText("The order was placed.");
+    browser.awaitText("is only a part of an id");
+    assertClicks(0);
+
+    assertThat(browser.attribute(".timeline time", "title"))
+        .matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC");
+    browser.tabTo("Copy " + order);
+    browser.awaitGlimpse("[data-says=Copied]", () -> browser.keys(Keys.ENTER));
+    browser.type("Search for any id", Keys.chord(Keys.CONTROL, "v"));
+    assertThat(browser.typed("Search for any id")).isEqualTo(order);
+  }
+
+  @Test
+  void theOrdersOfTheLastDayAreListedAndSorted() {
+    site.acme().newOrder();
+    fromTheOverview();
+
+    browser.follow("Orders");
+    browser.follow("Last 24 hours");
+    await().until(() -> browser.place().endsWith("hours=24"));
+    browser.awaitText("just now");
+    assertClicks(2);
+
+    browser.press("Total");
+    await().until(() -> browser.has("th.by-amount[aria-sort=descending]"));
+    assertThat(browser.place()).contains("hours=24", "sort=LARGEST");
+    browser.follow("Yesterday");
+    await().until(() -> browser.place().contains("from="));
+    assertThat(browser.place()).contains("sort=LARGEST").doesNotContain("hours");
+    browser.open("search.xhtml?q=sku-00");
+    assertThat(browser.text()).containsSubsequence("sku-009", "sku-005");
+    browser.press("Found");
+    assertThat(browser.text()).containsSubsequence("sku-005", "sku-009");
+  }
+
+  @Test
+  void aFormThatOutlivesItsSessionComesBackWithItsEntries() {
+    String order = site.acme().newOrder();
+    browser.open("order.xhtml?id=" + order);
+    browser.type("Provider", Settlement.PROVIDER);
+    browser.type("Reference", id);
+    browser.type("Reason", "told by telephone");
+    browser.forget();
+
+    browser.pressAndConfirm("Mark as paid");
+    browser.awaitText("Your session ended. Nothing was changed.");
+    logIn();
+    browser.awaitText("Your entries are back.");
+
+    assertThat(browser.typed("Reference")).isEqualTo(id);
+    assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
+    browser.pressAndConfirm("Mark as paid");
+    browser.awaitText("The order is paid.");
+    assertThat(browser.text()).doesNotContain("Your entries are back.");
+  }
+
+  @Test
+  void aKeyIsReplacedTheOldOneRevokedAndBothAreInTheAuditLog() {
+    String old = UUID.randomUUID().toString();
+    ApiKeys.add(site.rows(), old, "shop-" + id, "acme", "orders");
+    fromTheOverview();
+
+    browser.search("shop-" + id);
+    browser.type("Reason for replacing", "it is old");
+    browser.pressAndConfirm("Replace key");
+    browser.awaitText("The old key works until ");
+    String made = browser.code("jo_[A-Za-z0-9_-]{43}");
+    browser.follow("Open the old key");
+    browser.awaitState("Replaced");
+    browser.type("Reason for revoking", "replaced " + id);
+    browser.pressAndConfirm("Revoke key");
+    browser.awaitText("The key is revoked");
+    assertClicks(6);
+    assertThat(site.as(old).get(Api.ORDERS).send().status()).isEqualTo(401);
+    assertThat(site.as(made).get(Api.ORDERS).send().status()).isEqualTo(200);
+
+    fromTheOverview();
+    browser.follow("Audit log");
+    browser.awaitText("replaced " + id);
+    browser.follow("API key revoked");
+    browser.awaitState("Disabled");
+    assertClicks(2);
+  }
+
+  @Test
+  void hopelessMessagesAreDiscardedTogether() {
+    List<String> messages = List.of("a-" + id, "b-" + id);
+    try (PaymentQueue queue = site.queue()) {
+      messages.forEach(message -> queue.send(message, "no JSON"));
+      await("the dead letters").until(() -> queue.deadMessages().containsAll(messages));
+      fromTheOverview();
+
+      browser.followPart("dead letter");
+      browser.awaitText("Messages that could not be processed");
+      while (!browser.text().contains(messages.get(0))) {
+        browser.follow("Next page");
+      }
+      browser.clicks();
+      messages.forEach(message -> browser.tick("Choose " + message));
+      browser.type("Reason", "they are no payments");
+      browser.assertServesEverybody("dead-letters-ticked");
+      browser.pressAndConfirm("Discard");
+      browser.awaitText("Messages discarded: 2.");
+
+      assertClicks(messages.size() + 2);
+      assertThat(queue.deadMessages()).doesNotContainAnyElementsOf(messages);
+    }
+  }
+
+  @Test
+  void theAccountantIsThreeClicksFromTheMonthAsAFile() {
+    YearMonth last = YearMonth.now(ZoneOffset.UTC).minusMonths(1);
+    fromTheOverview();
+
+    browser.follow("Money by day");
+    browser.follow("Last month");
+    browser.awaitText(last.atDay(1) + " to " + last.atEndOfMonth());
+
+    assertClicks(2);
+    assertThat(browser.attribute("dd.tools a", "href"))
+        .isEqualTo(
+            "money.xhtml?from=%s&to=%s&movements=true&format=xlsx"
+                .formatted(last.atDay(1), last.atEndOfMonth()));
+  }
+}

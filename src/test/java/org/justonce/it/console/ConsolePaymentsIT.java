@@ -1,0 +1,177 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * Somebody finds money in the console, books it, gives it back, and reads what has become of it.
+ */
+@ExtendWith(TestBedExtension.class)
+class ConsolePaymentsIT {
+
+  private final String id = UUID.randomUUID().toString();
+  private final String sku = TestArchive.sku(46);
+  private final Site site;
+  private final ConsolePages operator;
+
+  ConsolePaymentsIT(TestBed bed) {
+    this.site = bed.onPostgres();
+    this.operator = ConsolePages.of(site, Api.OPERATOR);
+  }
+
+  /** Of two pieces for €1.00 each. */
+  private String order(String members) {
+    Answer placed =
+        site.acme()
+            .post(
+                Api.ORDERS,
+                "{\"currency\":\"EUR\",\"lines\":[{\"sku\":\"%s\",\"quantity\":2}]%s}"
+                    .formatted(sku, members))
+            .send();
+    assertThat(placed.status()).as(placed.text()).isEqualTo(201);
+    return placed.orderId();
+  }
+
+  private String paidOrder() {
+    String order = order("");
+    assertThat(
+            site.acme().pay(Settlement.of(order).withAmount(200).withReference(id)).send().status())
+        .isEqualTo(201);
+    return order;
+  }
+
+  /** Money for an order that does not exist; the id of the payment. */
+  private String unapplied(long amountMinor, String claimed) {
+    site.webhooks()
+        .deliver(
+            "lost-" + id,
+            Settlement.of(claimed).withAmount(amountMinor).withReference("lost-" + id).asCallback())
+        .send();
+    return site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", "lost-" + id).get(0);
+  }
+
+  @Test
+  void aRefusedRefundKeepsWhatWasTypedAndTheNextOneBringsThePiecesBack() {
+    String order = paidOrder();
+    String page = "order.xhtml?id=" + order;
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("refund:refundAmount", "9,50");
+    fields.put("refund:refundReason", "too small");
+    fields.put("returned:" + sku, "2");
+    assertThat(operator.submit(page, "refund", "do", fields).text())
+        .contains("At most €2.00 can be given back. Nothing was changed.")
+        .contains("value=\"9,50\"", "value=\"too small\"")
+        .containsPattern("name=\"returned:" + sku + "\"[^>]* value=\"2\"");
+    fields.put("returned:" + sku, "two");
+    assertThat(operator.submit(page, "refund", "do", fields).text())
+        .contains("Returned of " + sku + " must be")
+        .doesNotContain("returnLines");
+
+    fields.put("refund:refundAmount", "0,50");
+    fields.put("returned:" + sku, "2");
+    assertThat(operator.submit(page, "refund", "do", fields).status()).isEqualTo(302);
+    assertThat(operator.open(page).text()).contains("€0.50");
+    String refund = site.rows().run("SELECT id FROM refund WHERE order_id = ?", order).get(0);
+    assertThat(operator.open("refund.xhtml?id=" + refund).text()).contains("2 of " + sku);
+  }
+
+  @Test
+  void anAmountThatIsNoneIsRefusedWithAnExample() {
+    String page = "order.xhtml?id=" + order("");
+    assertThat(
+            operator
+                .submit(
+                    page,
+                    "payment",
+                    "do",
+                    Map.of(
+                        "payment:provider", "acme-pay",
+                        "payment:reference", id,
+                        "payment:amount", "1.290,00",
+                        "payment:currency", "EUR",
+                        "payment:reason", "told by telephone"))
+                .text())
+        .contains("Amount must be an amount such as 12.90. Nothing was changed.")
+        .contains("value=\"1.290,00\"");
+  }
+
+  @Test
+  void theProvidersThatAreConfiguredOrHavePaidAreProposed() {
+    String shown = operator.open("order.xhtml?id=" + order("")).text();
+    assertThat(shown)
+        .contains("list=\"providers\"", "<option value=\"gone-pay\">")
+        .contains("under another name or reference, it counts twice");
+  }
+
+  @Test
+  void aPaymentIsAppliedToAnIdThatWasPastedWithBlanks() {
+    String order = order(",\"partialPayments\":true");
+    String lost = "payment.xhtml?id=" + unapplied(50, "lost-" + id);
+    Map<String, String> fields =
+        Map.of("resolution:order", "  " + order + " ", "resolution:reason", " found ");
+    assertThat(operator.submit(lost, "resolution", "apply", fields).status()).isEqualTo(302);
+    assertThat(operator.open(lost).text()).contains("Reason: found");
+    assertThat(operator.open("order.xhtml?id=" + order).text())
+        .contains("<dt>Paid</dt><dd>€0.50</dd>", "<dt>Due</dt><dd>€1.50</dd>");
+  }
+
+  @Test
+  void thePaymentOfAnOrderThatExistsIsProposedForItWithTheDifference() {
+    String order = order("");
+    assertThat(operator.open("payment.xhtml?id=" + unapplied(1, order)).text())
+        .contains("name=\"candidate0\" value=\"" + order + "\"")
+        .contains("The order counts as paid with €1.99 less than is due.");
+  }
+
+  @Test
+  void moneyIsFoundByItsReferenceWhateverHasBecomeOfIt() {
+    String order = paidOrder();
+    String payment = unapplied(7, "nobody");
+    assertThat(operator.open("payments.xhtml?providerRef=" + id).text())
+        .contains(order, "€2.00", "Applied");
+    assertThat(operator.open("payments.xhtml?providerRef=lost-" + id).text())
+        .contains(payment, "€0.07", "lost-" + id);
+    assertThat(operator.open("orders.xhtml?providerRef=lost-" + id).text())
+        .contains("No orders found", "payments.xhtml?providerRef=lost-" + id);
+    assertThat(operator.open("orders.xhtml?id=%20" + order + "%20").text())
+        .contains("€2.00", "order.xhtml?id=" + order);
+    assertThat(operator.open("index.xhtml").text())
+        .containsPattern("[0-9]+ unapplied payments?: [^<]*€[0-9,]+\\.[0-9]{2}")
+        .contains("payments.xhtml?status=UNAPPLIED");
+  }
+
+  @Test
+  void anOrderShowsItsNumberItsPostageAndWhatWasRefundedElsewhere() {
+    String order =
+        order(
+            ",\"reference\":\"shop-%s\",\"adjustments\":[{\"label\":\"Postage\",\"amountMinor\":490}]"
+                .formatted(id));
+    Settlement payment = Settlement.of(order).withAmount(690).withReference(id);
+    assertThat(site.acme().pay(payment).send().status()).isEqualTo(201);
+    String refunded =
+        payment
+            .withAmount(90)
+            .asCallback()
+            .replace("payment.settled", "payment.refunded")
+            .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
+    assertThat(site.webhooks().deliver("back-" + id, refunded).send().status()).isEqualTo(200);
+    assertThat(operator.open("order.xhtml?id=" + order).text())
+        .contains("shop-" + id, "Postage", "€4.90")
+        .contains("<dt>Paid</dt><dd>€6.90</dd>", "<dt>Refunded</dt><dd>€0.90</dd>")
+        .contains("No refunds were asked for here. €0.90 were refunded elsewhere.")
+        .doesNotContain("minor units");
+  }
+}

@@ -1,0 +1,238 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.it.rig.ConsolePages.encode;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.dhatim.fastexcel.reader.Cell;
+import org.dhatim.fastexcel.reader.CellType;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Row;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBedExtension;
+
+/** The console finds what is pasted, and narrows, sorts and saves its lists, on each database. */
+@ExtendWith(TestBedExtension.class)
+abstract class ConsoleSearchContract {
+
+  private final String id = UUID.randomUUID().toString();
+  private final long amount = Enquiries.rareAmount();
+  private final Site site;
+  private final Enquiries shop;
+  private final ConsolePages operator;
+
+  ConsoleSearchContract(Site site) {
+    this.site = site;
+    this.shop = new Enquiries(site);
+    this.operator = ConsolePages.of(site, Api.OPERATOR);
+  }
+
+  private void assertLeads(String pasted, String page) {
+    Answer answer = operator.open("search.xhtml?q=" + encode(pasted));
+    assertThat(answer.header("Location").orElse("nowhere")).as(pasted).contains("/admin/" + page);
+  }
+
+  @Test
+  void oneHitLeadsStraightToItsPage() {
+    String order = shop.order("Bestellung é" + id, amount);
+    String payment = shop.money("pi_" + id, order, amount);
+    site.acme().order(TestArchive.sku(46), 1).key("key-" + id).send();
+    String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
+
+    for (String pasted :
+        List.of(
+            order,
+            " " + order.toUpperCase(Locale.ROOT) + "\t",
+            "“#" + order + "”,",
+            order.substring(19),
+            "Bestellung e\u0301" + id,
+            "LUNG É" + id.substring(0, 8))) {
+      assertLeads(pasted, "order.xhtml?id=" + order);
+    }
+    // other orders of the same millisecond may begin alike
+    Answer byBeginning = operator.open("search.xhtml?q=" + encode(order.substring(0, 23) + "…"));
+    assertThat(byBeginning.header("Location").orElseGet(byBeginning::text))
+        .contains("order.xhtml?id=" + order)
+        .doesNotContain(event);
+    assertLeads("pi_" + id, "payment.xhtml?id=" + payment);
+    assertLeads(payment, "payment.xhtml?id=" + payment);
+    assertLeads("key-" + id, "record.xhtml?id=");
+    assertLeads(event, "outbox-event.xhtml?id=" + event);
+    assertLeads(TestArchive.sku(46), "product.xhtml?sku=" + TestArchive.sku(46));
+  }
+
+  @Test
+  void severalHitsAreListedAndNoneIsSaid() {
+    String order = shop.order("W-" + id, amount);
+    site.webhooks()
+        .deliver("m-" + id, Settlement.of(order).withReference("tx-" + id).asCallback())
+        .send();
+
+    assertThat(operator.read("search.xhtml?q=" + id))
+        .containsSubsequence(
+            order, "Order", "W-" + id, "Payment", "tx-" + id, "m-" + id, "Message");
+    for (String nothing :
+        List.of("no-" + id, "%%%%", "_".repeat(30), "!!!!", "'; --", "x".repeat(300))) {
+      assertThat(operator.read("search.xhtml?q=" + encode(nothing)))
+          .contains("Nothing has this id.");
+    }
+    assertThat(operator.read("search.xhtml?q=a%00b"))
+        .contains("The search must not contain")
+        .doesNotContain("Nothing has");
+  }
+
+  @Test
+  void paymentsAreNarrowedByOrderAmountAndDay() {
+    String order = shop.order("W-" + id, amount);
+    shop.money("tx-" + id, order, amount);
+    String typed = BigDecimal.valueOf(amount, 2).toPlainString();
+    LocalDate day =
+        LocalDate.parse(
+            site.rows()
+                .run("SELECT CAST(recorded_at AS DATE) FROM payment WHERE order_id = ?", order)
+                .get(0));
+    String ofOrder = "order=" + order;
+
+    for (String query :
+        List.of(
+            ofOrder,
+            "order=W-" + id,
+            "amount=" + typed,
+            "amount=" + typed.replace('.', ',') + "0",
+            ofOrder + "&hours=24",
+            ofOrder + "&from=" + day + "&to=" + day)) {
+      assertThat(operator.read("payments.xhtml?" + query)).as(query).contains("tx-" + id);
+    }
+    for (String query :
+        List.of(
+            "amount=" + amount,
+            "status=UNAPPLIED",
+            "provider=other",
+            "to=" + day.minusDays(1),
+            "from=" + day.plusDays(1))) {
+      assertThat(operator.read("payments.xhtml?" + ofOrder + "&" + query))
+          .as(query)
+          .contains("No payments found.");
+    }
+    assertThat(operator.read("orders.xhtml?total=" + typed + "&from=" + day.minusDays(1)))
+        .contains(order);
+    assertThat(operator.read("payments.xhtml?amount=1.290,00"))
+        .contains("Amount must be an amount such as 12.90");
+  }
+
+  @Test
+  void eachSortGoesThroughAllPagesAndRowsOnce() {
+    List<String> oldestFirst =
+        IntStream.range(0, 27).mapToObj(i -> "tx%02d-%s".formatted(i, id)).toList();
+    oldestFirst.forEach(
+        reference -> shop.money(reference, id, 1 + (oldestFirst.indexOf(reference) % 3)));
+    List<String> smallestFirst =
+        oldestFirst.stream()
+            .sorted(Comparator.comparing(one -> oldestFirst.indexOf(one) % 3))
+            .toList();
+
+    assertThat(walk("OLDEST")).isEqualTo(oldestFirst);
+    assertThat(walk("NEWEST")).isEqualTo(reversed(oldestFirst));
+    assertThat(walk("SMALLEST")).isEqualTo(smallestFirst);
+    assertThat(walk("LARGEST")).isEqualTo(reversed(smallestFirst));
+    assertThat(operator.open("payments.xhtml?format=csv&order=" + id).text()).hasLineCount(28);
+  }
+
+  private static List<String> reversed(List<String> list) {
+    List<String> copy = new ArrayList<>(list);
+    Collections.reverse(copy);
+    return copy;
+  }
+
+  private List<String> walk(String sort) {
+    List<String> seen = new ArrayList<>();
+    String address = "payments.xhtml?order=" + id + "&sort=" + sort;
+    while (address != null) {
+      String page = operator.open(address).text();
+      Pattern.compile("tx\\d\\d-" + id)
+          .matcher(page)
+          .results()
+          .map(MatchResult::group)
+          .forEach(seen::add);
+      Matcher next = Pattern.compile("href=\"([^\"]*)\" rel=\"next\"").matcher(page);
+      address = next.find() ? next.group(1).replace("&amp;", "&") : null;
+    }
+    return seen;
+  }
+
+  @Test
+  void aFileHasDatesAndAmountsAsSuchAndFormulasAsTexts() throws IOException {
+    String formula = "=1+" + id;
+    shop.money(formula, id, 2580);
+    String back =
+        Settlement.of(id)
+            .withReference(formula)
+            .withAmount(80)
+            .asCallback()
+            .replace("payment.settled", "payment.refunded")
+            .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
+    site.webhooks().deliver("back-" + id, back).send();
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+
+    Row payment = rowWith(formula, "payments.xhtml?format=xlsx&order=" + id);
+    Row movement =
+        rowWith(formula, "money.xhtml?movements=true&format=xlsx&from=" + today.minusDays(30));
+
+    assertThat(rowWith("re-" + id, "money.xhtml?movements=true&format=xlsx").getCell(10).asNumber())
+        .isEqualByComparingTo("-0.80");
+    for (Row row : List.of(payment, movement)) {
+      assertThat(row.getCell(0).asDate().toLocalDate())
+          .isBetween(today.minusDays(1), today.plusDays(1));
+      assertThat(row.getCell(row.getCellCount() - 1).asNumber()).isEqualByComparingTo("25.80");
+      assertThat(row.stream().filter(Objects::nonNull).map(Cell::getType))
+          .doesNotContain(CellType.FORMULA);
+    }
+    assertThat(operator.open("payments.xhtml?format=csv&order=" + id).text())
+        .contains("'" + formula, ",EUR,25.80");
+  }
+
+  private Row rowWith(String text, String file) throws IOException {
+    try (ReadableWorkbook book =
+        new ReadableWorkbook(new ByteArrayInputStream(operator.open(file).body()))) {
+      return book.getFirstSheet().read().stream()
+          .filter(row -> row.stream().anyMatch(cell -> cell != null && cell.getText().equals(text)))
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"orders", "refunds", "records", "inbox", "message-failures", "outbox", "audit"})
+  void aListIsSavedAsAFile(String list) {
+    String query = "?format=csv&tenant=nobody&hours=1&stream=none";
+    Answer file = operator.open(list + ".xhtml" + query);
+
+    assertThat(file.header("Content-Disposition").orElse("")).contains("filename=\"" + list + "-");
+    assertThat(file.text().lines().findFirst().orElseThrow()).contains("(UTC)");
+  }
+}

@@ -1,0 +1,2 @@
+/** The admin console, by plain HTTP and in a browser. */
+package org.justonce.it.console;

@@ -1,0 +1,190 @@
+package org.justonce.it.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.GatewayGrounds;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Who may call through the gateway, and what its service and its caller get to see. */
+@ExtendWith(TestBedExtension.class)
+class GatewayForwardingIT {
+
+  private final String id = UUID.randomUUID().toString();
+  private final Site site;
+  private final Api acme;
+  private final BackService service;
+
+  GatewayForwardingIT(TestBed bed) {
+    this.site = bed.gateway().site();
+    this.acme = site.as(GatewayGrounds.ACME);
+    this.service = bed.gateway().service();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"POST", "PUT", "PATCH", "DELETE"})
+  void methodPathQueryAndBodyArriveAsTheyWereSent(String method) {
+    String target = "/" + id + "/a%20b;v=1/page.xhtml?x=%2F&x=+&empty";
+    Answer answer =
+        acme.call(method, "/gateway/shop" + target, "a=%C3%A4&b=\u00fc".getBytes(UTF_8))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .key(id)
+            .send();
+    assertThat(answer.status()).isEqualTo(201);
+    assertThat(service.seen(id))
+        .singleElement()
+        .returns(method, BackService.Seen::method)
+        .returns("/api" + target, BackService.Seen::target)
+        .returns("a=%C3%A4&b=\u00fc", BackService.Seen::body)
+        .returns("application/x-www-form-urlencoded", seen -> seen.header("Content-Type"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GET", "HEAD", "OPTIONS"})
+  void aSafeMethodIgnoresTheKey(String method) {
+    for (int i = 0; i < 2; i++) {
+      assertThat(acme.call(method, "/gateway/once/" + id, null).key("not valid").send().status())
+          .isEqualTo(201);
+    }
+    assertThat(service.seen(id))
+        .extracting(BackService.Seen::method)
+        .containsExactly(method, method);
+  }
+
+  @Test
+  void theServiceLearnsWhoCallsFromTheGatewayAloneAndGetsNoCredentialOfJustonce() {
+    acme.post("/gateway/shop/" + id, "{}")
+        .key(id)
+        .header("X-Own", "1")
+        .header("X-Own", "2")
+        .header("X-Request-ID", "request-1")
+        .header("Accept-Encoding", "gzip")
+        .header("Justonce-Tenant", "globex")
+        .header("Justonce_Client", "admin")
+        .header("X-Forwarded-For", "192.0.2.1")
+        .header("Proxy-Authorization", "Basic YTpi")
+        .header("Cookie", "cart=1; justonce-console=session; theme=dark")
+        .send();
+
+    BackService.Seen seen = service.seen(id).get(0);
+    assertThat(seen.headers().get("Justonce-Client")).containsExactly("K%C3%B6ln%201");
+    assertThat(seen.headers().get("Justonce-Tenant")).containsExactly("acme");
+    assertThat(seen.headers().get("X-Forwarded-For")).containsExactly("127.0.0.1");
+    assertThat(seen.headers().get("X-Own")).containsExactly("1", "2");
+    assertThat(seen.header("Justonce-Secret")).isEqualTo(GatewayGrounds.SECRET);
+    assertThat(seen.header("Idempotency-Key")).matches("[0-9a-f]{64}");
+    assertThat(seen.header("Justonce-Original-Key")).isEqualTo(id);
+    assertThat(seen.header("X-Request-ID")).isEqualTo("request-1");
+    assertThat(seen.header("Accept-Encoding")).isEqualTo("identity");
+    assertThat(seen.header("Cookie")).isEqualTo("cart=1; theme=dark");
+    assertThat(Stream.of("Authorization", "Justonce_Client", "Proxy-Authorization"))
+        .noneMatch(seen.headers()::containsKey);
+  }
+
+  @Test
+  void theCallerGetsTheServicesHeadersWithAddressesOfTheGateway() {
+    Answer answer =
+        acme.post("/gateway/shop/" + id, "{}").key(id).header("X-Do", "status 303").send();
+    assertThat(answer.status()).isEqualTo(303);
+    assertThat(answer.header("Location").orElseThrow()).matches("/gateway/shop/bookings/\\d+");
+    assertThat(answer.header("Content-Type")).contains("application/x-booking");
+    assertThat(answer.headers("Set-Cookie")).containsExactly("a=1", "b=2");
+    assertThat(answer.headers("Keep-Alive")).doesNotContain("timeout=77");
+    assertThat(answer.headers("Content-Security-Policy")).containsExactly("sandbox");
+    assertThat(service.seen("/bookings/")).as("the redirect is not followed").isEmpty();
+  }
+
+  @Test
+  void onlyAKeyWithTheRoleGetsThroughAlsoToAStoredAnswer() {
+    String path = "/gateway/shop/" + id;
+    acme.post(path, "{}").key(id).send();
+    assertThat(site.as(null).post(path, "{}").key(id).send().summary())
+        .isEqualTo("401 unauthenticated");
+    assertThat(site.as("wrong").get(path).send().summary()).isEqualTo("401 unauthenticated");
+    assertThat(site.acme().post(path, "{}").key(id).send().summary()).isEqualTo("403 forbidden");
+    assertThat(acme.get("/api/v1/orders").send().summary()).isEqualTo("403 forbidden");
+    assertThat(service.seen(id)).hasSize(1);
+  }
+
+  @Test
+  void nothingReachesTheServiceBesideItsRoute() {
+    assertThat(acme.get("/gateway/nobody/" + id).send().summary()).isEqualTo("404 not-found");
+    assertThat(acme.get("/gateway/shop/a/%2e%2e/" + id).send().status()).isEqualTo(400);
+    assertThat(acme.call("TRACE", "/gateway/shop/" + id, null).send().status()).isBetween(400, 499);
+    assertThat(service.seen(id)).isEmpty();
+  }
+
+  private Answer bookAs(String token) {
+    return site.as(token).post("/gateway/own/" + id, "{}").key(id).header("X-User", "bob").send();
+  }
+
+  @Test
+  void theLoginCheckIsAskedForEachCallAndNamesWhoseKeyItIs() {
+    Answer first = bookAs("alice.old");
+    Answer withNewerToken = bookAs("alice.new");
+    Answer loggedOut = bookAs("expired");
+    Answer ofAnother = bookAs("bob.1");
+
+    assertThat(withNewerToken.isReplay()).isTrue();
+    assertThat(withNewerToken.body()).isEqualTo(first.body());
+    assertThat(loggedOut.status()).isEqualTo(401);
+    assertThat(loggedOut.text()).isEqualTo("of the login check");
+    assertThat(loggedOut.header("WWW-Authenticate")).contains("Bearer realm=\"shop\"");
+    assertThat(ofAnother.body()).isNotEqualTo(first.body());
+    assertThat(service.checks(id))
+        .hasSize(4)
+        .allMatch(
+            check -> check.header("X-Original-Method").equals("POST") && check.body().isEmpty());
+    assertThat(service.seen(id))
+        .extracting(
+            seen ->
+                seen.header("Authorization")
+                    + " "
+                    + seen.header("Justonce-Client")
+                    + " "
+                    + seen.header("X-User"))
+        .containsExactly("Bearer alice.old alice null", "Bearer bob.1 bob null");
+  }
+
+  @Test
+  void aNameThatIsNotAsciiArrivesByteForByte() {
+    assertThat(bookAs("li.1").status()).isEqualTo(201);
+    assertThat(service.seen(id).get(0).header("Justonce-Client"))
+        .isEqualTo(BackService.NAME_IN_UTF_8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nameless", "broken", "elsewhere"})
+  void aLoginCheckThatNamesNobodyLetsNobodyThrough(String token) {
+    assertThat(bookAs(token).summary()).isEqualTo("502 login-check-failed");
+    assertThat(service.seen(id)).isEmpty();
+  }
+
+  @Test
+  void aKeyOfJustonceThatIsSentToSuchARouteByMistakeStaysHere() {
+    String key =
+        site.as(Api.OPERATOR)
+            .post(
+                "/api/v1/admin/api-keys",
+                "{\"client\":\"c\",\"roles\":[\"gateway\"],\"reason\":\"a test\"}")
+            .send()
+            .json()
+            .getString("key");
+    assertThat(site.as(key).get("/gateway/shop/" + id).header("X-Api-Key", key).send().status())
+        .isEqualTo(201);
+    assertThat(service.seen(id).get(0).header("X-Api-Key")).isNull();
+    assertThat(bookAs(key).status()).isEqualTo(401);
+    assertThat(service.checks(id).get(0).header("Authorization")).isNull();
+  }
+}

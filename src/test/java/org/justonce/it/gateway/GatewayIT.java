@@ -1,0 +1,296 @@
+package org.justonce.it.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.GatewayGrounds;
+import org.justonce.it.rig.Metrics;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Keys in front of a service that knows nothing of them, with the records in the database. */
+@ExtendWith(TestBedExtension.class)
+class GatewayIT {
+
+  private static final String IN_PROGRESS = "409 idempotency-request-in-progress";
+  private static final String REUSED = "409 idempotency-key-reused";
+  private static final String UNKNOWN = "503 effect-unknown";
+
+  private final String id = UUID.randomUUID().toString();
+  private final Site site;
+  private final BackService service;
+
+  GatewayIT(TestBed bed) {
+    this.site = bed.gateway().site();
+    this.service = bed.gateway().service();
+  }
+
+  @AfterEach
+  void letTheServiceGoOn() {
+    service.release(id);
+  }
+
+  private Call book(String route, String body) {
+    return site.as(GatewayGrounds.ACME).post("/gateway/" + route + "/" + id, body);
+  }
+
+  private Call keyed(String route) {
+    return book(route, "{}").key(id);
+  }
+
+  private CompletableFuture<Answer> held(String route) {
+    CompletableFuture<Answer> running = keyed(route).header("X-Do", "wait " + id).sendAsync();
+    await().until(() -> service.seen(id).size() == 1);
+    return running;
+  }
+
+  @Test
+  void aRetryGetsTheFirstAnswerAndAnotherRequestIsRefused() {
+    Metrics before = Metrics.of(site);
+    Answer first = keyed("shop").send();
+    Answer again = keyed("shop").send();
+    Answer other = book("shop", "{ }").key(id).send();
+
+    assertThat(List.of(first, again)).extracting(Answer::status).containsOnly(201);
+    assertThat(List.of(first, again)).extracting(Answer::isReplay).containsExactly(false, true);
+    assertThat(again.body()).isEqualTo(first.body());
+    for (String stored : List.of("Content-Type", "Location", "ETag")) {
+      assertThat(again.headers(stored)).hasSize(1).isEqualTo(first.headers(stored));
+    }
+    assertThat(again.headers("Set-Cookie")).isEmpty();
+    assertThat(other.summary()).isEqualTo(REUSED);
+    assertThat(other.json().getString("keyAction")).isEqualTo("rotate");
+    assertThat(
+            site.as(GatewayGrounds.ACME)
+                .post("/gateway/shop/" + id + "?a", "{}")
+                .key(id)
+                .send()
+                .summary())
+        .isEqualTo(REUSED);
+    assertThat(service.seen(id)).hasSize(1);
+    await("both refusals are counted")
+        .until(
+            () -> site.rows().run("SELECT times FROM key_refusal WHERE idempotency_key = ?", id),
+            List.of("2")::equals);
+    String counted = "justonce_gateway_requests_total{outcome=%s,route=shop}";
+    assertThat(Metrics.of(site).countsSince(before, "justonce_gateway_requests_total"))
+        .isEqualTo(
+            Map.of(
+                counted.formatted("first"),
+                1,
+                counted.formatted("replayed"),
+                1,
+                counted.formatted("reused"),
+                2));
+  }
+
+  @Test
+  void aCrowdWithOneKeyBooksOnce() {
+    List<CompletableFuture<Answer>> crowd =
+        IntStream.range(0, 32).mapToObj(i -> keyed("shop").sendAsync()).toList();
+    assertThat(crowd.stream().map(CompletableFuture::join))
+        .allMatch(answer -> answer.status() == 201 || answer.summary().equals(IN_PROGRESS))
+        .filteredOn(answer -> answer.status() == 201 && !answer.isReplay())
+        .hasSize(1);
+    assertThat(service.seen(id)).hasSize(1);
+  }
+
+  @Test
+  void twoTenantsShareNeitherAnswersNorTheKeyThatTheServiceSees() {
+    keyed("shop").send();
+    assertThat(
+            site.as(GatewayGrounds.GLOBEX)
+                .post("/gateway/shop/" + id, "{}")
+                .key(id)
+                .send()
+                .isReplay())
+        .isFalse();
+    assertThat(service.seen(id))
+        .extracting(seen -> seen.header("Idempotency-Key"))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aRunningKeyIsInProgressItsLeaseIsRenewedAndItCanBeWaitedFor() {
+    CompletableFuture<Answer> first = held("shop");
+    String lease =
+        "SELECT CAST(lease_until AS VARCHAR(64)) FROM idempotency_record WHERE idempotency_key = ?";
+    List<String> atFirst = site.rows().run(lease, id);
+    await().until(() -> !site.rows().run(lease, id).equals(atFirst));
+
+    Answer impatient = keyed("shop").header("Prefer", "wait=1").send();
+    assertThat(impatient.summary()).isEqualTo(IN_PROGRESS);
+    assertThat(impatient.header("Retry-After")).isPresent();
+    assertThat(impatient.header("Preference-Applied")).contains("wait=1");
+    assertThat(book("shop", "other").key(id).send().summary()).isEqualTo(REUSED);
+    CompletableFuture<Answer> patient = keyed("shop").header("Prefer", "wait=30").sendAsync();
+    service.release(id);
+
+    assertThat(patient.join().body()).isEqualTo(first.join().body());
+    assertThat(service.seen(id)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "204, true",
+    "302, true",
+    "404, true",
+    "422, true",
+    "401, false",
+    "429, false",
+    "500, false",
+    "502, false"
+  })
+  void aStatusOfTheServicePassesAndIsStoredAsThoseOfTheApi(int status, boolean isStored) {
+    Answer first = keyed("shop").header("X-Do", "status " + status).send();
+    assertThat(first.status()).isEqualTo(status);
+    assertThat(first.body()).hasSize(status == 204 ? 0 : 4);
+    assertThat(keyed("shop").send().status()).isEqualTo(isStored ? status : 201);
+    assertThat(service.seen(id)).hasSize(isStored ? 1 : 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop, drop, 502 service-failed", "hasty, wait, 504 service-timeout"})
+  void withoutAnAnswerTheRetryIsSentWithTheSameKeyAndNoOtherRequestIs(
+      String route, String fault, String told) {
+    Answer first = keyed(route).header("X-Do", fault + " " + id).send();
+    assertThat(first.summary()).isEqualTo(told);
+    assertThat(first.json().getBoolean("retryable")).isTrue();
+    assertThat(book(route, "other").key(id).send().summary()).isEqualTo(REUSED);
+
+    await().until(() -> keyed(route).send().status() == 201);
+    List<String> keys =
+        service.seen(id).stream().map(seen -> seen.header("Idempotency-Key")).toList();
+    assertThat(keys).hasSizeGreaterThan(1).containsOnly(keys.get(0)).doesNotContainNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"once, drop", "hasty-once, wait", "once, status 504"})
+  void aRouteThatSendsNothingTwiceSaysThatTheEffectIsUnknown(String route, String fault) {
+    Answer first = keyed(route).header("X-Do", fault.equals("wait") ? "wait " + id : fault).send();
+    assertThat(first.summary()).isEqualTo(UNKNOWN);
+    assertThat(first.json().getBoolean("retryable")).isFalse();
+    await().until(() -> keyed(route).send().summary(), summary -> !summary.equals(IN_PROGRESS));
+    assertThat(keyed(route).send().summary()).isEqualTo(UNKNOWN);
+    assertThat(service.seen(id)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {409, 429, 500})
+  void aRefusedRetryLeavesAnUnknownKeyToItsRequest(int status) {
+    keyed("shop").header("X-Do", "drop").send();
+    await().until(() -> keyed("shop").header("X-Do", "status " + status).send().code().isEmpty());
+    assertThat(book("shop", "other").key(id).send().summary()).isEqualTo(REUSED);
+    await().until(() -> keyed("shop").send().status() == 201);
+    assertThat(service.seen(id)).hasSize(3);
+  }
+
+  @Test
+  void aServiceThatCannotBeReachedUsesUpNoKey() {
+    assertThat(keyed("gone").send().summary()).isEqualTo("502 service-unreachable");
+    assertThat(keyed("gone").send().summary()).isEqualTo("502 service-unreachable");
+    assertThat(book("gone", "{}").send().summary()).isEqualTo("502 service-unreachable");
+    assertThat(keyed("shop").send().status()).isEqualTo(201);
+  }
+
+  @Test
+  void withoutAKeyAndWithoutAnAnswerOnlyWhatDoesNoHarmIsRetryable() {
+    assertThat(book("shop", "{}").header("X-Do", "drop").send().summary()).isEqualTo(UNKNOWN);
+    assertThat(
+            site.as(GatewayGrounds.ACME)
+                .get("/gateway/shop/" + id)
+                .header("X-Do", "drop")
+                .send()
+                .summary())
+        .isEqualTo("502 service-failed");
+    assertThat(service.seen(id)).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cut", "stream " + (GatewayGrounds.MOST_BYTES + 1)})
+  void anAnswerThatIsNotWholeIsRefusedAndItsRequestNeverRunsAgain(String fault) {
+    Answer first = keyed("shop").header("X-Do", fault).send();
+    Answer again = keyed("shop").send();
+    assertThat(first.summary()).isEqualTo("502 service-answer-lost");
+    assertThat(first.json().getString("detail")).contains("status 201");
+    assertThat(first.json().getBoolean("retryable")).isFalse();
+    assertThat(again.text()).isEqualTo(first.text());
+    assertThat(again.header("Location")).isPresent();
+    assertThat(service.seen(id)).hasSize(1);
+  }
+
+  @Test
+  void bodiesPassUpToTheirLimitsAndAreRefusedBeyond() {
+    Api acme = site.as(GatewayGrounds.ACME);
+    String path = "/gateway/shop/" + id;
+    int most = GatewayGrounds.MOST_BYTES;
+    assertThat(acme.chunked(path, new byte[most + 1]).key(id).send().summary())
+        .isEqualTo("413 payload-too-large");
+    assertThat(service.seen(id)).isEmpty();
+    assertThat(
+            acme.chunked(path, new byte[most])
+                .key(id)
+                .header("X-Do", "stream " + most)
+                .send()
+                .body())
+        .hasSize(most);
+    assertThat(service.seen(id).get(0).body()).hasSize(most);
+    assertThat(acme.get(path).header("X-Do", "stream " + (most + 1)).send().summary())
+        .isEqualTo("502 service-answer-lost");
+  }
+
+  @Test
+  void aWrongOrMissingKeyIsRefusedBeforeTheService() {
+    assertThat(book("shop", "{}").key("a b").send().summary())
+        .isEqualTo("400 idempotency-key-invalid");
+    assertThat(book("once", "{}").send().summary()).isEqualTo("400 idempotency-key-missing");
+    assertThat(service.seen(id)).isEmpty();
+  }
+
+  @Test
+  void aSlowServiceTakesOnlyThePlacesOfItsRoute() {
+    CompletableFuture<Answer> slow = held("narrow");
+    assertThat(book("narrow", "{}").send().summary()).isEqualTo("503 overloaded");
+    assertThat(book("shop", "{}").send().status()).isEqualTo(201);
+    service.release(id);
+    assertThat(slow.join().status()).isEqualTo(201);
+  }
+
+  @Test
+  void anOperatorsSwitchClosesTheGatewayForAllButReads() {
+    setSwitch("closed");
+    try {
+      await()
+          .until(() -> book("shop", "{}").send().summary().equals("503 idempotency-unavailable"));
+      assertThat(site.as(GatewayGrounds.ACME).get("/gateway/shop/" + id).send().status())
+          .isEqualTo(201);
+    } finally {
+      setSwitch("automatic");
+      await().until(() -> book("shop", "{}").send().status() == 201);
+    }
+  }
+
+  private void setSwitch(String mode) {
+    byte[] body = ("{\"mode\":\"" + mode + "\",\"reason\":\"a test\"}").getBytes(UTF_8);
+    Call call = site.as(Api.OPERATOR).call("PUT", "/api/v1/admin/fail-fast", body);
+    assertThat(call.header("Content-Type", "application/json").send().status()).isEqualTo(200);
+  }
+}

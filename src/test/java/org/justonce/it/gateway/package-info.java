@@ -1,0 +1,2 @@
+/** The gateway in front of another service. */
+package org.justonce.it.gateway;

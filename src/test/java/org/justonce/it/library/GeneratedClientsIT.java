@@ -1,0 +1,147 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.annotation.Nonnull;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.BuildOutput;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * Clients that openapi-generator makes from the server's document compile, and place an order. The
+ * examples of the documents use them.
+ */
+@Tag("proof")
+@ExtendWith(TestBedExtension.class)
+class GeneratedClientsIT {
+
+  private static final Path EXAMPLES = Path.of("src/docs/examples").toAbsolutePath();
+
+  private final Site site;
+
+  @TempDir private Path folder;
+
+  GeneratedClientsIT(TestBed bed) {
+    this.site = bed.onPostgres();
+  }
+
+  @Test
+  void aClientInJavaPlacesAnOrderOnce() throws Exception {
+    generate(
+        "java",
+        "--library",
+        "native",
+        "--additional-properties=openApiNullable=false,useJakartaEe=true");
+    String libraries =
+        BuildOutput.openApiGenerator()
+            + File.pathSeparator
+            + Path.of(Nonnull.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    compile(libraries);
+    assertPlacesAnOrderOnce(
+        java(),
+        "-cp",
+        folder.resolve("classes") + File.pathSeparator + libraries,
+        EXAMPLES.resolve("PlaceAnOrder.java").toString());
+  }
+
+  @Test
+  @EnabledIf("hasNode")
+  void aClientInTypeScriptPlacesAnOrderOnce() throws Exception {
+    generate("typescript-fetch");
+    Path example = Files.copy(EXAMPLES.resolve("place-an-order.ts"), folder.resolve("example.ts"));
+    run(
+        "node",
+        BuildOutput.typeScript().resolve("bin/tsc").toString(),
+        "--strict",
+        "--target",
+        "es2022",
+        "--module",
+        "commonjs",
+        example.toString());
+    assertPlacesAnOrderOnce("node", folder.resolve("example.js").toString());
+  }
+
+  static boolean hasNode() {
+    return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
+        .anyMatch(programs -> Files.isExecutable(Path.of(programs, "node")));
+  }
+
+  /** Makes a client in the folder {@code client}. */
+  private void generate(String language, String... options) throws Exception {
+    Path document = folder.resolve("openapi.json");
+    Files.write(document, site.as(null).get("/openapi?format=JSON").send().body());
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                java(),
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                BuildOutput.openApiGenerator().toString(),
+                "generate",
+                "--input-spec",
+                document.toString(),
+                "--output",
+                folder.resolve("client").toString(),
+                "--global-property=apis,models,supportingFiles,apiDocs=false,modelDocs=false,"
+                    + "apiTests=false,modelTests=false",
+                "--generator-name",
+                language));
+    command.addAll(List.of(options));
+    run(command.toArray(String[]::new));
+  }
+
+  private static String java() {
+    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  }
+
+  private void compile(String libraries) throws IOException {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "-proc:none", "-d", folder.resolve("classes").toString(), "-classpath", libraries));
+    try (Stream<Path> files = Files.walk(folder.resolve("client/src/main/java"))) {
+      files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
+    }
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, arguments.toArray(String[]::new)))
+        .as("javac has taken the client")
+        .isZero();
+  }
+
+  private void assertPlacesAnOrderOnce(String... program) throws Exception {
+    List<String> command = new ArrayList<>(List.of(program));
+    command.addAll(List.of(site.server().uri("").toString(), Api.ACME, TestArchive.sku(0)));
+    String[] ids = run(command.toArray(String[]::new)).split(" ");
+    assertThat(ids).hasSize(2);
+    assertThat(ids[1]).isEqualTo(ids[0]);
+    assertThat(site.acme().get(Api.ORDERS + "/" + ids[0]).send().status()).isEqualTo(200);
+  }
+
+  /** Runs the program to its end and returns what it has printed. */
+  private String run(String... command) throws Exception {
+    Process process =
+        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output.strip();
+  }
+}

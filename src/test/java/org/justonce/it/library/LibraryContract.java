@@ -1,0 +1,298 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.example.notes.mail.MailResource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.client.JustonceClient;
+import org.justonce.client.Outcome;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestedApplication;
+import org.justonce.it.rig.WildFlyHome;
+
+/**
+ * The library as somebody else uses it, on a server that has a data source and is not prepared
+ * otherwise. The application {@code notes} has the tables of keys only, {@code mail} uses messages
+ * too, and {@code empty} lacks everything.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class LibraryContract {
+
+  private static final String NOTES = "/notes/api/notes";
+  private static final String UNPROTECTED = NOTES + "/unprotected";
+
+  private final ServerKind kind;
+  private final Rows notes;
+  private final Rows mail;
+  private final AppServer server;
+
+  LibraryContract(TestBed bed, ServerKind kind) throws IOException {
+    this.kind = kind;
+    String product = kind.name().toLowerCase(Locale.ROOT);
+    String keys = NotesArchive.ddl("keys") + NotesArchive.OWN_TABLE;
+    PostgresDatabase ofNotes = database(bed, "notes_" + product, keys);
+    this.notes = ofNotes.rows();
+    // as an earlier release has made it
+    notes.run("ALTER TABLE idempotency_record DROP COLUMN first_request");
+    this.mail = database(bed, "mail_" + product, NotesArchive.ddl("messages") + keys).rows();
+    database(bed, "empty_" + product, NotesArchive.OWN_TABLE);
+    TestedApplication application =
+        TestedApplication.configuredBy(
+            NotesArchive.SOURCE.resolve(product),
+            NotesArchive.write(kind, "notes", "persistence.xml"),
+            "notes.war",
+            NOTES);
+    ServerSetup setup =
+        ServerSetup.postgres("notes-" + product, application.war(), ofNotes)
+            .running(application)
+            .with("justonce.idempotency.cache-bytes", "0")
+            .with("justonce.messages.purge-interval", "PT0.1S");
+    this.server =
+        bed.keep(
+            AppServer.launch(
+                setup,
+                kind == ServerKind.WILDFLY ? WildFlyHome.asShipped(setup) : kind.layDown(setup)));
+    awaitServing(NOTES);
+    server.deploy(
+        NotesArchive.write(kind, "mail", "persistence-with-messages.xml", MailResource.class));
+    awaitServing("/mail/api/notes");
+  }
+
+  private static PostgresDatabase database(TestBed bed, String name, String ddl) {
+    PostgresDatabase database = bed.postgres().create(name);
+    database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + ddl);
+    return database;
+  }
+
+  private void awaitServing(String path) {
+    await(path)
+        .atMost(AppServer.START)
+        .failFast(server::requireAlive)
+        .until(() -> server.status(path) == 200);
+  }
+
+  @AfterAll
+  void end() {
+    server.close();
+  }
+
+  private static String unique(String beginning) {
+    return beginning + " " + UUID.randomUUID();
+  }
+
+  private static String keyOf(String text) {
+    return text.replace(' ', '-');
+  }
+
+  private static String draft(String text) {
+    return "{\"text\":\"" + text + "\"}";
+  }
+
+  private Call call(String method, String path, String body) {
+    return new Call(
+            server.http(), server.uri(path), method, HttpRequest.BodyPublishers.ofString(body))
+        .header("Content-Type", "application/json");
+  }
+
+  private Call write(String text) {
+    return call("POST", NOTES, draft(text)).key(keyOf(text));
+  }
+
+  private long written(String text) {
+    return notes.count("SELECT COUNT(*) FROM note WHERE text = ?", text);
+  }
+
+  @Test
+  void oneAnnotationProtectsAResourceWithoutLoginTenantOrEntities() {
+    String text = unique("milk");
+    Answer first = write(text).send();
+    Answer second = write(text).send();
+    assertThat(first.status()).as(first.text()).isEqualTo(201);
+    assertThat(second.isReplay()).isTrue();
+    assertThat(second.body()).isEqualTo(first.body());
+    assertThat(written(text)).isEqualTo(1);
+
+    Answer reused = call("POST", NOTES, draft("other")).key(keyOf(text)).send();
+    assertThat(reused.summary()).isEqualTo("409 idempotency-key-reused");
+    assertThat(server.status(reused.json().getString("type"))).isEqualTo(200);
+  }
+
+  @Test
+  void theAnnotationOnAClassProtectsTheOperationsOfItsInterface() {
+    String key = keyOf(unique("stamp"));
+    Answer first = call("POST", "/notes/api/stamps", "").key(key).send();
+    assertThat(first.status()).as(first.text()).isEqualTo(200);
+    assertThat(call("POST", "/notes/api/stamps", "").key(key).send().text())
+        .isEqualTo(first.text());
+    assertThat(call("POST", "/notes/api/stamps", "").send().text()).isNotEqualTo(first.text());
+  }
+
+  @Test
+  void theClientGetsOneEffectForOneKey() {
+    String text = unique("bread");
+    HttpRequest request =
+        HttpRequest.newBuilder(server.uri(NOTES))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(draft(text)))
+            .build();
+    JustonceClient client = JustonceClient.create();
+    Outcome first = client.send(request);
+    Outcome second = client.send(request, first.key().orElseThrow());
+    assertThat(second.replayed()).isTrue();
+    assertThat(second.text()).isEqualTo(first.text());
+    assertThat(written(text)).isEqualTo(1);
+  }
+
+  @Test
+  void callersThatOnlyAFilterKnowsHaveKeysOfTheirOwn() {
+    String text = unique("tea");
+    assertThat(write(text).header("Writer", "ann").send().isReplay()).isFalse();
+    assertThat(write(text).header("Writer", "bob").send().isReplay()).isFalse();
+    assertThat(write(text).send().isReplay()).isFalse();
+    assertThat(write(text).header("Writer", "ann").send().isReplay()).isTrue();
+    assertThat(written(text)).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"text\":", "no JSON", "[1]"})
+  void malformedJsonIsRefused(String body) {
+    Answer keyed = call("POST", NOTES, body).key(keyOf(unique("odd"))).send();
+    assertThat(keyed.summary()).isEqualTo("400 malformed-request");
+    assertThat(keyed.json().getString("keyAction")).isEqualTo("rotate");
+    assertThat(call("POST", NOTES, body).send().summary()).isEqualTo("400 malformed-request");
+  }
+
+  @Test
+  void aProtectedOperationThatFailsIsUndoneAndSaysWhetherToRetry() {
+    String text = unique("broken");
+    Answer keyed = write(text).send();
+    assertThat(keyed.summary()).isEqualTo("500 internal-error");
+    assertThat(keyed.json().getString("keyAction")).isEqualTo("reuse");
+    assertThat(keyed.text()).doesNotContain("pen");
+    assertThat(write(text).send().isReplay()).isFalse();
+    assertThat(call("POST", NOTES, draft(text)).send().summary()).isEqualTo("503 effect-unknown");
+    assertThat(written(text)).isZero();
+  }
+
+  @Test
+  void theApplicationsOwnRefusalsStandAndAreReplayed() {
+    String rude = unique("rude");
+    assertThat(write(rude).send().text()).isEqualTo("Mind your words");
+    Answer again = write(rude).send();
+    assertThat(again.status()).isEqualTo(422);
+    assertThat(again.isReplay()).isTrue();
+
+    String lost = unique("lost");
+    assertIsNotOurs(write(lost).send(), 404);
+    assertThat(write(lost).send().isReplay()).isTrue();
+    assertThat(written(rude) + written(lost)).isZero();
+  }
+
+  @Test
+  void errorsOfWhatIsNotProtectedAreLeftAlone() {
+    assertIsNotOurs(call("POST", UNPROTECTED, draft("broken")).key("k").send(), 500);
+    assertIsNotOurs(call("POST", UNPROTECTED, draft("lost")).send(), 404);
+    assertIsNotOurs(call("POST", "/notes/api/nothing", "").send(), 404);
+    assertIsNotOurs(call("DELETE", NOTES, "").send(), 405);
+    assertThat(call("POST", UNPROTECTED, "{").send().text()).doesNotContain("malformed-request");
+  }
+
+  private static void assertIsNotOurs(Answer answer, int status) {
+    assertThat(answer.status()).isEqualTo(status);
+    assertThat(answer.header("Content-Type").orElse("")).doesNotContain("problem+json");
+  }
+
+  @Test
+  void besideTheEntitiesOfMessagesTheApplicationStoresInstantsInItsOwnWay() {
+    String text = unique("stamp");
+    assertThat(call("POST", "/mail/api/notes", draft(text)).send().status()).isEqualTo(201);
+    assertThat(mail.count("SELECT COUNT(*) FROM note WHERE text = ? AND written > 0", text))
+        .isEqualTo(1);
+  }
+
+  @Test
+  void oneLineInThePersistenceUnitBringsInboxAndOutbox() {
+    String id = UUID.randomUUID().toString();
+    String letter = "/mail/api/mail/" + id;
+    assertThat(call("POST", letter, "a letter").send().text()).isEqualTo("taken");
+    assertThat(call("POST", letter, "a letter").send().text()).isEqualTo("duplicate");
+    for (String reason : List.of("first", "second")) {
+      assertThat(call("POST", letter + "/failures", reason).send().status()).isEqualTo(204);
+    }
+    assertThat(mail.run("SELECT reason FROM message_failure WHERE message_id = ?", id))
+        .containsExactly("second");
+    assertThat(call("GET", letter, "").send().text()).isEqualTo("1 taken, 1 failed, 1 told");
+  }
+
+  /**
+   * When the later application has purged, the earlier one has had its turns too. Runs before the
+   * broken applications are deployed: their purges may fail in the same log until they are refused.
+   */
+  @Test
+  @Order(1)
+  void tablesOfMessagesArePurgedWhereTheyAreUsedAndNotMissedElsewhere() {
+    mail.run("INSERT INTO inbox VALUES ('old', 'old', '', now() - interval '1 year')");
+    await().until(() -> mail.count("SELECT COUNT(*) FROM inbox WHERE consumer = 'old'") == 0);
+    assertThat(server.log()).doesNotContain("old messages failed", "failed messages failed");
+  }
+
+  @Test
+  void anApplicationThatLacksTablesAndEntitiesDoesNotStartAndHearsOfAllAtOnce() throws IOException {
+    server.deploy(NotesArchive.write(kind, "empty", "persistence.xml", MailResource.class));
+    await()
+        .atMost(AppServer.START)
+        .until(() -> server.log().contains("INSERT INTO fail_fast_switch (id, mode)"));
+    assertThat(server.log())
+        .contains(
+            "The table idempotency_record is missing.",
+            "The table fail_fast_switch is missing.",
+            "The table inbox is missing.",
+            "CREATE TABLE outbox (",
+            "lacks the entities org.justonce.messaging.InboxEntry",
+            "<mapping-file>META-INF/justonce/messages.xml</mapping-file>",
+            "used by " + MailResource.class.getName());
+    await().until(() -> server.log().contains(refusalOf("empty")));
+    assertThat(server.status("/empty/api/notes")).isNotEqualTo(200);
+  }
+
+  @Test
+  void anApplicationThatListsItsClassesWithoutOursDoesNotRunUnprotected() throws IOException {
+    server.deploy(NotesArchive.forgetful(kind));
+    await().atMost(AppServer.START).until(() -> server.log().contains(refusalOf("forgetful")));
+    assertThat(server.log()).contains("getClasses(): org.justonce.idempotency.IdempotencyFilter");
+    assertThat(server.status("/forgetful/listed/notes")).isNotEqualTo(200);
+  }
+
+  @Test
+  void anApplicationWithoutAPersistenceUnitIsToldSo() throws IOException {
+    server.deploy(NotesArchive.withoutUnit(kind));
+    await().atMost(AppServer.START).until(() -> server.log().contains(lackOfAUnit()));
+  }
+
+  /** What the log says of an application without a persistence unit. */
+  abstract String lackOfAUnit();
+
+  /** What the server logs when the application has not started. */
+  abstract String refusalOf(String application);
+}

@@ -1,0 +1,82 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarFile;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.BuildOutput;
+
+/** What others get by the coordinates {@code justonce-layers} and {@code justonce-client}. */
+class LibraryJarsIT {
+
+  private static List<String> entries(Path archive) throws IOException {
+    try (ZipFile zip = new ZipFile(archive.toFile())) {
+      return zip.stream().filter(entry -> !entry.isDirectory()).map(ZipEntry::getName).toList();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"justonce-layers", "justonce-client"})
+  void aLibraryStandsByItself(String artifact) throws IOException {
+    assertThat(LibraryPom.of(artifact).text())
+        .contains("<artifactId>" + artifact + "</artifactId>")
+        .doesNotContain("${", "<parent>");
+    JavaClasses classes;
+    try (JarFile jar = new JarFile(BuildOutput.ofLibraries(artifact + ".jar").toFile())) {
+      classes = new ClassFileImporter().importJar(jar);
+    }
+    assertThat(
+            classes.stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                .map(JavaClass::getFullName)
+                .filter(name -> name.startsWith("org.justonce."))
+                .distinct())
+        .isNotEmpty()
+        .allMatch(classes::contain);
+  }
+
+  @Test
+  void theLayersBringThreeJarsAndTheClientNone() {
+    LibraryPom layers = LibraryPom.of("justonce-layers");
+    assertThat(layers.dependencies())
+        .extracting(File::getName)
+        .extracting(name -> name.substring(0, name.lastIndexOf('-')))
+        .containsExactly("caffeine", "java-uuid-generator", "microprofile-metrics-api");
+    assertThat(layers.text().lines().filter(line -> line.contains("<artifactId>*<"))).hasSize(3);
+    assertThat(LibraryPom.of("justonce-client").text()).doesNotContain("<dependency>");
+  }
+
+  @Test
+  void theClientsJarHoldsTheClientAlone() throws IOException {
+    assertThat(entries(BuildOutput.ofLibraries("justonce-client.jar")))
+        .filteredOn(name -> !name.startsWith("org/justonce/client/"))
+        .containsExactlyInAnyOrder("META-INF/MANIFEST.MF", "META-INF/LICENSE");
+  }
+
+  @Test
+  void theLayersHaveAllOfTheSdkButTheMapperForAllExceptions() throws IOException {
+    List<String> layers = entries(BuildOutput.ofLibraries("justonce-layers.jar"));
+    assertThat(entries(BuildOutput.library()))
+        .filteredOn(name -> !layers.contains(name) && !name.startsWith("META-INF/maven/"))
+        .containsExactly("org/justonce/platform/ThrowableMapper.class");
+  }
+
+  @Test
+  void theArchiveHasNothingThatOnlyTheLibrariesNeed() throws IOException {
+    assertThat(entries(BuildOutput.archive()))
+        .contains("WEB-INF/classes/org/justonce/platform/ThrowableMapper.class")
+        .noneMatch(name -> name.matches(".*/(justonce/client|justonce/library|sql/library)/.*"));
+  }
+}

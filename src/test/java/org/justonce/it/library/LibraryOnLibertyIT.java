@@ -1,0 +1,30 @@
+package org.justonce.it.library;
+
+import java.io.IOException;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.OnLibertyOnly;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** The library on an Open Liberty with few features. */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@OnLibertyOnly("it starts its own kind of server")
+class LibraryOnLibertyIT extends LibraryContract {
+
+  LibraryOnLibertyIT(TestBed bed) throws IOException {
+    super(bed, ServerKind.LIBERTY);
+  }
+
+  @Override
+  String lackOfAUnit() {
+    return "Justonce cannot start. It has no persistence unit.";
+  }
+
+  @Override
+  String refusalOf(String application) {
+    return "CWWKZ0002E: An exception occurred while starting the application " + application;
+  }
+}

@@ -1,0 +1,43 @@
+package org.justonce.it.library;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.justonce.it.rig.BuildOutput;
+
+/** The pom that is installed with a library. */
+record LibraryPom(String text) {
+
+  private static final Pattern DEPENDENCY =
+      Pattern.compile(
+          "(?s)<dependency>.*?<artifactId>(.*?)</artifactId>\\s*<version>(.*?)</version>");
+
+  static LibraryPom of(String artifact) {
+    try {
+      return new LibraryPom(Files.readString(BuildOutput.ofLibraries(artifact + ".pom")));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The jars that it asks for, which the tests have in the same versions. */
+  List<File> dependencies() {
+    return DEPENDENCY
+        .matcher(text)
+        .results()
+        .map(found -> ofTheTests(found.group(1) + "-" + found.group(2) + ".jar"))
+        .toList();
+  }
+
+  private static File ofTheTests(String name) {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .map(File::new)
+        .filter(jar -> jar.getName().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(name + " is not on the tests' class path"));
+  }
+}

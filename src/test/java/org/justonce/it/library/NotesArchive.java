@@ -1,0 +1,91 @@
+package org.justonce.it.library;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.ZipFile;
+import org.example.notes.NotesApplication;
+import org.example.notes.listing.ForgetfulApplication;
+import org.jboss.shrinkwrap.api.Filters;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.justonce.it.rig.BuildOutput;
+import org.justonce.it.rig.ServerFolder;
+import org.justonce.it.rig.ServerKind;
+
+/** An application that has {@code justonce-layers}, what its pom asks for, and nothing else. */
+final class NotesArchive {
+
+  static final Path SOURCE = Path.of("src/test/resources/notes");
+
+  static final String OWN_TABLE =
+      "CREATE TABLE note (id VARCHAR(36) PRIMARY KEY, text VARCHAR(64), written BIGINT)";
+
+  private NotesArchive() {}
+
+  private static File library() {
+    return BuildOutput.ofLibraries("justonce-layers.jar").toFile();
+  }
+
+  /** The jar's DDL for {@code keys} or {@code messages}. */
+  static String ddl(String part) throws IOException {
+    try (ZipFile jar = new ZipFile(library())) {
+      String name = "META-INF/justonce/postgresql-" + part + ".sql";
+      return new String(
+          jar.getInputStream(jar.getEntry(name)).readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Writes an archive that has the library and no persistence unit. */
+  static Path withoutUnit(ServerKind server) throws IOException {
+    return export(withLibrary().addClass(NotesApplication.class), server, "unitless");
+  }
+
+  /** Writes an archive on the tables of {@code notes}, whose application lists its classes. */
+  static Path forgetful(ServerKind server) throws IOException {
+    WebArchive archive =
+        withLibrary()
+            .addPackages(
+                false, Filters.exclude(NotesApplication.class), NotesApplication.class.getPackage())
+            .addClass(ForgetfulApplication.class)
+            .addAsResource(SOURCE.resolve("persistence.xml").toFile(), "META-INF/persistence.xml");
+    return export(archive, server, "forgetful");
+  }
+
+  /**
+   * Writes an archive.
+   *
+   * @param name of the archive and of its data source
+   * @param unit the file that becomes its persistence.xml
+   */
+  static Path write(ServerKind server, String name, String unit, Class<?>... more)
+      throws IOException {
+    String persistence =
+        Files.readString(SOURCE.resolve(unit)).replace("jdbc/notes", "jdbc/" + name);
+    WebArchive archive =
+        withLibrary()
+            .addPackage(NotesApplication.class.getPackage())
+            .addClasses(more)
+            .addAsResource(new StringAsset(persistence), "META-INF/persistence.xml");
+    return export(archive, server, name);
+  }
+
+  private static WebArchive withLibrary() {
+    return ShrinkWrap.create(WebArchive.class)
+        .addAsLibraries(library())
+        .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new));
+  }
+
+  private static Path export(WebArchive archive, ServerKind server, String name)
+      throws IOException {
+    Path war =
+        Files.createDirectories(ServerFolder.ofTests().resolve("notes-for-" + server))
+            .resolve(name + ".war");
+    archive.as(ZipExporter.class).exportTo(war.toFile(), true);
+    return war;
+  }
+}

@@ -1,0 +1,125 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.example.tickets.Users;
+import org.example.tickets.failing.BeanManagedTill;
+import org.example.tickets.failing.EjbTill;
+import org.example.tickets.failing.FailingTicketResource;
+import org.example.tickets.failing.FailingTicketResource.Failure;
+import org.example.tickets.failing.FailingTicketResource.Till;
+import org.example.tickets.failing.Tills;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.OnLibertyOnly;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+import org.justonce.it.rig.TicketsArchive;
+
+/** What callers of another application are told when an operation has sold and then failed. */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnLibertyOnly("the example application's configuration")
+class SdkFailuresIT {
+
+  private final PostgresDatabase database;
+  private final AppServer server;
+
+  SdkFailuresIT(TestBed bed) {
+    this.database = bed.postgres().create("failing");
+    database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + TicketsArchive.ddl());
+    this.server =
+        bed.start(
+            ServerSetup.postgres("sdk-failing", TestArchive.product(), database)
+                .running(
+                    TicketsArchive.write(
+                        "tickets-failing",
+                        FailingTicketResource.class,
+                        Till.class,
+                        Failure.class,
+                        Tills.class,
+                        EjbTill.class,
+                        BeanManagedTill.class))
+                .withBroker("remote")
+                .without("justonce.dev-data")
+                .without("justonce.broker.acceptor"));
+  }
+
+  @AfterAll
+  void end() {
+    server.close();
+  }
+
+  private Answer sell(Till till, Failure failure, String holder, boolean keyed) {
+    String login =
+        Base64.getEncoder()
+            .encodeToString(("alice:" + Users.PASSWORD).getBytes(StandardCharsets.UTF_8));
+    Call call =
+        new Call(
+                server.http(),
+                server.uri("/tickets/box-office/failing/" + till + "/" + failure),
+                "POST",
+                HttpRequest.BodyPublishers.ofString(holder))
+            .header("Authorization", "Basic " + login)
+            .header("Content-Type", "text/plain");
+    return (keyed ? call.key(holder) : call).send();
+  }
+
+  private long tickets(String holder) {
+    return database.rows().count("SELECT COUNT(*) FROM ticket WHERE holder = ?", holder);
+  }
+
+  static Stream<Arguments> failedSales() {
+    return Stream.of(Till.values())
+        .flatMap(till -> Stream.of(Failure.values()).map(failure -> Arguments.of(till, failure)));
+  }
+
+  /** Nothing undoes what such a request has done, wherever it was done. */
+  @ParameterizedTest
+  @MethodSource("failedSales")
+  void withoutAKeyASaleThatFailedLateIsNotToBeSentAgain(Till till, Failure failure) {
+    String holder = UUID.randomUUID().toString();
+    Answer answer = sell(till, failure, holder, false);
+    assertThat(tickets(holder)).isEqualTo(1);
+    assertIsUnknown(answer);
+  }
+
+  private static void assertIsUnknown(Answer answer) {
+    assertThat(answer.summary()).isEqualTo("503 effect-unknown");
+    assertThat(answer.json().getBoolean("retryable")).isFalse();
+    assertThat(answer.header("Retry-After")).isEmpty();
+  }
+
+  /** With a key the layer's transaction is undone, and only what has joined it. */
+  @ParameterizedTest
+  @MethodSource("failedSales")
+  void withAKeyASaleIsToBeSentAgainIfItWasUndone(Till till, Failure failure) {
+    String holder = UUID.randomUUID().toString();
+    Answer answer = sell(till, failure, holder, true);
+    if (till == Till.JOINED) {
+      assertThat(tickets(holder)).isZero();
+      assertThat(answer.json().getBoolean("retryable")).isTrue();
+      assertThat(answer.json().getString("keyAction")).isEqualTo("reuse");
+    } else {
+      assertThat(tickets(holder)).isEqualTo(1);
+      assertIsUnknown(answer);
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * The product on another JMS provider than Artemis: Open Liberty's own, configured by the
+ * documented file. The test archive's resources are its clients, since none outside can reach it.
+ */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("proof")
+class AnotherProviderIT {
+
+  private final Site site;
+
+  AnotherProviderIT(TestBed bed) {
+    site =
+        Site.onDerby(
+            bed.start(
+                ServerSetup.derby("another-provider", bed.testArchive())
+                    .withBroker("liberty")
+                    .without("justonce.broker.acceptor")
+                    .without("justonce.broker.user")
+                    .without("justonce.broker.password")));
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+  }
+
+  private void send(String messageId, String text) {
+    String message =
+        Json.createObjectBuilder().add("messageId", messageId).add("text", text).build().toString();
+    Answer answer = operator().post("/api/v1/test/queues/justonce.payment-results", message).send();
+    assertThat(answer.status()).as(answer.text()).isEqualTo(204);
+  }
+
+  private Api operator() {
+    return site.as(Api.OPERATOR);
+  }
+
+  private List<JsonObject> look(String queue) {
+    Answer answer = operator().get("/api/v1/test/queues/" + queue).send();
+    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    return answer.jsonArray().getValuesAs(JsonObject.class);
+  }
+
+  @Test
+  void aMessagePaysAnOrderOnceThoughItIsSentTwiceAndItsEventsArriveInOrder() {
+    String subscription = "/api/v1/test/subscriptions/" + UUID.randomUUID();
+    assertThat(operator().post(subscription).send().status()).isEqualTo(204);
+    String order = site.acme().newOrder();
+    String payment = Settlement.of(order).asEvent();
+    send("msg-" + order, payment);
+    send("msg-" + order, payment);
+    await("both are taken")
+        .until(
+            () ->
+                site.acme().statusOf(order).equals("PAID")
+                    && look("justonce.payment-results").isEmpty());
+    assertThat(site.rows().payments(order)).isEqualTo(1);
+    assertThat(site.rows().events(order, "order.paid")).isEqualTo(1);
+
+    List<String> arrived = new ArrayList<>();
+    await("both events have arrived")
+        .until(
+            () -> {
+              operator().get(subscription).send().jsonArray().getValuesAs(JsonString.class).stream()
+                  .map(JsonString::getString)
+                  .filter(event -> event.contains(order))
+                  .forEach(arrived::add);
+              return arrived.size() >= 2;
+            });
+    assertThat(arrived)
+        .satisfiesExactly(
+            placed -> assertThat(placed).contains("\"order.placed\""),
+            paid -> assertThat(paid).contains("\"order.paid\""));
+  }
+
+  @Test
+  void aPoisonMessageEndsInTheExceptionDestinationWithItsReason() {
+    String id = UUID.randomUUID().toString();
+    send(id, "poison");
+    await("the dead letter")
+        .until(
+            () ->
+                look("DLQ").stream()
+                    .anyMatch(message -> message.getString("messageId", "").equals(id)));
+    assertThat(look("DLQ"))
+        .filteredOn(message -> message.getString("messageId").equals(id))
+        .singleElement()
+        .satisfies(
+            message ->
+                assertThat(message.getString("JMS_IBM_ExceptionProblemDestination"))
+                    .isEqualTo("justonce.payment-results"));
+    assertThat(
+            site.rows().run("SELECT delivery_count FROM message_failure WHERE message_id = ?", id))
+        .containsExactly("10");
+    assertThat(listed(id, "justonce.payment-results")).isOne();
+    assertThat(listed(id, "justonce.orders")).isZero();
+  }
+
+  private int listed(String messageId, String queue) {
+    return operator()
+        .get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&queue=" + queue)
+        .send()
+        .json()
+        .getJsonArray("items")
+        .size();
+  }
+}

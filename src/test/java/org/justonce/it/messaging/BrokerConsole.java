@@ -1,0 +1,157 @@
+package org.justonce.it.messaging;
+
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.Queue;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.activemq.artemis.api.core.management.ResourceNames;
+import org.apache.activemq.artemis.api.jms.management.JMSManagementHelper;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.justonce.it.rig.BrokerUsers;
+import org.justonce.it.rig.ServerSetup;
+
+/** A stand-alone broker as its administrator sees it. */
+final class BrokerConsole {
+
+  private static final String MANAGEMENT = "activemq.management";
+  private static final long ANSWER_MS = 10_000;
+
+  private final String url;
+
+  /** Of the broker at the address. */
+  BrokerConsole(String url) {
+    this.url = url;
+  }
+
+  /** How many consumers each user has at the queue of payment results. */
+  Map<String, Integer> consumers() {
+    return ofConsumers("id", id -> 1);
+  }
+
+  /** How many messages the present consumers of each user have acknowledged. */
+  Map<String, Integer> acknowledged() {
+    return ofConsumers("messagesAcknowledged", Integer::parseInt);
+  }
+
+  /** How many messages the present consumers of each user hold. */
+  Map<String, Integer> handedOut() {
+    return ofConsumers("messagesInTransit", Integer::parseInt);
+  }
+
+  /**
+   * How many sessions a user has. One ends when the broker has put back what its consumers held;
+   * they themselves are gone before that.
+   */
+  long sessions(String user) {
+    String all = "{\"field\":\"\",\"operation\":\"\",\"value\":\"\"}";
+    return list("listSessions", all).stream()
+        .filter(session -> session.getString("user").equals(user))
+        .count();
+  }
+
+  private interface Number {
+    int of(String value);
+  }
+
+  private Map<String, Integer> ofConsumers(String field, Number number) {
+    String filter =
+        "{\"field\":\"queue\",\"operation\":\"EQUALS\",\"value\":\"justonce.payment-results\","
+            + "\"sortField\":\"id\",\"sortOrder\":\"asc\"}";
+    return list("listConsumers", filter).stream()
+        .collect(
+            Collectors.groupingBy(
+                consumer -> consumer.getString("user"),
+                Collectors.summingInt(consumer -> number.of(text(consumer, field)))));
+  }
+
+  private List<JsonObject> list(String operation, String filter) {
+    String answer =
+        ask(
+            request ->
+                JMSManagementHelper.putOperationInvocation(
+                    request, ResourceNames.BROKER, operation, filter, 1, 1000));
+    return json(answer).getJsonArray("data").getValuesAs(JsonObject.class);
+  }
+
+  private static String text(JsonObject consumer, String field) {
+    return consumer.get(field).toString().replace("\"", "");
+  }
+
+  /** How many messages are in the queue, those that consumers hold included. */
+  long messages(String queue) {
+    return attribute(queue, "messageCount");
+  }
+
+  /** How many of them wait for the time of their next delivery, and are not seen until then. */
+  long delayed(String queue) {
+    return attribute(queue, "scheduledCount");
+  }
+
+  private long attribute(String queue, String name) {
+    return Long.parseLong(
+        ask(
+            request ->
+                JMSManagementHelper.putAttribute(request, ResourceNames.QUEUE + queue, name)));
+  }
+
+  /** Lets the broker give a message of the queue up after two deliveries, without a delay. */
+  void giveUpSoon(String queue) {
+    ask(
+        request ->
+            JMSManagementHelper.putOperationInvocation(
+                request,
+                ResourceNames.BROKER,
+                "addAddressSettings",
+                queue,
+                "{\"maxDeliveryAttempts\":2,\"redeliveryDelay\":0}"));
+  }
+
+  /** Lets the broker.xml count again for the queue. */
+  void giveUpAsConfigured(String queue) {
+    ask(
+        request ->
+            JMSManagementHelper.putOperationInvocation(
+                request, ResourceNames.BROKER, "removeAddressSettings", queue));
+  }
+
+  private interface Question {
+    void write(Message request) throws Exception;
+  }
+
+  private String ask(Question question) {
+    try (var factory = new ActiveMQConnectionFactory(url);
+        JMSContext jms =
+            factory.createContext(BrokerUsers.ADMINISTRATOR, ServerSetup.BROKER_PASSWORD)) {
+      Queue answers = jms.createTemporaryQueue();
+      Message request = jms.createMessage();
+      request.setJMSReplyTo(answers);
+      question.write(request);
+      jms.createProducer().send(jms.createQueue(MANAGEMENT), request);
+      Message answer = jms.createConsumer(answers).receive(ANSWER_MS);
+      Object result = JMSManagementHelper.getResult(answer);
+      if (!JMSManagementHelper.hasOperationSucceeded(answer)) {
+        throw new IllegalStateException(String.valueOf(result));
+      }
+      return String.valueOf(result);
+    } catch (JMSException e) {
+      throw new IllegalStateException(e);
+    } catch (RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static JsonObject json(String text) {
+    try (JsonReader reader = Json.createReader(new StringReader(text))) {
+      return reader.readObject();
+    }
+  }
+}

@@ -1,0 +1,295 @@
+package org.justonce.it.messaging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.it.rig.Subscriber.ENDPOINTS;
+
+import jakarta.json.JsonObject;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.application.WebhookSignature;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.Subscriber;
+
+/** A shop without a broker hears of its orders. */
+abstract class EndpointsContract {
+
+  private static final String RESENDS = Api.ADMIN + "/event-resends";
+
+  private final Instant begin = Instant.now().minusSeconds(1);
+  private final Receiver receiver = new Receiver();
+  private final Site site;
+  private final Subscriber shop;
+  private final Api operator;
+
+  EndpointsContract(Site site) {
+    this.site = site;
+    this.shop = new Subscriber(site);
+    this.operator = site.as(Api.OPERATOR);
+  }
+
+  @AfterEach
+  void end() {
+    shop.close();
+    receiver.close();
+  }
+
+  private String paidOrder() {
+    String order = shop.api.newOrder();
+    assertThat(shop.api.pay(Settlement.of(order)).send().status()).isEqualTo(201);
+    return order;
+  }
+
+  private static String signature(String secret, Receiver.Request request) {
+    return WebhookSignature.of(
+        Base64.getDecoder().decode(secret.substring("whsec_".length())),
+        request.id(),
+        request.header("webhook-timestamp"),
+        request.body().getBytes(UTF_8));
+  }
+
+  @Test
+  void theEventsOfItsOwnOrdersArriveSignedAndAsTheOutboxHasThem() {
+    Call create = shop.create(receiver.url()).key("endpoint-1");
+    Answer made = create.send();
+    String id = made.json().getString("id");
+    assertThat(made.header("Location").orElseThrow()).endsWith(ENDPOINTS + "/" + id);
+    assertThat(create.send().json().isNull("secret")).isTrue();
+    assertThat(shop.list("")).singleElement().asString().doesNotContain("whsec_");
+
+    site.globex().newOrder();
+    String paid = paidOrder();
+    String cancelled = shop.api.newOrder();
+    shop.api.cancel(cancelled).send();
+    shop.awaitNothingWaits(id);
+    assertThat(receiver.steps(paid)).containsExactly("1 order.placed", "2 order.paid");
+    assertThat(receiver.steps(cancelled)).containsExactly("1 order.placed", "2 order.cancelled");
+    assertThat(receiver.requests())
+        .hasSize(4)
+        .allSatisfy(
+            request -> {
+              assertThat(request.header("webhook-signature"))
+                  .isEqualTo(signature(made.json().getString("secret"), request));
+              assertThat(site.rows().run("SELECT payload FROM outbox WHERE id = ?", request.id()))
+                  .containsExactly(request.body());
+            });
+
+    Answer page =
+        shop.api
+            .get(ENDPOINTS + "/" + id + "/deliveries?limit=1&state=TAKEN&orderId=" + paid)
+            .send();
+    assertThat(page.text()).contains("order.paid");
+    Answer last = shop.api.get(page.header("Link").orElseThrow().replaceAll("<|>.*", "")).send();
+    assertThat(last.text()).contains("order.placed", paid);
+    assertThat(last.header("Link")).isEmpty();
+  }
+
+  @Test
+  void whatFailsIsSeenAndRetriedWithItsIdWhileOtherEndpointsAndOrdersGoOn() {
+    String id = shop.subscribe(receiver);
+    try (Receiver silent = new Receiver()) {
+      silent.behave(Receiver.silent());
+      shop.subscribe(silent);
+      receiver.behave(Receiver.answering(500, "the till is broken"));
+      String first = paidOrder();
+      await().until(() -> !shop.list("/" + id + "/attempts").isEmpty());
+      receiver.behave(
+          (request, exchange) ->
+              exchange.sendResponseHeaders(request.orderId().equals(first) ? 500 : 200, -1));
+      String second = paidOrder();
+      await()
+          .until(
+              () ->
+                  receiver.steps(second).contains("2 order.paid")
+                      && receiver.steps(first).size() > 1);
+      assertThat(receiver.steps(first)).containsOnly("1 order.placed");
+      String event = receiver.requests().get(0).id();
+      assertThat(receiver.requests())
+          .filteredOn(one -> one.orderId().equals(first))
+          .allMatch(one -> one.id().equals(event));
+      assertThat(
+              operator
+                  .get(Api.ADMIN + "/webhook-endpoints/" + id + "/attempts?eventId=" + event)
+                  .send()
+                  .text())
+          .contains("\"status\":500", "the till is broken");
+      assertThat(shop.read(id).isNull("oldestWaitingSince")).isFalse();
+
+      receiver.behave(Receiver.answering(200, "ok"));
+      Subscriber.patch(shop.api, ENDPOINTS + "/" + id, "{\"enabled\":true}").send();
+      shop.awaitNothingWaits(id);
+      assertThat(receiver.steps(first)).endsWith("1 order.placed", "2 order.paid");
+      assertThat(silent.requests()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void anEndpointThatIsGoneIsSeenByOperatorsWhoEnableItAgain() {
+    String id = shop.subscribe(receiver);
+    receiver.behave(Receiver.answering(410, ""));
+    String order = paidOrder();
+    await().until(() -> shop.read(id).getString("state").equals("GONE"));
+    assertThat(shop.api.post(ENDPOINTS + "/" + id + "/test").send().summary())
+        .isEqualTo("409 endpoint-off");
+    String all = Api.ADMIN + "/webhook-endpoints";
+    assertThat(operator.get(all + "/" + id).send().json().getString("state")).isEqualTo("GONE");
+    assertThat(operator.get(all + "?troubled=true&tenant=" + shop.tenant).send().text())
+        .contains(id);
+    assertThat(
+            operator
+                .get(all + "/" + id + "/deliveries?state=WAITING")
+                .send()
+                .json()
+                .getJsonArray("items"))
+        .hasSize(2);
+
+    receiver.behave(Receiver.answering(204, ""));
+    assertThat(
+            Subscriber.patch(
+                    operator, all + "/" + id, "{\"enabled\":true,\"reason\":\"it is back\"}")
+                .send()
+                .status())
+        .isEqualTo(200);
+    shop.awaitNothingWaits(id);
+    assertThat(receiver.steps(order))
+        .containsExactly("1 order.placed", "1 order.placed", "2 order.paid");
+    assertThat(operator.get(Api.ADMIN + "/audit?target=" + id).send().text())
+        .contains("ENDPOINT_ENABLED", "it is back");
+  }
+
+  @Test
+  void aTestEventCarriesBothSignaturesWhileSecretsOverlap() {
+    JsonObject made = shop.create(receiver.url()).send().json();
+    String path = ENDPOINTS + "/" + made.getString("id");
+    String fresh = shop.api.post(path + "/rotation").send().json().getString("secret");
+    assertThat(shop.api.post(path + "/test").send().status()).isEqualTo(202);
+    shop.awaitNothingWaits(made.getString("id"));
+    Receiver.Request request = receiver.requests().get(0);
+    assertThat(request.step()).isEqualTo("1 endpoint.test");
+    assertThat(request.header("webhook-signature"))
+        .isEqualTo(signature(fresh, request) + " " + signature(made.getString("secret"), request));
+
+    assertThat(Stream.generate(() -> shop.api.post(path + "/rotation").send().status()).limit(4))
+        .containsExactly(200, 200, 200, 409);
+    assertThat(shop.api.post(path + "/rotation", "{\"overlap\":\"PT0S\"}").send().status())
+        .isEqualTo(200);
+    assertThat(shop.api.post(path + "/rotation", "{\"overlap\":\"P8D\"}").send().status())
+        .isEqualTo(422);
+  }
+
+  @Test
+  void eventsFromBeforeTheEndpointWasMadeAreSentOnRequestAndOneOfThemAgain() {
+    String order = paidOrder();
+    site.globex().newOrder();
+    String id = shop.subscribe(receiver);
+    String resends = "/" + id + "/resends";
+    assertThat(shop.api.post(ENDPOINTS + resends, "{\"from\":\"" + begin + "\"}").send().status())
+        .isEqualTo(202);
+    await().until(() -> !shop.list(resends).get(0).isNull("endedAt"));
+    shop.awaitNothingWaits(id);
+    assertThat(receiver.requests()).hasSize(2);
+
+    String paid = receiver.requests().get(1).id();
+    Call again = shop.api.post(ENDPOINTS + resends, "{\"eventId\":\"" + paid + "\"}").key("again");
+    assertThat(again.send().status()).isEqualTo(202);
+    shop.awaitNothingWaits(id);
+    assertThat(again.send().isReplay()).isTrue();
+    assertThat(shop.list(resends)).extracting(one -> one.getInt("events")).containsExactly(1, 2);
+    assertThat(receiver.steps(order))
+        .containsExactly("1 order.placed", "2 order.paid", "2 order.paid");
+  }
+
+  @Test
+  void nobodyElseSeesOrTouchesAnEndpointAndADeletedOneIsGone() {
+    String id = shop.subscribe(receiver);
+    assertIsNotFound(site.globex(), id);
+    assertThat(site.globex().get(ENDPOINTS).send().text()).doesNotContain(id);
+    Call delete = shop.api.call("DELETE", ENDPOINTS + "/" + id, null).key("delete");
+    assertThat(delete.send().status()).isEqualTo(204);
+    assertThat(delete.send().status()).isEqualTo(204);
+    assertIsNotFound(shop.api, id);
+    assertIsNotFound(shop.api, "no-id");
+    paidOrder();
+    assertThat(site.rows().count("SELECT COUNT(*) FROM webhook_delivery WHERE endpoint_id = ?", id))
+        .isZero();
+  }
+
+  private void assertIsNotFound(Api caller, String id) {
+    String path = ENDPOINTS + "/" + id;
+    assertThat(
+            Stream.of(
+                    caller.get(path),
+                    caller.get(path + "/deliveries"),
+                    caller.get(path + "/attempts"),
+                    caller.get(path + "/resends"),
+                    caller.post(path + "/test"),
+                    caller.post(path + "/rotation"),
+                    caller.post(path + "/resends", "{\"from\":\"" + begin + "\"}"),
+                    Subscriber.patch(caller, path, "{\"enabled\":false}"),
+                    caller.call("DELETE", path, null))
+                .map(call -> call.send().summary()))
+        .containsOnly("404 endpoint-not-found");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      {}                                  | url
+      {"url":7}                           | url
+      {"url":"ftp://127.0.0.1/"}          | url
+      {"url":"URL","events":[]}           | events
+      {"url":"URL","events":"order.paid"} | events
+      {"url":"URL","events":["paid"]}     | events[0]
+      {"url":"URL","events":[null]}       | events[0]
+      {"url":"URL","secret":"mine"}       | secret
+      """)
+  void aWrongEndpointIsRefusedByItsMember(String body, String member) {
+    assertNames(shop.api.post(ENDPOINTS, body.replace("URL", receiver.url())), member);
+    assertThat(shop.list("")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      "from":"2020-01-01T00:00:00Z"                                          | endpointId
+      "topic":true,"endpointId":"a","from":"2020-01-01T00:00:00Z"            | endpointId
+      "topic":true                                                           | from
+      "topic":true,"from":"yesterday"                                        | from
+      "topic":true,"from":"2999-01-01T00:00:00Z"                             | from
+      "topic":true,"from":"2020-01-02T00:00:00Z","to":"2020-01-01T00:00:00Z" | to
+      "topic":true,"eventId":"a"                                             | eventId
+      """)
+  void aWrongResendIsRefusedByItsMember(String members, String member) {
+    assertNames(operator.post(RESENDS, "{\"reason\":\"lost\"," + members + "}"), member);
+  }
+
+  private static void assertNames(Call call, String member) {
+    Answer answer = call.send();
+    assertThat(answer.summary()).isEqualTo("422 validation-failed");
+    assertThat(answer.json().getJsonArray("errors").getValuesAs(JsonObject.class))
+        .extracting(error -> error.getString("field"))
+        .containsExactly(member);
+  }
+
+  @Test
+  void aTenantHasTwentyEndpointsAtMost() {
+    IntStream.range(0, 20).forEach(i -> shop.subscribe(receiver));
+    assertThat(shop.create(receiver.url()).send().summary()).isEqualTo("409 endpoint-limit");
+  }
+}

@@ -1,0 +1,218 @@
+package org.justonce.it.messaging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.JsonObject;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Orders and stock movements of partners that have no HTTP. */
+@ExtendWith(TestBedExtension.class)
+class RequestsByMessageIT {
+
+  private static final String ORDERS = "justonce.orders";
+  private static final String MOVEMENTS = "justonce.stock-movements";
+
+  private final String id = UUID.randomUUID().toString();
+  private final String sku = TestArchive.sku(43);
+  private final DataSource database;
+  private final Site site;
+  private final MessagePartner partner;
+
+  RequestsByMessageIT(TestBed bed) {
+    this.database = bed.sharedDatabase().dataSource();
+    this.site = bed.onPostgres();
+    this.partner = MessagePartner.of(site);
+  }
+
+  @AfterEach
+  void disconnect() {
+    partner.close();
+  }
+
+  private String order(int quantity) {
+    return """
+        {"tenant":"acme","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":%d}]}"""
+        .formatted(id, sku, quantity);
+  }
+
+  @Test
+  void anOrderIsPlacedOnceAndAnsweredAsOftenAsItIsSent() {
+    long pieces = site.rows().pieces(sku);
+    MessagePartner.Reply first = partner.ask(ORDERS, "1-" + id, order(1));
+    assertThat(first.status()).isEqualTo(201);
+    assertThat(first.body())
+        .isEqualTo(site.acme().get(Api.ORDERS + "/" + first.body().getString("id")).send().json());
+    assertThat(partner.ask(ORDERS, "1-" + id, order(1))).isEqualTo(first);
+
+    MessagePartner.Reply otherId = partner.ask(ORDERS, "2-" + id, order(1));
+    assertThat(otherId.status()).isEqualTo(200);
+    assertThat(otherId.body()).isEqualTo(first.body());
+    assertThat(partner.ask(ORDERS, "3-" + id, order(2)).summary())
+        .isEqualTo("409 order-reference-used");
+    assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
+        .isOne();
+    assertThat(site.rows().pieces(sku)).isEqualTo(pieces);
+    partner.assertThatNothingMoreCame();
+    assertThat(
+            site.rows()
+                .count(
+                    "SELECT COUNT(*) FROM reply WHERE message_id LIKE ? AND due_at IS NOT NULL",
+                    "%-" + id))
+        .as("answers that are sent again")
+        .isZero();
+  }
+
+  /** Reads and health checks need a connection at any time. */
+  @Test
+  void theQueuesShareTheConnectionsOfOne() throws SQLException {
+    long messages = 8;
+    try (Connection rival = database.getConnection();
+        Statement statement = rival.createStatement()) {
+      rival.setAutoCommit(false);
+      statement.execute("SELECT 1 FROM product WHERE sku = '%s' FOR UPDATE".formatted(sku));
+      for (int i = 0; i < messages; i++) {
+        partner.send(ORDERS, "order-" + i + id, order(1).replace(id, i + id));
+        String movement = "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"%s\"}";
+        partner.send(MOVEMENTS, "moved-" + i + id, movement.formatted(sku, i + id));
+      }
+      await("as many as one queue may")
+          .during(Duration.ofSeconds(2))
+          .until(() -> site.waitingForLocks() == 5);
+      rival.rollback();
+    }
+    await("all are taken")
+        .until(
+            () ->
+                site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id LIKE ?", "%-_" + id)
+                    == 2 * messages);
+  }
+
+  /** The answer of a message is what it was, though the order could be placed now. */
+  @Test
+  void aRefusalStaysTheAnswerOfItsMessage() {
+    String many = order(1_000_000).replace(sku, "rare-" + id);
+    String product = "/api/v1/products/rare-" + id;
+    String movement =
+        "{\"sku\":\"rare-%s\",\"quantity\":1000000,\"reference\":\"1\"}".formatted(id);
+    site.as(Api.OPERATOR)
+        .call(
+            "PUT",
+            product,
+            "{\"name\":\"R\",\"currency\":\"EUR\",\"priceMinor\":1}".getBytes(UTF_8))
+        .header("Content-Type", "application/json")
+        .send();
+    assertThat(partner.ask(ORDERS, "1-" + id, many).summary())
+        .isEqualTo("409 insufficient-inventory");
+    assertThat(partner.ask(MOVEMENTS, "m-" + id, movement).status()).isEqualTo(201);
+    assertThat(partner.ask(ORDERS, "1-" + id, many).summary())
+        .isEqualTo("409 insufficient-inventory");
+    assertThat(partner.ask(ORDERS, "2-" + id, many).status()).isEqualTo(201);
+    assertThat(partner.ask(MOVEMENTS, "n-" + id, movement).status()).isEqualTo(200);
+    JsonObject stock = site.acme().get(product).send().json();
+    assertThat(List.of(stock.getInt("available"), stock.getInt("reserved")))
+        .containsExactly(0, 1_000_000);
+  }
+
+  /** The number is free in a moment, so that the answer is not to wait. */
+  @Test
+  void whatMayPassIsTriedAgainAndIsNoAnswer() {
+    String before = partner.ask(ORDERS, "1-" + id, order(1)).body().getString("id");
+    site.rows()
+        .run(
+            "UPDATE customer_order SET expires_at = created_at - INTERVAL '1 hour' WHERE id = '"
+                + before
+                + "'");
+    MessagePartner.Reply again = partner.ask(ORDERS, "2-" + id, order(1));
+    assertThat(again.summary()).isEqualTo("201");
+    assertThat(again.body().getString("id")).isNotEqualTo(before);
+  }
+
+  @Test
+  void whatIsWrongIsToldMemberByMember() {
+    MessagePartner.Reply refused =
+        partner.ask(
+            ORDERS, id, "{\"tenant\":\"user:x\",\"currency\":\"EUR\",\"lines\":[],\"a\":1}");
+    assertThat(refused.summary()).isEqualTo("422 validation-failed");
+    assertThat(refused.body().getJsonArray("errors").getValuesAs(JsonObject.class))
+        .extracting(error -> error.getString("field") + " " + error.getString("code"))
+        .containsExactly("tenant form", "lines size", "a unknown-member", "reference required");
+    assertThat(partner.ask(ORDERS, "y-" + id, order(1).replace("acme", "acmee")).body().toString())
+        .contains("unknown-tenant");
+    assertThat(partner.ask(ORDERS, "x-" + id, "no json").summary())
+        .isEqualTo("400 malformed-request");
+  }
+
+  /** Operators find it, and send it again when there is enough. */
+  @Test
+  void aRefusalThatNobodyWaitsForIsADeadLetterOfItsQueue() {
+    String gone = "{\"sku\":\"gone-%s\",\"quantity\":1,\"reference\":\"1\"}".formatted(id);
+    try (PaymentQueue queue = PaymentQueue.at(site.server().setup().brokerUrl(), MOVEMENTS)) {
+      queue.send(id, gone);
+      await("the dead letter").until(() -> queue.deadMessages().contains(id));
+    }
+    Api operator = site.as(Api.OPERATOR);
+    assertThat(operator.get(Api.DEAD_LETTERS + "?messageId=" + id).send().json().toString())
+        .as("of the payment results")
+        .contains("\"items\":[]");
+    JsonObject letter =
+        operator
+            .get(Api.DEAD_LETTERS + "?queue=" + MOVEMENTS + "&messageId=" + id)
+            .send()
+            .json()
+            .getJsonArray("items")
+            .getJsonObject(0);
+    assertThat(letter.getJsonObject("failure").getString("reason")).contains("gone-" + id);
+
+    site.as(Api.OPERATOR)
+        .call(
+            "PUT",
+            "/api/v1/products/gone-" + id,
+            "{\"name\":\"G\",\"currency\":\"EUR\",\"priceMinor\":1}".getBytes(UTF_8))
+        .header("Content-Type", "application/json")
+        .send();
+    String path = Api.DEAD_LETTERS + "/" + letter.getString("id") + "/redrive?queue=" + MOVEMENTS;
+    assertThat(operator.post(path).send().json().getString("outcome")).isEqualTo("REDRIVEN");
+    await("the stock")
+        .until(
+            () ->
+                site.acme().get("/api/v1/products/gone-" + id).send().json().getInt("available")
+                    == 1);
+  }
+
+  @Test
+  void anAnswerThatNobodyTakesHoldsUpNoOther() {
+    try (MessagePartner gone = MessagePartner.of(site)) {
+      gone.send(ORDERS, "0-" + id, order(1));
+    }
+    assertThat(partner.ask(ORDERS, "1-" + id, order(1)).status()).isIn(200, 201);
+    assertThat(partner.ask(ORDERS, "0-" + id, order(1)).status()).isIn(200, 201);
+  }
+
+  @Test
+  void noAnswerIsSentToAQueueThatThisApplicationReads() {
+    partner.sendForAnother("justonce.payment-results", ORDERS, id, order(1));
+    try (PaymentQueue queue = site.queue()) {
+      await("the dead letter").until(() -> queue.deadMessages().contains(id));
+    }
+    assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
+        .isZero();
+  }
+}

@@ -1,0 +1,109 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.CallerCrowd;
+import org.justonce.it.rig.Metrics;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.Pace;
+
+/**
+ * A node that sends one event at a time, and looks for events only when something on it tells it
+ * to.
+ */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SlowRelayIT {
+
+  private static final int MANY = 50_000;
+
+  /** What is found without being asked for is looked for each ten seconds at most. */
+  private static final int IN_A_ROW = 3;
+
+  private final Site site;
+
+  SlowRelayIT(TestBed bed) {
+    PostgresDatabase database = bed.postgres().create("slow_relay");
+    this.site =
+        new Site(
+            bed.start(
+                ServerSetup.postgres("slow-relay", bed.testArchive(), database)
+                    .with("justonce.outbox.batch", "1")
+                    .with("justonce.outbox.poll-interval", "PT1H")),
+            database.rows());
+  }
+
+  @AfterEach
+  void leaveNothingThatWaits() {
+    site.rows().run("DELETE FROM outbox WHERE sent_at IS NULL");
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+  }
+
+  @Test
+  void ordersWaitAWhileWhenEventsComeFasterThanTheyAreSent() {
+    site.rows()
+        .run(
+            """
+            INSERT INTO outbox (id, stream, sequence, type, payload, created_at)
+            SELECT id, id, 1, 'test', '{}', now()
+            FROM (SELECT ? || lpad(to_hex(i), 12, '0') AS id FROM generate_series(1, %d) i) ids"""
+                .formatted(MANY),
+            Identifiers.next().substring(0, 24));
+    try (CallerCrowd crowd = new CallerCrowd(UUID.randomUUID().toString(), site)) {
+      CompletableFuture<List<String>> orders = crowd.placeAndPay(MANY);
+      await("events are behind")
+          .until(() -> Metrics.of(site).value("justonce_outbox_behind_seconds") > 0);
+      await("an order waits").until(() -> site.server().threadsIn(Pace.class.getName()) > 0);
+      orders.cancel(true);
+    }
+  }
+
+  @Test
+  void anOldEventThatIsRetriedIsSentThoughLooksBeginAtYoungOnes() {
+    for (int i = 1; i <= IN_A_ROW; i++) {
+      String event = "00000000-0000-7000-8000-00000000000" + i;
+      site.rows()
+          .run(
+              """
+              INSERT INTO outbox (id, stream, sequence, type, payload, created_at, parked_at)
+              VALUES (?, ?, 1, 'test', '{}', now() - interval '1 day', now())""",
+              event,
+              event);
+      Answer retried =
+          site.as(Api.OPERATOR)
+              .post(Api.ADMIN + "/outbox-events/" + event + "/retry", "{\"reason\":\"a test\"}")
+              .send();
+      assertThat(retried.json().getString("outcome")).isEqualTo("RETRIED");
+      await("event " + i)
+          .until(
+              () ->
+                  site.rows()
+                          .count(
+                              "SELECT COUNT(*) FROM outbox WHERE id = ? AND sent_at IS NOT NULL",
+                              event)
+                      == 1);
+    }
+  }
+}

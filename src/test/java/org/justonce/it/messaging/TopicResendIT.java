@@ -1,0 +1,79 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.EventSubscription;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * A subscriber of the topic has lost events. This server's broker is the only one of its database.
+ */
+@ExtendWith(TestBedExtension.class)
+class TopicResendIT {
+
+  private static final String RESENDS = Api.ADMIN + "/event-resends";
+
+  private final Site site;
+  private final Api operator;
+
+  TopicResendIT(TestBed bed) {
+    this.site = bed.onDerby();
+    this.operator = site.as(Api.OPERATOR);
+  }
+
+  private void resend(String members) {
+    Answer asked =
+        operator.post(RESENDS, "{\"topic\":true,\"reason\":\"lost\"," + members + "}").send();
+    assertThat(asked.status()).as(asked.text()).isEqualTo(202);
+    await()
+        .until(
+            () ->
+                !operator
+                    .get(RESENDS + "?limit=1")
+                    .send()
+                    .json()
+                    .getJsonArray("items")
+                    .getJsonObject(0)
+                    .isNull("endedAt"));
+    assertThat(
+            operator.get(Api.ADMIN + "/audit?target=" + asked.json().getString("id")).send().text())
+        .contains("EVENTS_RESENT");
+  }
+
+  @Test
+  void theBrokerLetsEachResendPassAndTheEventsKeepTheirIds() {
+    Instant begin = Instant.now().minusSeconds(1);
+    String order = site.acme().newOrder();
+    site.acme().pay(Settlement.of(order)).send();
+    await()
+        .until(
+            () ->
+                site.rows()
+                        .count(
+                            "SELECT COUNT(*) FROM outbox WHERE stream = ? AND sent_at IS NOT NULL",
+                            order)
+                    == 2);
+    List<String> ids =
+        site.rows().run("SELECT id FROM outbox WHERE stream = ? ORDER BY sequence", order);
+    EventSubscription late =
+        EventSubscription.openEmbedded(site.server().setup().brokerUrl(), "late-" + order);
+
+    resend("\"from\":\"" + begin + "\"");
+    resend("\"eventId\":\"" + ids.get(0) + "\"");
+    assertThat(
+            late.takeArrived().stream()
+                .filter(one -> one.orderId().equals(order))
+                .map(one -> one.body().getString("id")))
+        .containsExactly(ids.get(0), ids.get(1), ids.get(0));
+  }
+}

@@ -1,0 +1,2 @@
+/** JMS, dead letters, the outbox and outbound webhooks. */
+package org.justonce.it.messaging;

@@ -1,0 +1,2 @@
+/** The admin API, security, health, metrics, logs and traces. */
+package org.justonce.it.operations;

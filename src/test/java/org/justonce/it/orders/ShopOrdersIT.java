@@ -1,0 +1,257 @@
+package org.justonce.it.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Orders as a shop means them: with its own number, postage and vouchers. */
+@ExtendWith(TestBedExtension.class)
+class ShopOrdersIT {
+
+  private static final int CALLERS = 32;
+
+  private final String number = "W-" + UUID.randomUUID();
+  private final String sku = TestArchive.sku(41);
+  private final TestBed bed;
+  private final Site site;
+  private final Api shop;
+
+  ShopOrdersIT(TestBed bed) {
+    this.bed = bed;
+    this.site = bed.onPostgres();
+    this.shop = site.acme();
+  }
+
+  /** An order of one piece for 100 with these members beside its lines. */
+  private Call place(Api caller, String members) {
+    return caller.post(Api.ORDERS, orderJson(members));
+  }
+
+  private String orderJson(String members) {
+    return "{\"currency\":\"EUR\",\"lines\":[{\"sku\":\"%s\",\"quantity\":1}]%s}"
+        .formatted(sku, members);
+  }
+
+  private Call placeNumbered() {
+    return place(shop, ",\"reference\":\"" + number + "\"");
+  }
+
+  @Test
+  void anOrderThatIsPlacedAgainUnderAnotherKeyIsTheSameOrder() {
+    long pieces = site.rows().pieces(sku);
+    Answer first = placeNumbered().key("1-" + number).send();
+    Answer otherKey = placeNumbered().key("2-" + number).send();
+    Answer noKey = placeNumbered().send();
+    assertThat(List.of(first.status(), otherKey.status(), noKey.status()))
+        .containsExactly(201, 200, 200);
+    assertThat(otherKey.json()).isEqualTo(first.json());
+    assertThat(noKey.header("Location")).isEqualTo(first.header("Location"));
+    assertThat(first.json().getString("reference")).isEqualTo(number);
+    assertThat(count("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
+    assertThat(site.rows().pieces(sku)).isEqualTo(pieces);
+  }
+
+  private long count(String sql) {
+    return site.rows().count(sql, number);
+  }
+
+  @Test
+  void ofManyCallersByRequestAndMessageOnTwoNodesOnePlacesTheOrder() {
+    List<Site> nodes = List.of(site, bed.secondNode());
+    List<MessagePartner> partners = nodes.stream().map(MessagePartner::of).toList();
+    String reference = ",\"reference\":\"" + number + "\"";
+    List<CompletableFuture<Answer>> calls = new ArrayList<>();
+    for (int i = 0; i < CALLERS; i += 4) {
+      for (int node = 0; node < 2; node++) {
+        calls.add(
+            place(nodes.get(node).acme(), reference)
+                .key(i + node + "-" + number)
+                .sendWhileBusyAsync());
+        partners
+            .get(node)
+            .send(
+                "justonce.orders",
+                i + node + "-" + number,
+                orderJson(",\"tenant\":\"acme\"" + reference));
+      }
+    }
+    Map<String, Long> placed = new TreeMap<>();
+    List<String> statuses = new ArrayList<>();
+    for (CompletableFuture<Answer> call : calls) {
+      statuses.add(call.join().summary());
+      placed.merge(call.join().orderId(), 1L, Long::sum);
+    }
+    for (MessagePartner partner : partners) {
+      for (int i = 0; i < CALLERS; i += 4) {
+        MessagePartner.Reply reply = partner.receive();
+        statuses.add(reply.summary());
+        placed.merge(reply.body().getString("id"), 1L, Long::sum);
+      }
+      partner.close();
+    }
+    assertThat(statuses).hasSize(CALLERS).containsOnly("200", "201").containsOnlyOnce("201");
+    assertThat(placed).hasSize(1);
+    assertThat(count("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
+    assertThat(
+            site.rows()
+                .count(
+                    "SELECT COUNT(*) FROM outbox WHERE stream = ? AND type = 'order.placed'",
+                    placed.keySet().iterator().next()))
+        .isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'quantity':2}]",
+        "'quantity':1},{'sku':'sku-042','quantity':1}]",
+        "'quantity':1}],'metadata':{'a':'b'}",
+        "'quantity':1}],'adjustments':[{'label':'Postage','amountMinor':1}]"
+      })
+  void anotherOrderUnderTheSameNumberIsRefused(String other) {
+    String id = placeNumbered().send().orderId();
+    String json =
+        ("{'currency':'EUR','reference':'" + number + "','lines':[{'sku':'" + sku + "'," + other)
+                .replace('\'', '"')
+            + "}";
+    Answer refused = shop.post(Api.ORDERS, json).send();
+    assertThat(refused.summary()).isEqualTo("409 order-reference-used");
+    assertThat(refused.json().getString("detail")).contains(id);
+  }
+
+  @Test
+  void anotherTenantHasNumbersOfItsOwn() {
+    placeNumbered().send();
+    assertThat(place(site.globex(), ",\"reference\":\"" + number + "\"").send().status())
+        .isEqualTo(201);
+  }
+
+  @Test
+  void theNumberOfACancelledOrderCanBeUsedAgain() {
+    String first = placeNumbered().send().orderId();
+    shop.cancel(first).send();
+    Answer second = placeNumbered().send();
+    assertThat(second.status()).isEqualTo(201);
+    assertThat(second.orderId()).isNotEqualTo(first);
+    assertThat(placeNumbered().send().orderId()).isEqualTo(second.orderId());
+  }
+
+  @Test
+  void anOrderIsFoundByTheShopsNumber() {
+    String id = placeNumbered().send().orderId();
+    place(site.globex(), ",\"reference\":\"" + number + "\"").send();
+    assertThat(ids(shop.get(Api.ORDERS + "?reference=" + number))).containsExactly(id);
+    assertThat(ids(site.as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "?reference=" + number)))
+        .hasSize(2)
+        .contains(id);
+    assertThat(
+            site.rows()
+                .run("SELECT payload FROM outbox WHERE stream = ? AND type = 'order.placed'", id))
+        .singleElement()
+        .asString()
+        .contains("\"reference\":\"" + number + "\"");
+  }
+
+  private static List<String> ids(Call list) {
+    return list.send().json().getJsonArray("items").stream()
+        .map(item -> item.asJsonObject().getString("id"))
+        .toList();
+  }
+
+  @Test
+  void postageAndVouchersChangeTheTotalAndMetadataComesBack() {
+    JsonObject order =
+        place(
+                shop,
+                """
+                ,"adjustments":[{"label":"Postage","amountMinor":490},{"label":"Voucher","amountMinor":-90}],
+                "metadata":{"cart":"c-1","note":"two\\nlines"}""")
+            .send()
+            .json();
+    assertThat(order.getInt("totalMinor")).isEqualTo(500);
+    assertThat(order.getJsonArray("adjustments")).hasSize(2);
+    assertThat(order.getJsonObject("metadata").getString("note")).isEqualTo("two\nlines");
+    assertThat(shop.get(Api.ORDERS + "/" + order.getString("id")).send().json()).isEqualTo(order);
+  }
+
+  @Test
+  void anOrderThatCostsNothingIsPaidAtOnce() {
+    Answer free =
+        place(shop, ",\"adjustments\":[{\"label\":\"Voucher\",\"amountMinor\":-100}]").send();
+    assertThat(free.status()).isEqualTo(201);
+    assertThat(free.json().getString("status")).isEqualTo("PAID");
+    assertThat(free.json().isNull("payment")).isTrue();
+    assertThat(
+            site.rows()
+                .run("SELECT type FROM outbox WHERE stream = ? ORDER BY sequence", free.orderId()))
+        .containsExactly("order.placed", "order.paid");
+    assertThat(shop.pay(Settlement.of(free.orderId())).send().summary())
+        .isEqualTo("409 order-state-conflict");
+  }
+
+  @Test
+  void aTotalBelowNothingIsRefused() {
+    assertThat(error(",\"adjustments\":[{\"label\":\"Voucher\",\"amountMinor\":-101}]"))
+        .isEqualTo("adjustments total-negative");
+  }
+
+  private String error(String members) {
+    Answer answer = place(shop, members).send();
+    assertThat(answer.summary()).isEqualTo("422 validation-failed");
+    JsonObject first = answer.json().getJsonArray("errors").getJsonObject(0);
+    return first.getString("field") + " " + first.getString("code");
+  }
+
+  @Test
+  void theStockIsReservedForAsLongAsTheShopWishes() {
+    Instant wished = Instant.now().plus(Duration.ofDays(3));
+    assertThat(place(shop, expires(wished)).send().json().getString("expiresAt"))
+        .startsWith(wished.toString().substring(0, 19));
+    assertThat(error(expires(Instant.now().minusSeconds(5)))).isEqualTo("expiresAt range");
+    assertThat(error(expires(Instant.now().plus(Duration.ofDays(15)))))
+        .isEqualTo("expiresAt range");
+    assertThat(error(",\"expiresAt\":\"tomorrow\"")).isEqualTo("expiresAt form");
+  }
+
+  private static String expires(Instant instant) {
+    return ",\"expiresAt\":\"" + instant + "\"";
+  }
+
+  @Test
+  void whatHasOneMeaningIsTaken() {
+    String json = "\ufeff" + Api.orderBody(sku, 1).replace("EUR", "eur");
+    Answer placed =
+        shop.call("POST", Api.ORDERS, json.getBytes(StandardCharsets.UTF_8))
+            .header("Content-Type", "application/json")
+            .send();
+    assertThat(placed.status()).as(placed.text()).isEqualTo(201);
+    assertThat(placed.json().getString("currency")).isEqualTo("EUR");
+    String inCapitals = placed.orderId().toUpperCase(Locale.ROOT);
+    assertThat(shop.get(Api.ORDERS + "/" + inCapitals).send().json()).isEqualTo(placed.json());
+    assertThat(shop.pay(Settlement.of(inCapitals)).send().status()).isEqualTo(201);
+    assertThat(shop.statusOf(placed.orderId())).isEqualTo("PAID");
+  }
+}

@@ -1,0 +1,2 @@
+/** Orders, products and their files. */
+package org.justonce.it.orders;

@@ -1,0 +1,116 @@
+package org.justonce.it.payments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.ProviderMain;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * Whatever is done with the money of orders, in whatever order and however often: what came in is
+ * applied, waits for an operator or was given back, to the cent.
+ *
+ * <p>{@code -Dledger.seeds=} and {@code -Dledger.actions=} (of each actor) make it last longer.
+ */
+@ExtendWith(TestBedExtension.class)
+class MoneyLedgerIT {
+
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  private final TestBed bed;
+  private final Rows rows;
+
+  MoneyLedgerIT(TestBed bed) {
+    this.bed = bed;
+    this.rows = bed.onPostgres().rows();
+    bed.provider();
+  }
+
+  static LongStream seeds() {
+    return LongStream.concat(
+        LongStream.range(0, Long.getLong("ledger.seeds", 1)), LongStream.of(System.nanoTime()));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void moneyInIsMoneyAppliedWaitingAndGivenBack(long seed) throws Exception {
+    Site one = bed.onPostgres();
+    Site two = bed.secondNode();
+    try (PaymentQueue first = one.queue();
+        PaymentQueue second = two.queue()) {
+      MoneyScenario scenario =
+          new MoneyScenario(
+              seed,
+              Integer.getInteger("ledger.actions", 40),
+              List.of(one, two),
+              List.of(first, second));
+      assertThat(scenario.run()).isEmpty();
+      one.awaitAllTaken(first, "1-" + scenario.id());
+      two.awaitAllTaken(second, "2-" + scenario.id());
+      await("all refunds have ended")
+          .atMost(PATIENCE)
+          .until(
+              () -> count(scenario, "SELECT COUNT(*) FROM refund r WHERE status = 'PENDING'") == 0);
+      assertNothingIsLost(scenario);
+      scenario.orders().forEach(this::assertOrderTellsTheTruth);
+    }
+  }
+
+  private long count(MoneyScenario scenario, String sql) {
+    return rows.count(
+        sql + " AND r.order_id IN ('" + String.join("', '", scenario.orders()) + "')");
+  }
+
+  /** Money that was booked under another name counts where it stands now. */
+  private void assertNothingIsLost(MoneyScenario scenario) {
+    String money =
+        """
+        SELECT COALESCE(SUM(amount_minor), 0) FROM payment
+        WHERE (provider_ref LIKE ? OR provider_ref LIKE 'test-pay:ref-%s%%') AND settled_as IS NULL"""
+            .formatted(scenario.id());
+    assertThat(rows.count(money, "ref-" + scenario.id() + "%")).isEqualTo(scenario.arrivedMinor());
+  }
+
+  private void assertOrderTellsTheTruth(String order) {
+    JsonObject shown =
+        bed.secondNode().as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "/" + order).send().json();
+    assertThat(shown.getInt("paidMinor"))
+        .as("paid of " + order)
+        .isEqualTo((int) sum("payment WHERE status = 'APPLIED' AND order_id = ?", order));
+    int refunded = shown.getInt("refundedMinor");
+    assertThat(refunded)
+        .as("refunded of " + order)
+        .isEqualTo(
+            (int)
+                sum("money_back WHERE kind = 'REFUND' AND state = 'DONE' AND order_id = ?", order));
+    assertThat(shown.getInt("disputedMinor"))
+        .as("disputed of " + order)
+        .isEqualTo(
+            (int)
+                sum(
+                    "money_back WHERE kind = 'DISPUTE' AND state <> 'WON' AND order_id = ?",
+                    order));
+    long asked = sum("refund WHERE status = 'DONE' AND order_id = ?", order);
+    JsonObject atProvider = bed.provider().about(ProviderMain.REFUNDS + order);
+    assertThat(atProvider.getInt("amount")).as("given back of " + order).isEqualTo((int) asked);
+    assertThat(asked)
+        .as("asked for of " + order)
+        .isLessThanOrEqualTo(Math.min(refunded, shown.getInt("paidMinor")));
+  }
+
+  private long sum(String from, String order) {
+    return rows.count("SELECT COALESCE(SUM(amount_minor), 0) FROM " + from, order);
+  }
+}

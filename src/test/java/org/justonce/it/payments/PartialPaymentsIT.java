@@ -1,0 +1,265 @@
+package org.justonce.it.payments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Money that comes in parts, or in another amount than the order costs. */
+@ExtendWith(TestBedExtension.class)
+class PartialPaymentsIT {
+
+  private static final long TOTAL = 10 * Api.PRICE;
+
+  private final String id = UUID.randomUUID().toString();
+  private final ProviderProcess provider;
+  private final Site site;
+  private final Api shop;
+  private final Api operator;
+
+  PartialPaymentsIT(TestBed bed) {
+    this.provider = bed.provider();
+    this.site = bed.onPostgres();
+    this.shop = site.acme();
+    this.operator = site.as(Api.OPERATOR);
+  }
+
+  private String order(boolean inParts) {
+    String body = Api.orderBody(TestArchive.sku(45), 10).strip();
+    Answer placed =
+        shop.post(
+                Api.ORDERS,
+                body.substring(0, body.length() - 1) + ",\"partialPayments\":" + inParts + "}")
+            .send();
+    assertThat(placed.status()).as(placed.text()).isEqualTo(201);
+    return placed.orderId();
+  }
+
+  private Settlement part(String order, long amount) {
+    return Settlement.of(order).withAmount(amount).withReference(amount + "-" + id);
+  }
+
+  private String balance(String order) {
+    JsonObject json = shop.get(Api.ORDERS + "/" + order).send().json();
+    return "%s paid %s due %s"
+        .formatted(json.getString("status"), json.get("paidMinor"), json.get("dueMinor"));
+  }
+
+  private List<String> reasons(String order) {
+    return site.rows()
+        .run(
+            "SELECT reason FROM payment WHERE claimed_order_id = ? AND status = 'UNAPPLIED'",
+            order);
+  }
+
+  /** Who accepts that some of a part is gone has not accepted it for the whole order. */
+  @Test
+  void aPartOfWhichSomeWentBackIsStillAPart() {
+    Settlement part = part("nothing", 400);
+    site.webhooks().deliver(id, part.asCallback()).send();
+    String back =
+        part.withAmount(20)
+            .asCallback()
+            .replace("payment.settled", "payment.refunded")
+            .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
+    site.webhooks().deliver(id + "-2", back).send();
+    String payment =
+        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", part.providerRef()).get(0);
+    String order = order(true);
+    String accepted = Api.applyTo(order).replaceFirst("\\{", "{\"acceptDifference\":true,");
+    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
+    assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 400 due 600");
+  }
+
+  @Test
+  void partsAddUpUntilNothingIsDue() {
+    String order = order(true);
+    assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 0 due 1000");
+    assertThat(shop.pay(part(order, 400)).send().status()).isEqualTo(201);
+    assertThat(shop.pay(part(order, 400)).send().status()).as("the same part").isEqualTo(200);
+    assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 400 due 600");
+    assertThat(shop.pay(part(order, 601)).send().summary()).isEqualTo("422 amount-mismatch");
+    assertThat(site.webhooks().deliver(id, part(order, 700).asCallback()).send().text())
+        .contains("UNAPPLIED", "amount-mismatch");
+    assertThat(site.webhooks().deliver(id + "-2", part(order, 600).asCallback()).send().text())
+        .contains("APPLIED");
+    assertThat(balance(order)).isEqualTo("PAID paid 1000 due 0");
+    assertThat(shop.pay(part(order, 1)).send().summary()).isEqualTo("409 order-state-conflict");
+    assertThat(site.rows().events(order, "order.paid")).isOne();
+    assertThat(reasons(order)).containsExactly("amount-mismatch");
+    assertThat(shop.get(Api.ORDERS + "?limit=200").send().status()).isEqualTo(200);
+    assertThat(shop.get(Api.ORDERS + "/" + order + "/history").send().text()).contains("part-paid");
+  }
+
+  @Test
+  void withoutThatOnePaymentPaysAll() {
+    String order = order(false);
+    assertThat(shop.pay(part(order, 400)).send().summary()).isEqualTo("422 amount-mismatch");
+    assertThat(shop.pay(part(order, TOTAL)).send().status()).isEqualTo(201);
+  }
+
+  @Test
+  void partsOfACancelledOrderAreMoneyToBeGivenBack() {
+    String order = order(true);
+    shop.pay(part(order, 400)).send();
+    shop.pay(part(order, 100)).send();
+    assertThat(shop.cancel(order).send().status()).isEqualTo(200);
+    assertThat(balance(order)).isEqualTo("CANCELLED paid 0 due 0");
+    assertThat(reasons(order)).containsExactly("order-cancelled", "order-cancelled");
+    String other = order(true);
+    String payment =
+        site.rows()
+            .run("SELECT id FROM payment WHERE claimed_order_id = ? AND amount_minor = 400", order)
+            .get(0);
+    assertThat(operator.resolve(payment, Api.applyTo(other)).send().status()).isEqualTo(200);
+    assertThat(balance(other)).isEqualTo("INVENTORY_RESERVED paid 400 due 600");
+  }
+
+  @Test
+  void anOperatorAcceptsAnotherAmount() {
+    String order = order(false);
+    site.webhooks().deliver(id, part(order, 995).asCallback()).send();
+    String payment =
+        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+    String apply = Api.applyTo(order);
+    assertThat(operator.resolve(payment, apply).send().summary()).isEqualTo("422 amount-mismatch");
+    String accepted = apply.replace("}", ",\"acceptDifference\":true}");
+    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
+    assertThat(operator.resolve(payment, accepted).send().json().getBoolean("alreadyResolved"))
+        .isTrue();
+    assertThat(balance(order)).isEqualTo("PAID paid 995 due 0");
+    assertThat(shop.get(Api.ORDERS + "/" + order + "/history").send().text())
+        .contains("\"type\":\"difference-accepted\"", "\"amountMinor\":-5");
+  }
+
+  @Test
+  void anOperatorAcceptsThatAPartPaysAll() {
+    String order = order(true);
+    shop.pay(part(order, 400)).send();
+    site.webhooks().deliver(id, part("lost-" + id, 500).asCallback()).send();
+    String payment =
+        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", "lost-" + id).get(0);
+    String accepted = Api.applyTo(order).replace("}", ",\"acceptDifference\":true}");
+    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
+    assertThat(balance(order)).isEqualTo("PAID paid 900 due 0");
+  }
+
+  @Test
+  void anOperatorAcceptsMoneyThatHeHasFound() {
+    String order = order(false);
+    String unreadable = part(order, 990).asCallback().replace("amountMinor", "amount");
+    site.webhooks().deliver(id, unreadable).send();
+    String payment =
+        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+    String data = ",\"providerRef\":\"%s\",\"amountMinor\":990,\"currency\":\"EUR\"}".formatted(id);
+    String found = Api.applyTo(order).replace("}", data);
+    assertThat(operator.resolve(payment, found).send().summary()).isEqualTo("422 amount-mismatch");
+    String accepted = found.replace("}", ",\"acceptDifference\":true}");
+    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
+    assertThat(operator.resolve(payment, accepted).send().json().getBoolean("alreadyResolved"))
+        .isTrue();
+    assertThat(balance(order)).isEqualTo("PAID paid 990 due 0");
+  }
+
+  /** The link of before asks for more than is due. */
+  @Test
+  void aPartMakesANewPaymentForTheRest() {
+    String order = order(true);
+    Answer whole = shop.requestPayment(order, "test-pay").send();
+    assertThat(whole.status()).isEqualTo(202);
+    shop.pay(part(order, 400)).send();
+    Answer rest = shop.requestPayment(order, "test-pay").send();
+    assertThat(rest.json().getString("providerPaymentId"))
+        .isNotEqualTo(whole.json().getString("providerPaymentId"));
+    assertThat(provider.about(order).getString("body")).contains("\"amountMinor\":600");
+    assertThat(shop.requestPayment(order, "test-pay").send().json()).isEqualTo(rest.json());
+  }
+
+  /** Both call it the same, and both are money. */
+  @Test
+  void anOperatorBooksThePaymentOfASecondProvider() {
+    String order = order(true);
+    shop.pay(part(order, 400).withReference(id)).send();
+    Settlement second = part(order, 600).withReference(id).withProvider("test-pay");
+    assertThat(site.webhooks().as("test-pay").deliver(id, second.asCallback()).send().text())
+        .contains("UNAPPLIED", "payment-reference-used");
+    String payment =
+        site.rows()
+            .run("SELECT id FROM payment WHERE provider = 'test-pay' AND provider_ref = ?", id)
+            .get(0);
+    assertThat(operator.resolve(payment, Api.applyTo(order)).send().status()).isEqualTo(200);
+    assertThat(
+            operator
+                .resolve(payment, Api.applyTo(order))
+                .send()
+                .json()
+                .getBoolean("alreadyResolved"))
+        .isTrue();
+    assertThat(balance(order)).isEqualTo("PAID paid 1000 due 0");
+  }
+
+  @Test
+  void partsOfAnExpiredOrderAreMoneyToBeGivenBack() {
+    String order = order(true);
+    shop.pay(part(order, 400)).send();
+    site.rows().run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", order);
+    await("its end").until(() -> shop.statusOf(order).equals("EXPIRED"));
+    assertThat(balance(order)).isEqualTo("EXPIRED paid 0 due 0");
+    assertThat(reasons(order)).containsExactly("order-expired");
+  }
+
+  @Test
+  void anOperatorAcceptsNoOtherCurrency() {
+    String order = order(false);
+    Settlement dollars = new Settlement(Settlement.PROVIDER, id, order, 995, "USD");
+    site.webhooks().deliver(id, dollars.asCallback()).send();
+    String payment =
+        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+    String accepted = Api.applyTo(order).replace("}", ",\"acceptDifference\":true}");
+    assertThat(operator.resolve(payment, accepted).send().summary())
+        .isEqualTo("422 amount-mismatch");
+    assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 0 due 1000");
+  }
+
+  @Test
+  void moneyThatHasPaidAnOrderIsNotFoundForAnother() {
+    shop.pay(part(order(false), TOTAL).withReference(id)).send();
+    String order = order(false);
+    String unreadable = part(order, 990).asCallback().replace("amountMinor", "amount");
+    site.webhooks().deliver(id, unreadable).send();
+    String payment =
+        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+    String found =
+        ",\"providerRef\":\"%s\",\"amountMinor\":990,\"currency\":\"EUR\",\"acceptDifference\":true}"
+            .formatted(id);
+    assertThat(operator.resolve(payment, Api.applyTo(order).replace("}", found)).send().summary())
+        .isEqualTo("409 payment-reference-used");
+    assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 0 due 1000");
+  }
+
+  @Test
+  void aPaymentIsNotGivenWhenLessIsDueMeanwhile() {
+    String order = order(true);
+    provider.hold(order);
+    CompletableFuture<Answer> whole = shop.requestPayment(order, "test-pay").sendAsync();
+    await("the question").until(() -> provider.waiting(order) == 1);
+    shop.pay(part(order, 400)).send();
+    provider.release(order);
+    assertThat(whole.join().summary()).isEqualTo("502 provider-failed");
+    assertThat(shop.requestPayment(order, "test-pay").send().status()).isEqualTo(202);
+    assertThat(provider.about(order).getString("body")).contains("\"amountMinor\":600");
+  }
+}

@@ -1,0 +1,16 @@
+package org.justonce.it.payments;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.OnLibertyOnly;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** One node with everything embedded. */
+@ExtendWith(TestBedExtension.class)
+@OnLibertyOnly("Derby")
+class PaymentRequestsOnDerbyIT extends PaymentRequestsContract {
+
+  PaymentRequestsOnDerbyIT(TestBed bed) {
+    super(bed, bed.onDerby());
+  }
+}

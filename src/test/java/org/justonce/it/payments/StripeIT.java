@@ -1,0 +1,358 @@
+package org.justonce.it.payments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.UUID;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Orders that are paid and refunded at Stripe. */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class StripeIT {
+
+  private static final String SECRET = "whsec_of-the-tests";
+  private static final String SETTINGS = "justonce.payment.providers.stripe.";
+  private static final String APPLIED = "{\"outcome\":\"APPLIED\",\"reason\":null}";
+  private static final String NOTED = "{\"outcome\":\"NOTED\",\"reason\":null}";
+
+  private final StripeServer stripe = new StripeServer();
+  private final Site site;
+  private final Api shop;
+
+  StripeIT(TestBed bed) {
+    site =
+        Site.onDerby(
+            bed.start(
+                ServerSetup.derby("stripe", bed.testArchive())
+                    .with(SETTINGS + "api-key", StripeServer.API_KEY)
+                    .with(SETTINGS + "webhook-secrets", SECRET)
+                    .with(SETTINGS + "type", "stripe")
+                    .with(SETTINGS + "url", stripe.url())));
+    shop = site.acme();
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+    stripe.close();
+  }
+
+  private Answer request(String order) {
+    return shop.post(
+            Api.ORDERS + "/" + order + "/payment-requests",
+            """
+            {"provider":"stripe","returnUrl":"https://shop.example/thanks?session={CHECKOUT_SESSION_ID}","locale":"de-AT"}""")
+        .send();
+  }
+
+  private String open(String order) {
+    Answer answer = request(order);
+    assertThat(answer.status()).as(answer.text()).isEqualTo(202);
+    return answer.json().getString("providerPaymentId");
+  }
+
+  private static String event(String type, JsonObject subject) {
+    return Json.createObjectBuilder()
+        .add("id", "evt_" + UUID.randomUUID())
+        .add("type", type)
+        .add("pending_webhooks", 2)
+        .add("data", Json.createObjectBuilder().add("object", subject))
+        .build()
+        .toString();
+  }
+
+  private String deliver(String event) {
+    String time = String.valueOf(Instant.now().getEpochSecond());
+    Answer answer =
+        site.as(null)
+            .post("/api/v1/webhooks/stripe", event)
+            .header("Stripe-Signature", "t=" + time + ",v1=" + sign(time + "." + event))
+            .send();
+    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    return answer.text();
+  }
+
+  private static String sign(String text) {
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+      return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The payment intent of a new order that is paid. */
+  private JsonObject paid(String order) {
+    JsonObject intent = stripe.pay(open(order));
+    assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(APPLIED);
+    return intent;
+  }
+
+  private JsonObject refund(String order, long amountMinor) {
+    Answer answer =
+        shop.post(Api.ORDERS + "/" + order + "/refunds", "{\"amountMinor\":" + amountMinor + "}")
+            .send();
+    assertThat(answer.status()).as(answer.text()).isEqualTo(201);
+    return answer.json();
+  }
+
+  private void awaitRefund(String order, String status) {
+    await("the refund of " + order)
+        .until(
+            () ->
+                shop.get(Api.ORDERS + "/" + order + "/refunds")
+                    .send()
+                    .text()
+                    .contains("\"status\":\"" + status + "\""));
+  }
+
+  private String balance(String order) {
+    JsonObject json = shop.get(Api.ORDERS + "/" + order).send().json();
+    return "%s refunded %s disputed %s"
+        .formatted(json.getString("status"), json.get("refundedMinor"), json.get("disputedMinor"));
+  }
+
+  private static JsonObject dispute(JsonObject intent, String status) {
+    return Json.createObjectBuilder()
+        .add("id", "dp_" + intent.getString("id"))
+        .add("payment_intent", intent.get("id"))
+        .add("amount", intent.get("amount"))
+        .add("currency", intent.get("currency"))
+        .add("status", status)
+        .build();
+  }
+
+  @Test
+  void anOrderIsPaidOnceThoughItsEventComesInSeveralVersions() {
+    String order = shop.newOrder();
+    String session = open(order);
+    assertThat(stripe.lastAsked())
+        .containsEntry("client_reference_id", order)
+        .containsEntry("success_url", "https://shop.example/thanks?session={CHECKOUT_SESSION_ID}")
+        .containsEntry("locale", "de")
+        .containsEntry("line_items[0][price_data][product_data][name]", "Order " + order);
+    JsonObject intent = stripe.pay(session);
+    String event = event("payment_intent.succeeded", intent);
+    assertThat(deliver(event("checkout.session.completed", stripe.session(session))))
+        .isEqualTo("{\"outcome\":\"IGNORED\",\"reason\":\"nothing-new\"}");
+    assertThat(deliver(event)).isEqualTo(APPLIED);
+    assertThat(deliver(event.replace("\"pending_webhooks\":2", "\"pending_webhooks\":1")))
+        .contains("DUPLICATE_DELIVERY");
+    assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed 0");
+    assertThat(site.rows().run("SELECT provider_ref FROM payment WHERE order_id = ?", order))
+        .containsExactly(intent.getString("id"));
+    assertThat(site.rows().run("SELECT type FROM provider_event WHERE provider = ?", "stripe"))
+        .doesNotContain("checkout.session.completed");
+  }
+
+  /** A customer should not pay what has expired. */
+  @ParameterizedTest
+  @CsvSource({"PT1M, PT35M", "PT2H, PT2H", "P3D, PT23H"})
+  void theCustomerSeesTheShopsNumberAndPaysAsLongAsTheOrderWaits(Duration order, Duration session) {
+    Instant now = Instant.now();
+    String reference = "W-" + UUID.randomUUID();
+    String body = Api.orderBody(TestArchive.sku(0), 1).strip();
+    String numbered =
+        "%s,\"reference\":\"%s\",\"expiresAt\":\"%s\"}"
+            .formatted(body.substring(0, body.length() - 1), reference, now.plus(order));
+    open(shop.post(Api.ORDERS, numbered).send().orderId());
+    assertThat(stripe.lastAsked())
+        .containsEntry("line_items[0][price_data][product_data][name]", "Order " + reference);
+    assertThat(Instant.ofEpochSecond(Long.parseLong(stripe.lastAsked().get("expires_at"))))
+        .isBetween(now.plus(session).minusSeconds(1), now.plus(session).plusSeconds(60));
+  }
+
+  /** Somebody has paid an invoice of the same account. */
+  @Test
+  void moneyForNoOrderWaitsForAnOperator() {
+    JsonObject intent =
+        Json.createObjectBuilder()
+            .add("id", "pi_" + UUID.randomUUID())
+            .add("amount_received", 500)
+            .add("currency", "eur")
+            .add("metadata", JsonValue.EMPTY_JSON_OBJECT)
+            .build();
+    assertThat(deliver(event("payment_intent.succeeded", intent)))
+        .isEqualTo("{\"outcome\":\"UNAPPLIED\",\"reason\":\"order-not-found\"}");
+    assertThat(
+            site.rows()
+                .run(
+                    "SELECT amount_minor FROM payment WHERE provider_ref = ?",
+                    intent.getString("id")))
+        .containsExactly("500");
+  }
+
+  @Test
+  void anExpiredSessionMakesRoomForAnother() {
+    String order = shop.newOrder();
+    String session = open(order);
+    assertThat(deliver(event("checkout.session.expired", stripe.session(session))))
+        .isEqualTo(NOTED);
+    assertThat(open(order)).isNotEqualTo(session);
+  }
+
+  @Test
+  void aPaymentRequestMustSayWhereTheCustomerReturns() {
+    Answer answer = shop.requestPayment(shop.newOrder(), "stripe").send();
+    assertThat(answer.status()).isEqualTo(422);
+    assertThat(answer.text()).contains("returnUrl", "is required by this provider");
+  }
+
+  @Test
+  void aLostAnswerIsAskedForAgainAndOpensNothingTwice() {
+    String order = shop.newOrder();
+    stripe.end(StripeServer.Ending.LOST);
+    open(order);
+    assertThat(stripe.sessions(order)).isOne();
+  }
+
+  /** Stripe would repeat it for a day. */
+  @ParameterizedTest
+  @EnumSource(
+      value = StripeServer.Ending.class,
+      names = {"FAILED_BEFORE", "FAILED_AFTER"})
+  void aFailureDoesNotKeepAnOrderFromBeingPaid(StripeServer.Ending ending) {
+    String order = shop.newOrder();
+    stripe.end(ending);
+    assertThat(request(order).summary()).isEqualTo("502 provider-failed");
+    JsonObject intent = stripe.pay(open(order));
+    assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(APPLIED);
+  }
+
+  /** Nobody could pay it, and no operator needs to know. */
+  @Test
+  void theSessionOfAFailureExpiresWithoutAWord() {
+    String order = shop.newOrder();
+    stripe.end(StripeServer.Ending.FAILED_AFTER);
+    request(order);
+    String second = open(order);
+    int number = Integer.parseInt(second.substring("cs_test_".length()));
+    JsonObject lost = stripe.session("cs_test_" + (number - 1));
+    assertThat(deliver(event("checkout.session.expired", lost))).isEqualTo(NOTED);
+    assertThat(open(order)).as("the second one stays").isEqualTo(second);
+  }
+
+  @Test
+  void aPartIsRefundedOnceThoughStripeTellsItToo() {
+    String order = shop.newOrder();
+    String intent = paid(order).getString("id");
+    String id = refund(order, 30).getString("id");
+    awaitRefund(order, "DONE");
+    assertThat(stripe.refunds(intent)).hasSize(1);
+    JsonObject made = stripe.refunds(intent).get(0);
+    assertThat(made.getJsonObject("metadata").getString("refundId")).isEqualTo(id);
+    assertThat(deliver(event("refund.created", made))).isEqualTo(NOTED);
+    assertThat(deliver(event("charge.refund.updated", made))).isEqualTo(NOTED);
+    assertThat(balance(order)).isEqualTo("PAID refunded 30 disputed 0");
+  }
+
+  @ParameterizedTest
+  @EnumSource(StripeServer.Ending.class)
+  void aRefundWhoseAnswerIsNotKnownIsMadeOnce(StripeServer.Ending ending) {
+    String order = shop.newOrder();
+    String intent = paid(order).getString("id");
+    stripe.end(ending);
+    refund(order, 30);
+    awaitRefund(order, "DONE");
+    assertThat(stripe.refunds(intent)).hasSize(1);
+    assertThat(balance(order)).isEqualTo("PAID refunded 30 disputed 0");
+  }
+
+  /** Somebody has given the money back at Stripe. */
+  @Test
+  void aRefundThatStripeDoesNotMakeFails() {
+    String order = shop.newOrder();
+    shop.pay(Settlement.of(order).withProvider("stripe").withReference("pi_of-another-account"))
+        .send();
+    refund(order, 30);
+    awaitRefund(order, "FAILED");
+    assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed 0");
+  }
+
+  @Test
+  void aRefundMayBeToldBeforeItsPayment() {
+    String order = shop.newOrder();
+    JsonObject intent = stripe.pay(open(order));
+    JsonObject refund =
+        Json.createObjectBuilder()
+            .add("id", "re_" + UUID.randomUUID())
+            .add("payment_intent", intent.get("id"))
+            .add("amount", 20)
+            .add("currency", "eur")
+            .add("metadata", intent.get("metadata"))
+            .add("status", "succeeded")
+            .build();
+    assertThat(deliver(event("refund.created", refund))).isEqualTo(NOTED);
+    assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(APPLIED);
+    assertThat(balance(order)).isEqualTo("PAID refunded 20 disputed 0");
+  }
+
+  @Test
+  void aDisputeIsOpenUntilItIsDecided() {
+    String order = shop.newOrder();
+    JsonObject intent = paid(order);
+    assertThat(deliver(event("charge.dispute.created", dispute(intent, "needs_response"))))
+        .isEqualTo(NOTED);
+    assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed " + Api.PRICE);
+    assertThat(deliver(event("charge.dispute.closed", dispute(intent, "won")))).isEqualTo(NOTED);
+    assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed 0");
+  }
+
+  private String orderIn(String currency, long priceMinor) {
+    String sku = currency + "-" + UUID.randomUUID();
+    String product = "/api/v1/products/" + sku;
+    Api shelves = site.as(Api.OPERATOR);
+    String body =
+        "{\"name\":\"Tea\",\"currency\":\"%s\",\"priceMinor\":%d}".formatted(currency, priceMinor);
+    shelves
+        .call("PUT", product, body.getBytes(StandardCharsets.UTF_8))
+        .header("Content-Type", "application/json")
+        .send();
+    shelves.post(product + "/stock-movements", "{\"quantity\":1,\"reference\":\"first\"}").send();
+    return shop.post(Api.ORDERS, Api.orderBody(sku, 1).replace("EUR", currency)).send().orderId();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"JPY, 1200", "KWD, 5120"})
+  void otherCurrenciesArePaidExactly(String currency, long priceMinor) {
+    String order = orderIn(currency, priceMinor);
+    JsonObject intent = paid(order);
+    assertThat(intent.getInt("amount")).isEqualTo((int) priceMinor);
+    assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed 0");
+  }
+
+  @Test
+  void anAmountThatStripeDoesNotTakeIsRefusedWithTheReason() {
+    Answer answer = request(orderIn("KWD", 5124));
+    assertThat(answer.summary()).isEqualTo("502 provider-failed");
+    assertThat(answer.text()).contains("Stripe takes KWD with at most 2 decimal places, not 5.124");
+  }
+}

@@ -1,0 +1,2 @@
+/** Payments, providers, refunds and disputes. */
+package org.justonce.it.payments;

@@ -1,0 +1,67 @@
+package org.justonce.it.rig;
+
+import jakarta.json.Json;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
+import java.io.StringReader;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** An answer of the API. */
+public record Answer(HttpResponse<byte[]> response) {
+
+  public int status() {
+    return response.statusCode();
+  }
+
+  public byte[] body() {
+    return response.body();
+  }
+
+  public String text() {
+    return new String(body(), StandardCharsets.UTF_8);
+  }
+
+  public JsonObject json() {
+    try (var reader = Json.createReader(new StringReader(text()))) {
+      return reader.readObject();
+    }
+  }
+
+  public JsonArray jsonArray() {
+    try (var reader = Json.createReader(new StringReader(text()))) {
+      return reader.readArray();
+    }
+  }
+
+  public Optional<String> header(String name) {
+    return response.headers().firstValue(name);
+  }
+
+  public List<String> headers(String name) {
+    return response.headers().allValues(name);
+  }
+
+  public boolean isReplay() {
+    return headers("Idempotent-Replayed").equals(List.of("true"));
+  }
+
+  /** The code of a problem; empty when the answer is none. */
+  public String code() {
+    return header("Content-Type").orElse("").startsWith("application/problem+json")
+        ? json().getString("code")
+        : "";
+  }
+
+  /** Status and code, for messages and comparisons: {@code 409 order-state-conflict}. */
+  public String summary() {
+    return (status() + " " + code()).strip();
+  }
+
+  /** The id of the order in the answer. */
+  public String orderId() {
+    return json().getString("id");
+  }
+}

@@ -1,0 +1,166 @@
+package org.justonce.it.rig;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * A service behind the gateway, below {@code /api}. It notes each request, and does what the header
+ * {@code X-Do} says. Its login check {@code /me} knows the tokens {@code <user>.<anything>}.
+ */
+public final class BackService implements AutoCloseable {
+
+  /** A request as it arrived. */
+  public record Seen(String method, String target, Headers headers, String body) {
+    public String header(String name) {
+      return headers.getFirst(name);
+    }
+  }
+
+  /** A char for each byte. */
+  public static final String NAME_IN_UTF_8 = "\u00e6\u009d\u008e";
+
+  private final HttpServer server;
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Queue<Seen> seen = new ConcurrentLinkedQueue<>();
+  private final Queue<Seen> checks = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger numbers = new AtomicInteger();
+  private final Map<String, CompletableFuture<Void>> gates = new ConcurrentHashMap<>();
+
+  public BackService() {
+    try {
+      server =
+          HttpServer.create(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 128);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    server.createContext("/api", this::serve);
+    server.createContext("/me", this::check);
+    server.setExecutor(threads);
+    server.start();
+  }
+
+  public String url(String path) {
+    return "http://127.0.0.1:" + server.getAddress().getPort() + path;
+  }
+
+  /** The requests with this text in their path. */
+  public List<Seen> seen(String id) {
+    return seen.stream().filter(one -> one.target().contains(id)).toList();
+  }
+
+  /** The login checks for them. */
+  public List<Seen> checks(String id) {
+    return checks.stream().filter(one -> one.header("X-Original-URI").contains(id)).toList();
+  }
+
+  /** Lets the requests go on that were told {@code wait <id>}. */
+  public void release(String id) {
+    gate(id).complete(null);
+  }
+
+  private CompletableFuture<Void> gate(String id) {
+    return gates.computeIfAbsent(id, any -> new CompletableFuture<>());
+  }
+
+  private static Seen read(HttpExchange exchange) throws IOException {
+    return new Seen(
+        exchange.getRequestMethod(),
+        exchange.getRequestURI().toString(),
+        exchange.getRequestHeaders(),
+        new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    Seen request = read(exchange);
+    seen.add(request);
+    String[] order = Objects.requireNonNullElse(request.header("X-Do"), "status 201").split(" ", 2);
+    int number = numbers.incrementAndGet();
+    Headers headers = exchange.getResponseHeaders();
+    headers.add("Content-Type", "application/x-booking");
+    headers.add("Location", url("/api/bookings/" + number));
+    headers.add("ETag", "\"" + number + "\"");
+    headers.add("Set-Cookie", "a=1");
+    headers.add("Set-Cookie", "b=2");
+    headers.add("Set-Cookie", "justonce-console=forged");
+    headers.add("Not A Name", "which no server sends on");
+    headers.add("Keep-Alive", "timeout=77");
+    byte[] body = {(byte) 0xff, 0, (byte) number, (byte) (number >> 8)};
+    switch (order[0]) {
+      case "wait" -> {
+        gate(order[1]).join();
+        answer(exchange, 201, body);
+      }
+      case "stream" -> {
+        exchange.sendResponseHeaders(201, 0);
+        exchange.getResponseBody().write(new byte[Integer.parseInt(order[1])]);
+        exchange.close();
+      }
+      case "cut" -> {
+        exchange.sendResponseHeaders(201, body.length + 1L);
+        exchange.getResponseBody().write(body);
+        exchange.getResponseBody().flush();
+        throw new IOException("closes the connection");
+      }
+      case "drop" -> throw new IOException("closes the connection");
+      default -> answer(exchange, Integer.parseInt(order[1]), body);
+    }
+  }
+
+  private void check(HttpExchange exchange) throws IOException {
+    Seen request = read(exchange);
+    checks.add(request);
+    String user =
+        Objects.toString(request.header("Authorization"), "nobody").replaceAll("Bearer |\\..*", "");
+    if (Set.of("alice", "bob").contains(user)) {
+      exchange.getResponseHeaders().add("X-User", user);
+    }
+    if (user.equals("li")) {
+      exchange.getResponseHeaders().add("X-User", NAME_IN_UTF_8);
+    }
+    exchange.getResponseHeaders().add("WWW-Authenticate", "Bearer realm=\"shop\"");
+    int status =
+        switch (user) {
+          case "alice", "bob", "li", "nameless" -> 200;
+          case "broken" -> 500;
+          case "elsewhere" -> 302;
+          default -> 401;
+        };
+    answer(exchange, status, "of the login check".getBytes(UTF_8));
+  }
+
+  private static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
+    if (exchange.getRequestMethod().equals("HEAD") || status == 204) {
+      exchange.sendResponseHeaders(status, -1);
+    } else {
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
+    }
+    exchange.close();
+  }
+
+  @Override
+  public void close() {
+    gates.keySet().forEach(this::release);
+    server.stop(0);
+    threads.shutdownNow();
+  }
+}

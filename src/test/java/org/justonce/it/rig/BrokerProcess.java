@@ -1,0 +1,327 @@
+package org.justonce.it.rig;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.justonce.broker.EmbeddedBrokerMain;
+
+/**
+ * A stand-alone broker in a process of its own, configured by the {@code broker.xml} that the
+ * src/docs/installation.md tells operators to take.
+ */
+public final class BrokerProcess implements AutoCloseable {
+
+  private static final Path CONFIGURATION =
+      Path.of("src/docs/examples/broker.xml").toAbsolutePath();
+  private static final List<String> QUICK_START =
+      List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
+  /** It has shut itself down, or is about to. */
+  private static final String CANNOT_WRITE = "AMQ222010";
+
+  private final int port;
+  private final Path folder;
+  private final ProcessBuilder command;
+  private final String ready;
+  private final String parameters;
+  private final Optional<SmallDisk> disk;
+  private Process process;
+
+  private BrokerProcess(
+      int port,
+      Path folder,
+      ProcessBuilder command,
+      String ready,
+      String parameters,
+      Optional<SmallDisk> disk) {
+    this.port = port;
+    this.folder = folder;
+    this.command = command;
+    this.ready = ready;
+    this.parameters = parameters;
+    this.disk = disk;
+  }
+
+  /**
+   * Starts a broker of the embedded broker's version, and waits until it takes messages; see {@link
+   * BrokerMain}.
+   */
+  public static BrokerProcess start() {
+    return start(ServerSetup.FEW_ATTEMPTS);
+  }
+
+  /**
+   * As {@link #start()}, with a number of attempts after which it gives a message up.
+   *
+   * <p>Each crash of a consumer counts as one.
+   */
+  public static BrokerProcess start(int attempts) {
+    return start(attempts, Optional.empty());
+  }
+
+  /**
+   * As {@link #start(int)}, with its messages on a disk of its own, which it takes away in the end.
+   */
+  public static BrokerProcess start(int attempts, Optional<SmallDisk> disk) {
+    return start(List.of("-D" + BrokerMain.ATTEMPTS + "=" + attempts), "", disk);
+  }
+
+  /** As {@link #start()}, with TLS. */
+  public static BrokerProcess startWithTls(TestCertificate certificate) {
+    return start(
+        List.of(
+            "-D" + BrokerMain.ATTEMPTS + "=" + ServerSetup.FEW_ATTEMPTS,
+            "-Djustonce.broker.ssl=true",
+            "-Djustonce.broker.keystore=" + certificate.keystore(),
+            "-Djustonce.broker.keystore.password=" + TestCertificate.PASSWORD),
+        "?" + certificate.ofBrokerClients(),
+        Optional.empty());
+  }
+
+  private static BrokerProcess start(
+      List<String> properties, String parameters, Optional<SmallDisk> disk) {
+    int port = Ports.free();
+    Path folder = newFolder();
+    ProcessBuilder command = new ProcessBuilder();
+    command.command().addAll(disk.map(SmallDisk::command).orElse(List.of()));
+    command.command().add(java());
+    command.command().addAll(QUICK_START);
+    command.command().addAll(properties);
+    command
+        .command()
+        .addAll(
+            List.of(
+                "-Djustonce.broker.port=" + port,
+                "-Dartemis.instance=" + disk.map(SmallDisk::folder).orElse(folder),
+                "-cp",
+                System.getProperty("java.class.path"),
+                BrokerMain.class.getName(),
+                CONFIGURATION.toUri().toString(),
+                folder.toString()));
+    return new BrokerProcess(port, folder, command, BrokerMain.READY, parameters, disk).launched();
+  }
+
+  /** Starts the broker that an Open Liberty of this setup would have inside. */
+  public static BrokerProcess startAsEmbedded(ServerSetup setup) {
+    Path folder = newFolder();
+    List<String> command = new ArrayList<>(List.of(java()));
+    command.addAll(QUICK_START);
+    setup.settings().forEach((name, value) -> command.add("-D" + name + "=" + value));
+    command.addAll(
+        List.of(
+            "-cp",
+            System.getProperty("java.class.path"),
+            EmbeddedBrokerMain.class.getName(),
+            folder.toString()));
+    return new BrokerProcess(
+            URI.create(setup.brokerUrl()).getPort(),
+            folder,
+            new ProcessBuilder(command),
+            EmbeddedBrokerMain.READY,
+            "",
+            Optional.empty())
+        .launched();
+  }
+
+  /** Starts ActiveMQ Classic with the documented {@code activemq.xml}. */
+  public static BrokerProcess startClassic() {
+    int port = Ports.free();
+    Path folder = newFolder();
+    ProcessBuilder command = new ProcessBuilder(java()).directory(folder.toFile());
+    command.command().addAll(QUICK_START);
+    command
+        .command()
+        .addAll(
+            List.of(
+                "-Dactivemq.data=" + folder,
+                "-Djustonce.broker.port=" + port,
+                "-cp",
+                BuildOutput.fetched("activemq") + "/*:" + System.getProperty("java.class.path"),
+                ClassicBrokerMain.class.getName(),
+                CONFIGURATION.resolveSibling("activemq.xml").toUri().toString()));
+    for (String user :
+        List.of("JUSTONCE_BROKER", "GATEWAY", "SUBSCRIBER", "PARTNER", "WAREHOUSE")) {
+      command.environment().put(user + "_PASSWORD", ServerSetup.BROKER_PASSWORD);
+    }
+    return new BrokerProcess(port, folder, command, BrokerMain.READY, "", Optional.empty())
+        .launched();
+  }
+
+  /** Creates a broker as operators do, from Artemis' own distribution, and starts it. */
+  public static BrokerProcess startDistribution() {
+    return startDistribution(QUICK_START);
+  }
+
+  /** The same in a JVM with its own defaults, but for these options. */
+  public static BrokerProcess startDistribution(List<String> jvmOptions) {
+    int port = Ports.free();
+    Path folder = newFolder();
+    Path instance = folder.resolve("instance");
+    create(folder, instance);
+    ProcessBuilder command = new ProcessBuilder(instance.resolve("bin/artemis").toString(), "run");
+    command.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    command
+        .environment()
+        .put("JAVA_ARGS", String.join(" ", jvmOptions) + " -Djustonce.broker.port=" + port);
+    return new BrokerProcess(port, folder, command, "AMQ221007", "", Optional.empty()).launched();
+  }
+
+  private static void create(Path folder, Path instance) {
+    ProcessBuilder create =
+        new ProcessBuilder(
+            BuildOutput.artemis().resolve("bin/artemis").toString(),
+            "create",
+            "--silent",
+            "--require-login",
+            "--user",
+            BrokerUsers.ADMINISTRATOR,
+            "--password",
+            ServerSetup.BROKER_PASSWORD,
+            "--no-autotune",
+            "--no-web",
+            instance.toString());
+    create.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    Path log = folder.resolve("create.log");
+    create.redirectErrorStream(true).redirectOutput(log.toFile());
+    try {
+      if (create.start().waitFor() != 0) {
+        throw new IllegalStateException(Files.readString(log));
+      }
+      Path etc = instance.resolve("etc");
+      Files.writeString(etc.resolve("broker.xml"), Files.readString(CONFIGURATION));
+      Files.writeString(
+          etc.resolve("artemis-users.properties"),
+          BrokerUsers.ROLES.keySet().stream()
+              .map(user -> user + " = " + ServerSetup.BROKER_PASSWORD + "\n")
+              .collect(Collectors.joining()));
+      Files.writeString(
+          etc.resolve("artemis-roles.properties"),
+          BrokerUsers.ROLES.entrySet().stream()
+              .collect(
+                  Collectors.groupingBy(
+                      user -> user.getValue(),
+                      Collectors.mapping(user -> user.getKey(), Collectors.joining(","))))
+              .entrySet()
+              .stream()
+              .map(role -> role.getKey() + " = " + role.getValue() + "\n")
+              .collect(Collectors.joining()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static String java() {
+    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  }
+
+  private static Path newFolder() {
+    try {
+      return Files.createDirectories(
+          ServerFolder.ofTests().resolve("broker-" + UUID.randomUUID()).toAbsolutePath());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  public int port() {
+    return port;
+  }
+
+  public String url() {
+    return "tcp://127.0.0.1:" + port + parameters;
+  }
+
+  private BrokerProcess launched() {
+    try {
+      process =
+          command
+              .redirectErrorStream(true)
+              .redirectOutput(folder.resolve("console.log").toFile())
+              .start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    await("the broker").until(this::isReady);
+    return this;
+  }
+
+  private boolean isReady() {
+    String console = log();
+    if (!process.isAlive()) {
+      throw new IllegalStateException(console);
+    }
+    return console.contains(ready);
+  }
+
+  /** What the broker has said since its last start. */
+  public String log() {
+    try {
+      return Files.readString(folder.resolve("console.log"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Ends the process with SIGKILL; its messages stay on disk. */
+  public void kill() {
+    ProcessEnd.kill(process);
+  }
+
+  /** Ends the process with SIGTERM, as an operator does. */
+  public void stop() {
+    process.destroy();
+    ProcessEnd.await(process);
+  }
+
+  public void restart() {
+    launched();
+  }
+
+  /** As an operator who has made room for it: starts it again if it could not go on. */
+  public void restartIfStopped() {
+    if (!process.isAlive() || log().contains(CANNOT_WRITE)) {
+      kill();
+      restart();
+    }
+  }
+
+  /** On which its messages are alone, if it has one. */
+  public Optional<SmallDisk> disk() {
+    return disk;
+  }
+
+  public boolean isRunning() {
+    return process.isAlive();
+  }
+
+  /** Stands still with SIGSTOP: its connections stay open, and nothing is answered. */
+  public void pause() {
+    Signal.STOP.send(process.toHandle());
+  }
+
+  public void resume() {
+    Signal.CONT.send(process.toHandle());
+  }
+
+  @Override
+  public void close() {
+    kill();
+    disk.ifPresent(SmallDisk::close);
+  }
+}

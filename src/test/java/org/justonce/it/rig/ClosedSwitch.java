@@ -1,0 +1,49 @@
+package org.justonce.it.rig;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * The fail-fast switch of the shared database, closed for the time of a test.
+ *
+ * <p>Each node learns of a change at its own next look. So all of them are waited for, both ways:
+ * one that has not yet shown the closed switch might still do so when the next test has begun.
+ */
+public final class ClosedSwitch {
+
+  private ClosedSwitch() {}
+
+  /** Runs the check while all shared nodes are closed, and returns when all are open again. */
+  public static void during(TestBed bed, Runnable check) {
+    set(bed, "closed");
+    try {
+      awaitClosed(bed);
+      check.run();
+    } finally {
+      set(bed, "automatic");
+      awaitOpen(bed);
+    }
+  }
+
+  public static void awaitClosed(TestBed bed) {
+    awaitAll(bed, 1);
+  }
+
+  public static void awaitOpen(TestBed bed) {
+    awaitAll(bed, 0);
+  }
+
+  private static void awaitAll(TestBed bed, int closed) {
+    for (Site node : bed.startedNodes()) {
+      await()
+          .until(() -> Metrics.of(node).value("justonce_fail_fast_closed{cause=manual}") == closed);
+    }
+  }
+
+  private static void set(TestBed bed, String mode) {
+    byte[] setting = "{\"mode\":\"%s\",\"reason\":\"a test\"}".formatted(mode).getBytes(UTF_8);
+    Call call = bed.onPostgres().as(Api.OPERATOR).call("PUT", Api.ADMIN + "/fail-fast", setting);
+    assertThat(call.header("Content-Type", "application/json").send().status()).isEqualTo(200);
+  }
+}

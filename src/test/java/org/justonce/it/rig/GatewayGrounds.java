@@ -1,0 +1,50 @@
+package org.justonce.it.rig;
+
+import java.util.List;
+
+/** One server with tombstones, its routes, and the service behind them; for the tests of a run. */
+public record GatewayGrounds(Site site, BackService service) {
+
+  public static final String ACME = "key-of-acme-for-the-gateway";
+  public static final String GLOBEX = "key-of-globex-for-the-gateway";
+  public static final String SECRET = "secret-of-the-route";
+  public static final int MOST_BYTES = 100_000;
+
+  /**
+   * The routes: {@code shop} with the defaults and a secret; {@code once} sends nothing twice and
+   * demands keys; {@code hasty} and {@code hasty-once} wait three seconds; {@code narrow} has one
+   * place; {@code own} asks the service's login check; nobody listens at {@code gone}.
+   */
+  static GatewayGrounds start(TestBed bed) {
+    BackService service = bed.keep(new BackService());
+    PostgresDatabase database = bed.postgres().create("gateway");
+    String routes = "justonce.gateway.routes.";
+    ServerSetup setup = ServerSetup.postgres("gateway", bed.testArchive(), database);
+    for (String route : List.of("shop", "once", "hasty", "hasty-once", "narrow", "own")) {
+      setup =
+          setup
+              .with(routes + route + ".url", service.url("/api/"))
+              .with(routes + route + ".timeout", route.startsWith("hasty") ? "PT3S" : "PT2M");
+    }
+    setup =
+        setup
+            .with(routes + "shop.secret", SECRET)
+            .with(routes + "once.delivery", "at-most-once")
+            .with(routes + "once.key-required", "true")
+            .with(routes + "hasty-once.delivery", "at-most-once")
+            .with(routes + "narrow.max-concurrent", "1")
+            .with(routes + "own.auth-url", service.url("/me"))
+            .with(routes + "own.auth-header", "X-User")
+            .with(routes + "gone.url", "http://127.0.0.1:" + Ports.free())
+            .with(routes + "gone.delivery", "at-most-once")
+            .with("justonce.idempotency.tombstones", "P30D")
+            .with("justonce.idempotency.cache-bytes", "0")
+            .with("justonce.idempotency.purge-interval", "PT1S")
+            .with("justonce.idempotency.max-response-bytes", String.valueOf(MOST_BYTES))
+            .with("justonce.http.max-request-bytes", String.valueOf(MOST_BYTES));
+    Site site = new Site(bed.start(setup), database.rows());
+    ApiKeys.add(site.rows(), ACME, "K\u00f6ln 1", "acme", "gateway");
+    ApiKeys.add(site.rows(), GLOBEX, "globex", "gateway");
+    return new GatewayGrounds(site, service);
+  }
+}

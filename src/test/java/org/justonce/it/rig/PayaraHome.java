@@ -1,0 +1,91 @@
+package org.justonce.it.rig;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** A Payara with a domain of its own. */
+final class PayaraHome implements ServerHome {
+  private static final String DOMAIN = "glassfish/domains/justonce";
+  private static final Installation INSTALLATION = new Installation("payara", DOMAIN);
+
+  private final Path root;
+  private final List<String> command = new ArrayList<>();
+
+  PayaraHome(ServerSetup setup) throws IOException {
+    Path home = INSTALLATION.home();
+    root = ServerFolder.ofTests().resolve(setup.name());
+    Path domain = root.resolve("justonce");
+    ServerFolder.delete(root);
+    ServerFolder.copy(home.resolve(DOMAIN), domain);
+    Files.copy(
+        setup.application().war(),
+        domain.resolve("autodeploy").resolve(setup.application().fileName()));
+    Path configuration = domain.resolve("config/domain.xml");
+    Files.writeString(
+        configuration,
+        Files.readString(configuration)
+            .replaceFirst(
+                "(<network-listener(?=[^>]*name=\"admin-listener\")[^>]* port=\")[0-9]+",
+                "$1" + Ports.free()));
+
+    // asadmin would leave the server behind when it is killed
+    Installation.run(
+            "bash",
+            home.resolve("bin/asadmin").toString(),
+            "start-domain",
+            "--dry-run",
+            "--verbose",
+            "--domaindir",
+            root.toString(),
+            "justonce")
+        .lines()
+        .dropWhile(line -> !line.endsWith("/java"))
+        .takeWhile(line -> !line.isBlank() && !line.startsWith("Command "))
+        .forEach(command::add);
+    command.set(command.indexOf("-read-stdin") + 1, "false");
+    command.addAll(1, setup.jvmOptions());
+  }
+
+  @Override
+  public List<String> command() {
+    return command;
+  }
+
+  @Override
+  public Map<String, String> environment() {
+    return Map.of("JUSTONCE_HTTP_HOST", "127.0.0.1");
+  }
+
+  @Override
+  public Path console() {
+    return root.resolve("console.log");
+  }
+
+  @Override
+  public Path messages() {
+    return root.resolve("justonce/logs/server.log");
+  }
+
+  @Override
+  public String notStarted() {
+    return "Autodeploy failed";
+  }
+
+  @Override
+  public List<String> complaints() throws IOException {
+    return Files.readString(messages())
+        .lines()
+        .filter(line -> !line.contains(AFTER_A_FAILED_DELIVERY))
+        .filter(line -> line.contains("] [WARNING] [") || line.contains("] [SEVERE] ["))
+        .toList();
+  }
+
+  @Override
+  public boolean hasDeployed() {
+    return Files.exists(root.resolve("justonce/autodeploy/justonce.war_deployed"));
+  }
+}

@@ -1,0 +1,162 @@
+package org.justonce.it.rig;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import javax.net.ssl.SSLContext;
+
+/** A shop's server for events, on loopback. It notes each request, and answers as it is told. */
+public final class Receiver implements AutoCloseable {
+
+  /** A request as it arrived. */
+  public record Request(String path, Headers headers, String body, Instant arrivedAt) {
+
+    public String header(String name) {
+      return headers.getFirst(name);
+    }
+
+    public String id() {
+      return header("webhook-id");
+    }
+
+    public JsonObject event() {
+      try (JsonReader reader = Json.createReader(new StringReader(body))) {
+        return reader.readObject();
+      }
+    }
+
+    /** Empty for a test event. */
+    public String orderId() {
+      return event().getJsonObject("data").getString("orderId", "");
+    }
+
+    /** Such as {@code 2 order.paid}. */
+    public String step() {
+      return event().getInt("sequence") + " " + event().getString("type");
+    }
+  }
+
+  /** What it does with a request; the exchange is closed afterwards. */
+  public interface Manner {
+    void answer(Request request, HttpExchange exchange) throws IOException, InterruptedException;
+  }
+
+  private final int port = Ports.free();
+  private final Optional<SSLContext> tls;
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+  private volatile Manner manner = answering(204, "");
+  private HttpServer server;
+
+  /** Takes everything, by plain HTTP. */
+  public Receiver() {
+    this(Optional.empty());
+  }
+
+  public Receiver(Optional<SSLContext> tls) {
+    this.tls = tls;
+    start();
+  }
+
+  public static Manner answering(int status, String text) {
+    return (request, exchange) -> {
+      byte[] body = text.getBytes(UTF_8);
+      exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+      if (body.length > 0) {
+        exchange.getResponseBody().write(body);
+      }
+    };
+  }
+
+  /** Answers nothing until the receiver is closed. */
+  public static Manner silent() {
+    return (request, exchange) -> new CountDownLatch(1).await();
+  }
+
+  public void behave(Manner other) {
+    manner = other;
+  }
+
+  /** Listens, also again after {@link #die}. */
+  public synchronized void start() {
+    try {
+      InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+      server =
+          tls.isPresent() ? HttpsServer.create(address, 1024) : HttpServer.create(address, 1024);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    tls.ifPresent(
+        context -> ((HttpsServer) server).setHttpsConfigurator(new HttpsConfigurator(context)));
+    server.createContext("/", this::serve);
+    server.setExecutor(threads);
+    server.start();
+  }
+
+  /** Drops its connections and refuses new ones. */
+  public synchronized void die() {
+    server.stop(0);
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      Request request =
+          new Request(
+              exchange.getRequestURI().toString(),
+              exchange.getRequestHeaders(),
+              new String(exchange.getRequestBody().readAllBytes(), UTF_8),
+              Instant.now());
+      requests.add(request);
+      manner.answer(request, exchange);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  public int port() {
+    return port;
+  }
+
+  public String url() {
+    return "http://127.0.0.1:" + port + "/events";
+  }
+
+  /** In the order of their arrival. */
+  public List<Request> requests() {
+    return List.copyOf(requests);
+  }
+
+  /** The steps of an order as they arrived, repetitions too. */
+  public List<String> steps(String orderId) {
+    return requests.stream()
+        .filter(one -> one.orderId().equals(orderId))
+        .map(Request::step)
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    die();
+    threads.shutdownNow();
+  }
+}

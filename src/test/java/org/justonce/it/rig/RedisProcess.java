@@ -1,0 +1,192 @@
+package org.justonce.it.rig;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * A real {@code redis-server} of the machine on loopback, or a sentinel. It keeps what it is told.
+ */
+public final class RedisProcess implements AutoCloseable {
+
+  /** With characters that a URL has to escape. */
+  public static final String PASSWORD = "of/the+tests@";
+
+  private static final String IN_URL = ":of%2Fthe+tests%40@";
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  private final int port = Ports.free();
+  private final Path folder = ServerFolder.ofTests().resolve("redis-" + UUID.randomUUID());
+  private final List<String> command = new ArrayList<>(List.of("redis-server", "redis.conf"));
+  private Optional<SkewedClock> clock = Optional.empty();
+  private Process process;
+
+  private RedisProcess(String... lines) {
+    try {
+      Files.createDirectories(folder);
+      Files.writeString(
+          folder.resolve("redis.conf"),
+          "bind 127.0.0.1\nport %d\nrequirepass %s\n%s\n"
+              .formatted(port, PASSWORD, String.join("\n", lines)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static RedisProcess server(String... lines) {
+    return new RedisProcess(
+        "appendonly yes\nappendfsync always\nsave \"\"\nrepl-diskless-sync-delay 0",
+        "masterauth " + PASSWORD,
+        String.join("\n", lines));
+  }
+
+  /** A server that forces each change to disk, with more lines of configuration. */
+  public static RedisProcess start(String... lines) {
+    return server(lines).restart();
+  }
+
+  /** A server whose wall clock can be set. */
+  public static RedisProcess startWithOwnClock() {
+    RedisProcess redis = server();
+    redis.clock = Optional.of(SkewedClock.of("redis-" + redis.port));
+    return redis.restart();
+  }
+
+  /** A replica of this server, which has caught up. */
+  public RedisProcess startReplica() {
+    RedisProcess replica = start("replicaof 127.0.0.1 " + port);
+    replica.awaitInfo(redis -> redis.info("replication"), "master_link_status:up");
+    return replica;
+  }
+
+  /** A sentinel that watches this server as {@code keys}, and knows a replica of it. */
+  public RedisProcess startSentinel() {
+    RedisProcess sentinel =
+        new RedisProcess(
+            "sentinel monitor keys 127.0.0.1 " + port + " 1",
+            "sentinel auth-pass keys " + PASSWORD,
+            "sentinel down-after-milliseconds keys 3000",
+            "sentinel failover-timeout keys 10000");
+    sentinel.command.add("--sentinel");
+    sentinel
+        .restart()
+        .awaitInfo(redis -> redis.sentinelReplicas("keys").toString(), "master-link-status=ok");
+    return sentinel;
+  }
+
+  /** A cluster of so many primaries, and one more node at the end: a replica of the first. */
+  public static List<RedisProcess> startCluster(int primaries) {
+    int slots = 16_384;
+    List<RedisProcess> nodes = new ArrayList<>();
+    int firstBus = Ports.free();
+    for (int i = 0; i <= primaries; i++) {
+      int bus = i == 0 ? firstBus : Ports.free();
+      RedisProcess node =
+          start("cluster-enabled yes", "cluster-port " + bus, "cluster-node-timeout 5000");
+      nodes.add(node);
+      try (Jedis redis = node.connect()) {
+        if (i < primaries) {
+          redis.clusterAddSlotsRange(i * slots / primaries, (i + 1) * slots / primaries - 1);
+          redis.clusterSetConfigEpoch(i + 1);
+        }
+        redis.sendCommand(
+            Protocol.Command.CLUSTER,
+            "MEET",
+            "127.0.0.1",
+            String.valueOf(nodes.get(0).port),
+            String.valueOf(firstBus));
+      }
+    }
+    nodes.forEach(node -> node.awaitInfo(Jedis::clusterInfo, "cluster_state:ok"));
+    RedisProcess replica = nodes.get(primaries);
+    replica.ask(redis -> redis.clusterReplicate(nodes.get(0).ask(Jedis::clusterMyId)));
+    replica.awaitInfo(redis -> redis.info("replication"), "master_link_status:up");
+    nodes.forEach(node -> node.awaitInfo(Jedis::clusterNodes, "slave"));
+    return nodes;
+  }
+
+  /** Starts it on what it has written, and waits until it answers. */
+  public RedisProcess restart() {
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()));
+    clock.ifPresent(own -> builder.environment().putAll(own.environment()));
+    try {
+      process = builder.start();
+    } catch (IOException e) {
+      throw new UncheckedIOException("redis-server has to be installed", e);
+    }
+    awaitInfo(Jedis::ping, "PONG");
+    return this;
+  }
+
+  private void awaitInfo(Function<Jedis, String> question, String wanted) {
+    await(wanted + " of " + folder)
+        .atMost(PATIENCE)
+        .ignoreExceptionsInstanceOf(JedisException.class)
+        .until(() -> ask(question).contains(wanted));
+  }
+
+  /** As an operator would. */
+  public <T> T ask(Function<Jedis, T> question) {
+    try (Jedis redis = connect()) {
+      return question.apply(redis);
+    }
+  }
+
+  private Jedis connect() {
+    return new Jedis(
+        new HostAndPort("127.0.0.1", port),
+        DefaultJedisClientConfig.builder()
+            .resp2()
+            .password(PASSWORD)
+            .timeoutMillis((int) PATIENCE.toMillis())
+            .build());
+  }
+
+  /** With the password. */
+  public String url(String scheme) {
+    return scheme + "://" + IN_URL + "127.0.0.1:" + port;
+  }
+
+  /** Sets its wall clock that much ahead of the machine's, or behind it. */
+  public void skew(Duration by) {
+    clock.orElseThrow().skew(by);
+  }
+
+  /** Stops it without closing its connections. */
+  public void pause() {
+    Signal.STOP.send(process.toHandle());
+  }
+
+  /** Lets it go on. */
+  public void resume() {
+    Signal.CONT.send(process.toHandle());
+  }
+
+  /** Ends it with SIGKILL. */
+  public void kill() {
+    ProcessEnd.kill(process);
+  }
+
+  @Override
+  public void close() {
+    kill();
+  }
+}

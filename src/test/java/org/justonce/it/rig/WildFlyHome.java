@@ -1,0 +1,124 @@
+package org.justonce.it.rig;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.postgresql.Driver;
+
+/** A WildFly with a base folder of its own. */
+public final class WildFlyHome implements ServerHome {
+  private static final Installation INSTALLATION =
+      new Installation("wildfly", "standalone/configuration/justonce.xml");
+
+  private final Path root;
+  private final List<String> command = new ArrayList<>();
+
+  WildFlyHome(ServerSetup setup) throws IOException {
+    this(setup, INSTALLATION.home(), "justonce.xml");
+  }
+
+  /** As it is shipped, on free ports, with the application's further files deployed beside it. */
+  public static WildFlyHome asShipped(ServerSetup setup) throws IOException {
+    WildFlyHome home =
+        new WildFlyHome(setup, BuildOutput.distribution("wildfly"), "standalone.xml");
+    home.command.add("-Djboss.http.port=" + setup.httpPort());
+    home.command.add("-Djboss.https.port=" + Ports.free());
+    setup.settings().forEach((name, value) -> home.command.add("-D" + name + "=" + value));
+    Path deployments = home.root.resolve("deployments");
+    Files.copy(TicketsArchive.jarOf(Driver.class).toPath(), deployments.resolve("postgresql.jar"));
+    for (Path file : setup.application().configuration()) {
+      Files.copy(file, deployments.resolve(file.getFileName()));
+    }
+    return home;
+  }
+
+  private WildFlyHome(ServerSetup setup, Path home, String configuration) throws IOException {
+    root = ServerFolder.ofTests().resolve(setup.name());
+    ServerFolder.delete(root);
+    ServerFolder.copy(home.resolve("standalone/configuration"), root.resolve("configuration"));
+    Files.copy(
+        setup.application().war(),
+        Files.createDirectories(root.resolve("deployments"))
+            .resolve(setup.application().fileName()));
+
+    // its script would leave the server behind when it is killed
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(setup.jvmOptions());
+    for (String opened :
+        List.of(
+            "lang",
+            "lang.invoke",
+            "lang.reflect",
+            "io",
+            "net",
+            "security",
+            "util",
+            "util.concurrent")) {
+      command.add("--add-opens=java.base/java." + opened + "=ALL-UNNAMED");
+    }
+    command.addAll(
+        List.of(
+            "-Duser.timezone=UTC",
+            "-Dfile.encoding=UTF-8",
+            "-Djava.net.preferIPv4Stack=true",
+            "-Dorg.jboss.boot.log.file=" + messages(),
+            "-Dlogging.configuration=" + root.resolve("configuration/logging.properties").toUri(),
+            "-jar",
+            home.resolve("jboss-modules.jar").toString(),
+            "-mp",
+            home.resolve("modules").toString(),
+            "org.jboss.as.standalone",
+            "-Djboss.home.dir=" + home,
+            "-Djboss.server.base.dir=" + root,
+            "-Djboss.management.http.port=" + Ports.free(),
+            "--server-config=" + configuration));
+  }
+
+  @Override
+  public List<String> command() {
+    return command;
+  }
+
+  @Override
+  public Map<String, String> environment() {
+    return Map.of("JUSTONCE_HTTP_HOST", "127.0.0.1");
+  }
+
+  @Override
+  public Path console() {
+    return root.resolve("console.log");
+  }
+
+  @Override
+  public Path messages() {
+    return root.resolve("log/server.log");
+  }
+
+  @Override
+  public String notStarted() {
+    return "WFLYSRV0026";
+  }
+
+  @Override
+  public void dropIn(Path war) {
+    try {
+      Path unfinished = Files.copy(war, root.resolve(war.getFileName()));
+      Files.move(unfinished, root.resolve("deployments").resolve(war.getFileName()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public List<String> complaints() throws IOException {
+    return Files.readString(messages())
+        .lines()
+        .filter(line -> !line.contains(AFTER_A_FAILED_DELIVERY))
+        .filter(line -> line.matches("\\S+ \\S+ (WARN|WARNING|ERROR|SEVERE) .*"))
+        .toList();
+  }
+}

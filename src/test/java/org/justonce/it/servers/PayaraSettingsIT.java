@@ -1,0 +1,39 @@
+package org.justonce.it.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Payara by itself takes the default in place of a setting that it cannot read. */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@Tag("proof")
+class PayaraSettingsIT {
+
+  @Test
+  void settingsOfAWrongFormStopTheStartAndAreNamed(TestBed bed) {
+    ServerSetup setup =
+        ServerSetup.derby("payara-settings", TestArchive.product())
+            .with("justonce.order.reservation", "30m")
+            .with("justonce.outbox.batch", "many");
+    try (AppServer server = bed.launch(setup, ServerKind.PAYARA)) {
+      await()
+          .atMost(AppServer.START)
+          .until(() -> server.log().contains("Autodeploy failed") || server.isServing());
+      assertThat(server.isServing()).isFalse();
+      assertThat(server.log())
+          .contains("justonce.order.reservation is '30m', but must be an ISO 8601 duration")
+          .contains("justonce.outbox.batch is 'many', but must be a whole number");
+    }
+  }
+}

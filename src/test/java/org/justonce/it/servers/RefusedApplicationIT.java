@@ -1,0 +1,162 @@
+package org.justonce.it.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.jboss.shrinkwrap.api.importer.ZipImporter;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.archive.refused.AsyncSalesResource;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.OnLibertyOnly;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerFolder;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * What must not be served does not get as far as its first request: an operation that the API layer
+ * cannot protect, and keys of development, which everybody knows, where others can reach them. The
+ * server's broker would listen to others; no application gets as far as starting it.
+ */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnLibertyOnly("its way to deploy")
+class RefusedApplicationIT {
+
+  private static final String DEVELOPMENT_SECRET = "whsec_anVzdG9uY2UtZGV2ZWxvcG1lbnQtc2VjcmV0LTE=";
+  private static final String BROKERS_HOST = "0.0.0.0";
+
+  /** No machine has it: RFC 5737 keeps it for documentation. */
+  private static final String HTTP_HOST = "192.0.2.1";
+
+  private final PostgresDatabase database;
+  private final AppServer server;
+  private int begin;
+
+  RefusedApplicationIT(TestBed bed) throws IOException {
+    this.database = bed.postgres().create("refused");
+    this.server =
+        bed.launch(
+            ServerSetup.postgres("refused", withAsyncResource(), database)
+                .without("justonce.dev-data")
+                .with("justonce.broker.acceptor", "tcp://" + BROKERS_HOST + ":" + Ports.free()));
+  }
+
+  private static Path withAsyncResource() throws IOException {
+    Path war =
+        Files.createDirectories(ServerFolder.ofTests()).resolve("justonce-with-async-resource.war");
+    ShrinkWrap.create(ZipImporter.class, "justonce.war")
+        .importFrom(TestArchive.product().toFile())
+        .as(WebArchive.class)
+        .addClass(AsyncSalesResource.class)
+        .as(ZipExporter.class)
+        .exportTo(war.toFile(), true);
+    return war;
+  }
+
+  @BeforeEach
+  void awaitServer() {
+    await("the server has started, without its application")
+        .atMost(AppServer.START)
+        .until(() -> server.log().contains("CWWKF0011I"));
+    begin = server.log().length();
+  }
+
+  @AfterEach
+  void configureNothingMore() {
+    server.configure("");
+  }
+
+  @AfterAll
+  void end() {
+    server.close();
+  }
+
+  @Test
+  void anAsynchronousProtectedOperationKeepsTheApplicationFromStarting() {
+    String reason =
+        AsyncSalesResource.class.getName() + ".sellLater is @Idempotent but answers asynchronously";
+    await().atMost(AppServer.START).until(() -> server.log().contains(reason));
+    assertNobodyServes();
+  }
+
+  @Test
+  void developmentDataAreNotServedWhereOthersReachTheServer() {
+    String endpoint =
+        "<httpEndpoint id='open' host='%s' httpPort='%d' httpsPort='-1'/>"
+            .formatted(HTTP_HOST, Ports.free());
+    server.configure(endpoint);
+    await("it tries to listen there").until(() -> server.log().contains(HTTP_HOST));
+    server.configure(endpoint + application("development", "justonce.dev-data", "true"));
+    assertIsRefused("development", "The database contains development data", HTTP_HOST);
+    assertNobodyServes();
+  }
+
+  @Test
+  void developmentDataOfAnEarlierStartAreNotServedWhereOthersReachTheBroker() {
+    database.migrate(true);
+    try {
+      server.configure(application("left-over", "justonce.dev-data", "false"));
+      assertIsRefused("left-over", "The database contains development data", BROKERS_HOST);
+      assertNobodyServes();
+    } finally {
+      database.rows().run("DROP TABLE development_data_history");
+    }
+  }
+
+  @Test
+  void thePublishedSecretOfCallbacksIsNotTakenWhereOthersReachTheBroker() {
+    server.configure(
+        application(
+            "callbacks", "justonce.payment.providers.demo.webhook-secrets", DEVELOPMENT_SECRET));
+    assertIsRefused("callbacks", "the published development secret", BROKERS_HOST);
+    assertThat(server.log()).doesNotContain(DEVELOPMENT_SECRET);
+    assertNobodyServes();
+  }
+
+  /** The archive as it is shipped, with a setting of its own. */
+  private static String application(String name, String setting, String value) {
+    return """
+        <webApplication id='%1$s' name='%1$s' location='%2$s' contextRoot='/'>
+          <appProperties><property name='%3$s' value='%4$s'/></appProperties>
+        </webApplication>"""
+        .formatted(name, TestArchive.product().toAbsolutePath(), setting, value);
+  }
+
+  private void assertIsRefused(String name, String reason, String host) {
+    await(name)
+        .atMost(AppServer.START)
+        .until(() -> server.log().contains("while starting the application " + name + "."));
+    assertThat(server.log().substring(begin))
+        .contains(reason, "but the server listens on '" + host + "'");
+  }
+
+  private void assertNobodyServes() {
+    assertThat(server.isServing()).isFalse();
+    assertThat(server.status("/health/ready")).isEqualTo(503);
+    for (String path : List.of(Api.ORDERS, "/problems/")) {
+      await(path).until(() -> List.of(404, 503).contains(server.status(path)));
+    }
+    int brokerPort = URI.create(server.setup().brokerUrl()).getPort();
+    await("nobody listens for messages").until(() -> Ports.isFree(brokerPort));
+  }
+}

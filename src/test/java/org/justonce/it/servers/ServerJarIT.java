@@ -1,0 +1,233 @@
+package org.justonce.it.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.BuildOutput;
+import org.justonce.it.rig.EventSubscription;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ProcessEnd;
+import org.justonce.it.rig.RunOrder;
+import org.justonce.it.rig.ServerFolder;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** The one file that runs, as an operator meets it. */
+@OwnServers
+@Order(RunOrder.LONG)
+@ExtendWith(TestBedExtension.class)
+@Tag("proof")
+class ServerJarIT {
+
+  private static final String OPERATOR = "first-key-of-an-operator-" + UUID.randomUUID();
+  private static final String PRODUCT = "/api/v1/products/tea";
+  private static final String FAILED = "Justonce did not start: ";
+
+  @TempDir private Path folder;
+
+  /** Makes a product with ten pieces, and gives the key of a new shop. */
+  private static String openShop(PackagedServer server) throws Exception {
+    server.json(
+        OPERATOR, "PUT", PRODUCT, "{\"name\":\"Tea\",\"currency\":\"EUR\",\"priceMinor\":100}");
+    server.json(
+        OPERATOR,
+        "POST",
+        PRODUCT + "/stock-movements",
+        "{\"quantity\":10,\"reference\":\"first\"}");
+    String shop =
+        "{\"client\":\"shop\",\"tenant\":\"acme\",\"roles\":[\"orders\"],\"reason\":\"a test\"}";
+    return server.json(OPERATOR, "POST", Api.ADMIN + "/api-keys", shop).getString("key");
+  }
+
+  private static JsonObject order(PackagedServer server, String shop) throws Exception {
+    return server.json(shop, "POST", Api.ORDERS, Api.orderBody("tea", 1));
+  }
+
+  private static void payByMessage(
+      PackagedServer server, String shop, String broker, Settlement payment, String outcome) {
+    try (PaymentQueue queue = PaymentQueue.at(broker)) {
+      queue.send("result-1", payment.asEvent());
+    }
+    String history = Api.ORDERS + "/" + payment.orderId() + "/history";
+    await(outcome).until(() -> server.call(shop, "GET", history, "").body().contains(outcome));
+  }
+
+  private void tar(String... arguments) throws IOException {
+    List<String> command = Stream.concat(Stream.of("tar"), Stream.of(arguments)).toList();
+    Process tar = new ProcessBuilder(command).directory(folder.toFile()).start();
+    ProcessEnd.await(tar);
+    assertThat(tar.exitValue()).isZero();
+  }
+
+  @Test
+  void aRestoredBackupHasTheOrdersTheKeysAndTheMessages() throws Exception {
+    String broker = "tcp://127.0.0.1:" + Ports.free();
+    Map<String, String> variables =
+        Map.of(
+            "JUSTONCE_BOOTSTRAP_OPS_KEY",
+            OPERATOR,
+            "JUSTONCE_BROKER_ACCEPTOR",
+            broker,
+            "JUSTONCE_BROKER_USER",
+            ServerSetup.BROKER_USER,
+            "JUSTONCE_BROKER_PASSWORD",
+            ServerSetup.BROKER_PASSWORD);
+    String shop;
+    JsonObject placed;
+    Settlement payment;
+    EventSubscription events;
+    try (PackagedServer server = new PackagedServer(folder, variables)) {
+      server.awaitReady();
+      events = EventSubscription.openEmbedded(broker, "warehouse");
+      shop = openShop(server);
+      placed = order(server, shop);
+      payment = Settlement.of(placed.getString("id"));
+      payByMessage(server, shop, broker, payment, "APPLIED");
+    }
+    tar("-C", "justonce-data", "--exclude=./wlp", "--exclude=./logs", "-czf", "data.tar.gz", ".");
+    ServerFolder.delete(folder.resolve("justonce-data"));
+    Path elsewhere = folder.resolve("another machine");
+    tar(
+        "-C",
+        Files.createDirectories(elsewhere.resolve("justonce-data")).toString(),
+        "-xzf",
+        "data.tar.gz");
+
+    try (PackagedServer server = new PackagedServer(elsewhere, variables)) {
+      server.awaitReady();
+      assertThat(order(server, shop)).as("the retry").isEqualTo(placed);
+      assertThat(server.json(shop, "GET", PRODUCT, "").getInt("available")).isEqualTo(9);
+      payByMessage(server, shop, broker, payment, "DUPLICATE_DELIVERY");
+      List<JsonObject> arrived = new ArrayList<>();
+      await().until(() -> arrived.addAll(events.take()) && arrived.size() >= 2);
+      assertThat(arrived)
+          .extracting(event -> event.getString("type"))
+          .containsExactly("order.placed", "order.paid");
+    }
+  }
+
+  private static Map<String, String> on(PostgresDatabase database) {
+    return new HashMap<>(
+        Map.of(
+            "JUSTONCE_BOOTSTRAP_OPS_KEY",
+            OPERATOR,
+            "JUSTONCE_DB_PORT",
+            String.valueOf(database.port()),
+            "JUSTONCE_DB_NAME",
+            database.name(),
+            "JUSTONCE_DB_USER",
+            PostgresDatabase.USER,
+            "JUSTONCE_DB_PASSWORD",
+            PostgresDatabase.PASSWORD));
+  }
+
+  @Test
+  void itSellsOnPostgresKeepsItsFolderAndEndsWithItsLauncher(TestBed bed) throws Exception {
+    PostgresDatabase database = bed.postgres().create("server_jar");
+    try (PackagedServer server = new PackagedServer(folder, on(database))) {
+      server.awaitReady();
+      String order = order(server, openShop(server)).getString("id");
+      assertThat(database.rows().run("SELECT id FROM customer_order")).containsExactly(order);
+      assertThat(server.call(Api.OPERATOR, "GET", PRODUCT, "").statusCode())
+          .as("a key of development")
+          .isEqualTo(401);
+      for (String page :
+          List.of("/health/ready", "/metrics", "/openapi", "/openapi/ui/", "/admin/login.xhtml")) {
+        assertThat(server.call(OPERATOR, "GET", page, "").statusCode()).as(page).isEqualTo(200);
+      }
+
+      assertThat(failure(on(database), 1))
+          .singleElement()
+          .asString()
+          .contains("another Justonce runs");
+      assertThat(failure(Map.of(), 78))
+          .singleElement()
+          .asString()
+          .contains("last used with postgres");
+
+      List<ProcessHandle> orphans = server.killLauncher();
+      try {
+        Path log = folder.resolve("justonce-data/logs/messages.log");
+        await("the server has stopped")
+            .atMost(AppServer.START)
+            .until(() -> Files.readString(log, StandardCharsets.ISO_8859_1).contains("CWWKE0036I"));
+      } finally {
+        orphans.forEach(ProcessHandle::destroyForcibly);
+      }
+    }
+  }
+
+  private List<String> failure(Map<String, String> variables, int status) throws IOException {
+    try (PackagedServer server = new PackagedServer(folder, variables)) {
+      assertThat(server.awaitEnd()).isEqualTo(status);
+      return server.lines();
+    }
+  }
+
+  @Test
+  void wrongSettingsAreOneLineAndNothingIsWritten() throws IOException {
+    assertThat(failure(Map.of("JUSTONCE_DB_PORT", "x", "JUSTONCE_ORDER_RESERVATION", "30m"), 78))
+        .singleElement()
+        .asString()
+        .startsWith(FAILED)
+        .contains(
+            "JUSTONCE_DB_PORT is 'x'",
+            "JUSTONCE_ORDER_RESERVATION is '30m'",
+            "JUSTONCE_DB_PASSWORD is not set");
+    assertThat(folder.resolve("justonce-data")).doesNotExist();
+  }
+
+  @Test
+  void whatOnlyTheApplicationFindsOutIsTheLastLine(TestBed bed) throws IOException {
+    Map<String, String> variables = on(bed.postgres().create("server_jar_refused"));
+    variables.put("JUSTONCE_DB_NAME", "misspelt");
+    variables.put("JUSTONCE_DB_START_WAIT", "PT0S");
+
+    assertThat(failure(variables, 1))
+        .noneMatch(line -> line.startsWith("\tat "))
+        .last()
+        .asString()
+        .startsWith(FAILED + "Cannot reach the database")
+        .contains("\"misspelt\" does not exist");
+  }
+
+  @Test
+  void itHasTheShippedArchiveAndNoSettingsOfDevelopment() throws IOException {
+    try (ZipFile jar = new ZipFile(BuildOutput.serverJar().toFile())) {
+      assertThat(jar.stream().map(ZipEntry::getName))
+          .filteredOn(name -> name.startsWith("wlp/usr/"))
+          .noneMatch(
+              name -> name.matches(".*(\\.properties|\\.env|\\.p12|\\.keys|configDropins.*)"));
+      assertThat(jar.getInputStream(jar.getEntry("wlp/usr/servers/justonce/apps/justonce.war")))
+          .hasBinaryContent(Files.readAllBytes(BuildOutput.archive()));
+    }
+    assertThat(Files.size(BuildOutput.serverJar()))
+        .as("only the features in use")
+        .isLessThan(220_000_000);
+  }
+}

@@ -1,0 +1,256 @@
+package org.justonce.it.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.jms.JMSRuntimeException;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.BrokerProcess;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.LedgerScenario;
+import org.justonce.it.rig.OnLibertyOnly;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Postgres;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+import org.justonce.it.rig.TestCertificate;
+import org.justonce.it.rig.Traces;
+
+/**
+ * The archive as it is shipped, in production's setting: TLS on all its ways, which are to clients,
+ * to PostgreSQL and to a stand-alone broker, and the first operator's key from outside.
+ */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnLibertyOnly("its settings for TLS")
+class ShippedArchiveIT {
+
+  private static final String FIRST_KEY = "first-key-of-an-operator-" + UUID.randomUUID();
+
+  private final String id = UUID.randomUUID().toString();
+  private final TestCertificate certificate = TestCertificate.create("shipped");
+  private final Postgres postgres;
+  private final BrokerProcess broker;
+  private final Site site;
+  private final Api client;
+
+  ShippedArchiveIT(TestBed bed) {
+    this.postgres = bed.keep(Postgres.startWithTls(certificate));
+    this.broker = bed.keep(BrokerProcess.startWithTls(certificate));
+    PostgresDatabase database = postgres.create("shipped");
+    ServerSetup setup =
+        ServerSetup.postgres("shipped", TestArchive.product(), database)
+            .withTls(certificate)
+            .withProviders(bed.providerUrl())
+            .withBroker("remote")
+            .without("justonce.dev-data")
+            .without("justonce.broker.acceptor")
+            .with("justonce.bootstrap.ops-key", FIRST_KEY)
+            .with("justonce.db.ssl-mode", "verify-full")
+            .withHome(certificate.homeOfPostgresClients())
+            .with("justonce.broker.port", String.valueOf(broker.port()))
+            .with("justonce.broker.connection-parameters", certificate.ofBrokerClients());
+    this.site = new Site(bed.start(setup), database.rows());
+    makeTheFirstProduct();
+    this.client = site.as(keyOfANewClient());
+  }
+
+  private void makeTheFirstProduct() {
+    Api operator = site.as(FIRST_KEY);
+    String product = "/api/v1/products/" + TestArchive.sku(0);
+    String json = "{\"name\":\"First\",\"currency\":\"EUR\",\"priceMinor\":100}";
+    Answer made =
+        operator
+            .call("PUT", product, json.getBytes(StandardCharsets.UTF_8))
+            .header("Content-Type", "application/json")
+            .send();
+    assertThat(made.status()).as(made.text()).isEqualTo(201);
+    assertThat(LedgerScenario.move(operator, TestArchive.sku(0), 50, "first").send().status())
+        .isEqualTo(201);
+  }
+
+  private String keyOfANewClient() {
+    String command =
+        """
+        {"client":"shop","tenant":"acme","roles":["orders","payments"],"reason":"the first"}""";
+    Answer made = site.as(FIRST_KEY).post(Api.ADMIN + "/api-keys", command).send();
+    assertThat(made.status()).as(made.text()).isEqualTo(201);
+    return made.json().getString("key");
+  }
+
+  /** It has ended as it should, and the first key is nowhere to be read. */
+  @AfterAll
+  void end() {
+    site.server().stop();
+    assertThat(site.server().log())
+        .contains("There are no products", "CWWKE0036I")
+        .doesNotContain(FIRST_KEY);
+    assertThat(new Traces(site.rows()).columnsWith(FIRST_KEY)).isEmpty();
+    broker.close();
+    postgres.close();
+  }
+
+  @Test
+  void noDevelopmentDataIsThereAndTheFirstKeyIsOnRecord() {
+    assertThat(site.acme().get(Api.ORDERS).send().summary()).isEqualTo("401 unauthenticated");
+    assertThat(site.rows().run("SELECT sku FROM product"))
+        .as("the product of these tests")
+        .containsExactly(TestArchive.sku(0));
+    assertThat(
+            site.as(FIRST_KEY)
+                .get(Api.ADMIN + "/audit")
+                .send()
+                .json()
+                .getJsonArray("items")
+                .getValuesAs(JsonObject.class))
+        .last()
+        .satisfies(
+            deed -> {
+              assertThat(deed.getString("actor")).isEqualTo("bootstrap");
+              assertThat(deed.getString("action")).isEqualTo("API_KEY_CREATED");
+              assertThat(deed.getString("reason")).isEqualTo("justonce.bootstrap.ops-key");
+            });
+  }
+
+  @Test
+  void aStandAloneBrokerDeliversAlsoAfterItWasKilled() {
+    String first = client.newOrder();
+    Settlement payment = Settlement.of(first);
+    try (PaymentQueue queue = PaymentQueue.at(broker.url())) {
+      queue.send(id + "-1", payment.asEvent());
+      queue.send(id + "-1", payment.asEvent());
+      queue.send(id + "-bad", "unreadable");
+      await().until(() -> client.statusOf(first).equals("PAID"));
+      await().until(() -> queue.deadMessages().equals(List.of(id + "-bad")));
+      site.awaitAllTaken(queue, "first-" + id);
+    }
+    assertThat(site.rows().payments(first)).isEqualTo(1);
+
+    broker.kill();
+    String second = client.newOrder();
+    broker.restart();
+    try (PaymentQueue queue = PaymentQueue.at(broker.url())) {
+      queue.send(id + "-2", Settlement.of(second).asEvent());
+      await("the listener is back").until(() -> client.statusOf(second).equals("PAID"));
+    }
+    assertThat(site.rows().events(second, "order.paid")).isEqualTo(1);
+  }
+
+  @Test
+  void ordersArePlacedAndPaidOverEncryptedConnectionsOnly() {
+    Settlement settled = Settlement.of(client.newOrder());
+    try (PaymentQueue queue = PaymentQueue.at(broker.url())) {
+      queue.send(id, settled.asEvent());
+    }
+    await().until(() -> site.rows().payments(settled.orderId()) == 1);
+    assertThat(
+            site.rows()
+                .run(
+                    """
+                    SELECT DISTINCT s.ssl FROM pg_stat_ssl s JOIN pg_stat_activity a USING (pid)
+                    WHERE a.usename = ?""",
+                    PostgresDatabase.USER))
+        .containsExactly("t");
+    assertThatThrownBy(() -> PaymentQueue.at("tcp://127.0.0.1:" + broker.port()))
+        .isInstanceOf(JMSRuntimeException.class);
+  }
+
+  /** As clients do that are free to choose. */
+  @Test
+  void keysAndCallbacksAreTakenInHttp2() {
+    Call order = client.order(TestArchive.sku(0), 1).key(id);
+    Answer first = order.send();
+    assertThat(first.response().version()).isEqualTo(HttpClient.Version.HTTP_2);
+    assertThat(first.status()).as(first.text()).isEqualTo(201);
+    Answer again = order.send();
+    assertThat(again.isReplay()).isTrue();
+    assertThat(again.body()).isEqualTo(first.body());
+    assertThat(client.get(Api.ORDERS + "?limit=1").send().text()).contains(first.orderId());
+    String callback = Settlement.of(first.orderId()).asCallback();
+    assertThat(site.webhooks().deliver(id, callback).send().text()).contains("\"APPLIED\"");
+  }
+
+  @Test
+  void theConsoleKnowsItsOwnPagesInHttp2() {
+    ConsolePages operator = ConsolePages.of(site, FIRST_KEY);
+    String page = operator.open("index.xhtml").text();
+    String own = site.server().uri("").toString();
+    for (String origin : List.of("https://evil.example", own)) {
+      Answer answer =
+          operator
+              .sending(
+                  "index.xhtml", "session", ConsolePages.view(page), Map.of("session:logout", ""))
+              .header("Origin", origin)
+              .send();
+      assertThat(answer.response().version()).isEqualTo(HttpClient.Version.HTTP_2);
+      assertThat(answer.status()).as(origin).isEqualTo(origin.equals(own) ? 302 : 403);
+    }
+  }
+
+  @Test
+  void browsersAreToldToComeBackWithTlsAndKeepTheSessionToIt() {
+    Answer login = ConsolePages.login(site, FIRST_KEY);
+    assertThat(login.status()).isEqualTo(302);
+    assertThat(login.headers("Strict-Transport-Security")).containsExactly("max-age=31536000");
+    assertThat(login.headers("Set-Cookie"))
+        .anyMatch(cookie -> cookie.startsWith(ConsolePages.SESSION))
+        .allSatisfy(cookie -> assertThat(cookie).contains("Secure", "HttpOnly", "SameSite=Strict"));
+  }
+
+  @Test
+  void nobodyIsAnsweredWithoutTls() {
+    HttpRequest plain =
+        HttpRequest.newBuilder(
+                URI.create(site.server().uri("/health/live").toString().replace("https", "http")))
+            .build();
+    assertThatThrownBy(
+            () ->
+                HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .build()
+                    .send(plain, HttpResponse.BodyHandlers.discarding()))
+        .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void onlyVersionsOfTlsThatAreGoodAreSpoken() throws IOException {
+    assertThat(List.of(spoken("TLSv1.3"), spoken("TLSv1.2"))).containsExactly("TLSv1.3", "TLSv1.2");
+    assertThatThrownBy(() -> spoken("TLSv1.1")).isInstanceOf(SSLException.class);
+  }
+
+  private String spoken(String version) throws IOException {
+    var sockets = TestCertificate.trusting(certificate.keystore()).getSocketFactory();
+    try (SSLSocket socket =
+        (SSLSocket) sockets.createSocket("127.0.0.1", site.server().setup().httpPort())) {
+      socket.setEnabledProtocols(new String[] {version});
+      socket.startHandshake();
+      return socket.getSession().getProtocol();
+    }
+  }
+}

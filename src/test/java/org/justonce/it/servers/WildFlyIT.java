@@ -1,0 +1,18 @@
+package org.justonce.it.servers;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** The shipped archive on WildFly. */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@Tag("proof")
+class WildFlyIT extends OtherServerContract {
+  WildFlyIT(TestBed bed) {
+    super(bed, ServerKind.WILDFLY);
+  }
+}

@@ -1,0 +1,2 @@
+/** The main job on each server and database, and the shipped WAR and jar. */
+package org.justonce.it.servers;
