@@ -7,13 +7,17 @@ import jakarta.json.JsonObject;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.GatewayGrounds;
 import org.justonce.it.rig.Metrics;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.Site;
+import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
@@ -28,15 +32,16 @@ class ApiPromiseIT {
   private final Site site;
 
   ApiPromiseIT(TestBed bed) {
-    this.site = bed.onPostgres();
+    this.site = bed.gateway().site();
   }
 
-  @Test
-  void nothingThatTheReleasedDocumentPromisesIsTakenAway() {
+  @ParameterizedTest
+  @MethodSource(Promises.RELEASES)
+  void nothingThatTheReleasedDocumentPromisesIsTakenAway(String release) {
     PublishedApi published =
         PublishedApi.of(site.as(null).get("/openapi?format=JSON").send().json());
     Promises.write(API, published.lines());
-    PublishedApi released = PublishedApi.parse(Promises.releasedLines(API));
+    PublishedApi released = PublishedApi.parse(Promises.releasedLines(release, API));
     assertThat(released.brokenBy(published)).isEmpty();
   }
 
@@ -58,16 +63,30 @@ class ApiPromiseIT {
   }
 
   /** Some are shown once there is something to count. */
-  @Test
-  void everyReleasedMetricIsShownWithItsLabels() {
-    site.acme().order(TestArchive.sku(0), 1).key(UUID.randomUUID().toString()).send();
+  @ParameterizedTest
+  @MethodSource(Promises.RELEASES)
+  void everyReleasedMetricIsShownWithItsLabels(String release) {
+    giveEachMetricSomethingToCount();
     await()
         .untilAsserted(
             () ->
-                assertThat(Promises.gone(METRICS, metrics()))
+                assertThat(Promises.gone(release, METRICS, metrics()))
                     .as("released metrics, or labels of them, that are not shown")
                     .isEmpty());
     Promises.write(METRICS, metrics());
+  }
+
+  private void giveEachMetricSomethingToCount() {
+    String key = UUID.randomUUID().toString();
+    site.as(GatewayGrounds.ACME).post("/gateway/shop/" + key, "{}").key(key).send();
+    try (Receiver receiver = new Receiver();
+        Subscriber shop = new Subscriber(site);
+        PaymentQueue queue = site.queue()) {
+      String endpoint = shop.subscribe(receiver);
+      shop.api.order(TestArchive.sku(0), 1).key(key).send();
+      shop.awaitNothingWaits(endpoint);
+      site.awaitAllTaken(queue, key);
+    }
   }
 
   /** One for each label of each metric, as {@code justonce_purged_rows_total table}. */

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.it.rig.Answer;
@@ -29,6 +30,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** What the server publishes about itself is what it does. */
 @ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentationIT {
 
   /** What else stands in a path of the document is no operation. */
@@ -36,16 +38,15 @@ class DocumentationIT {
       Set.of("get", "post", "put", "delete", "patch", "head", "options", "trace");
 
   private final Site site;
+  private final JsonObject document;
+  private final List<JavaMethod> resourceMethods = readResourceMethods();
 
   DocumentationIT(TestBed bed) {
     this.site = bed.onPostgres();
+    this.document = OpenApiDocument.of(site).withoutReferences();
   }
 
-  private JsonObject document() {
-    return OpenApiDocument.of(site).withoutReferences();
-  }
-
-  private static List<JavaMethod> resourceMethods() {
+  private static List<JavaMethod> readResourceMethods() {
     return new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("org.justonce")
@@ -75,7 +76,7 @@ class DocumentationIT {
   @Test
   void theDocumentHasExactlyTheOperationsThatThereAre() {
     Set<String> documented = new TreeSet<>();
-    document()
+    document
         .getJsonObject("paths")
         .forEach(
             (path, item) ->
@@ -84,14 +85,14 @@ class DocumentationIT {
                     .forEach(verb -> documented.add(verb.toUpperCase() + " " + path)));
     assertThat(documented)
         .isEqualTo(
-            resourceMethods().stream()
+            resourceMethods.stream()
                 .map(DocumentationIT::verbAndPath)
                 .collect(Collectors.toCollection(TreeSet::new)));
   }
 
   private JsonObject operation(JavaMethod method) {
     String[] verbAndPath = verbAndPath(method).split(" ");
-    return document()
+    return document
         .getJsonObject("paths")
         .getJsonObject(verbAndPath[1])
         .getJsonObject(verbAndPath[0].toLowerCase());
@@ -100,7 +101,7 @@ class DocumentationIT {
   @Test
   void eachProtectedOperationShowsTheHeaderTheReplayAndTheProblemsWithTheirBodies() {
     List<JavaMethod> isProtected =
-        resourceMethods().stream().filter(m -> m.isAnnotatedWith(Idempotent.class)).toList();
+        resourceMethods.stream().filter(m -> m.isAnnotatedWith(Idempotent.class)).toList();
     assertThat(isProtected).hasSizeGreaterThanOrEqualTo(3);
     for (JavaMethod method : isProtected) {
       JsonObject operation = operation(method);
@@ -130,7 +131,7 @@ class DocumentationIT {
   @Test
   void aCallbackNeedsNoApiKeyAndShowsItsOwnProblems() {
     JsonObject operation =
-        document()
+        document
             .getJsonObject("paths")
             .getJsonObject("/api/v1/webhooks/{provider}")
             .getJsonObject("post");
@@ -149,7 +150,7 @@ class DocumentationIT {
 
   @Test
   void everyAnswerShowsTheIdOfItsRequest() {
-    document()
+    document
         .getJsonObject("paths")
         .values()
         .forEach(
@@ -184,7 +185,7 @@ class DocumentationIT {
 
   @Test
   void readsShowNoKey() {
-    resourceMethods().stream()
+    resourceMethods.stream()
         .filter(method -> method.isAnnotatedWith(GET.class))
         .forEach(
             method -> assertThat(operation(method).toString()).doesNotContain("Idempotency-Key"));
@@ -192,7 +193,7 @@ class DocumentationIT {
 
   @Test
   void everyProblemOfTheDocumentHasAPage() {
-    document()
+    document
         .getJsonObject("paths")
         .values()
         .forEach(

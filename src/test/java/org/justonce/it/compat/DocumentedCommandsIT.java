@@ -31,6 +31,7 @@ import org.justonce.it.rig.TestBedExtension;
  * reader would: page by page, each in one shell, against a server with development data.
  */
 @Tag("proof")
+@Tag("not-per-server")
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

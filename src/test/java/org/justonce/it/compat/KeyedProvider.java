@@ -8,6 +8,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A payment provider whose payments have the names of the keys under which they are asked for: who
@@ -17,6 +19,7 @@ final class KeyedProvider implements AutoCloseable {
 
   private final HttpServer server;
   private volatile boolean silent;
+  private final Set<String> refunds = ConcurrentHashMap.newKeySet();
   private volatile String unanswered;
 
   KeyedProvider() {
@@ -26,6 +29,7 @@ final class KeyedProvider implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     server.createContext("/payments", this::pay);
+    server.createContext("/refunds", this::refund);
     server.start();
   }
 
@@ -50,10 +54,29 @@ final class KeyedProvider implements AutoCloseable {
       unanswered = payment;
       return;
     }
-    byte[] answer =
-        "{\"id\":\"%1$s\",\"url\":\"https://pay.example/%1$s\"}"
-            .formatted(payment)
-            .getBytes(StandardCharsets.UTF_8);
+    respond(exchange, "{\"id\":\"%1$s\",\"url\":\"https://pay.example/%1$s\"}".formatted(payment));
+  }
+
+  /** The ids of the refunds that it was asked for, with or without a response. */
+  Set<String> refunds() {
+    return Set.copyOf(refunds);
+  }
+
+  /** A refund with the reason {@code slow} stays pending. */
+  private void refund(HttpExchange exchange) throws IOException {
+    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    String refund = "re-" + exchange.getRequestHeaders().getFirst("Idempotency-Key");
+    refunds.add(refund);
+    if (!silent) {
+      respond(
+          exchange,
+          "{\"id\":\"%s\",\"status\":\"%s\"}"
+              .formatted(refund, body.contains("\"slow\"") ? "pending" : "done"));
+    }
+  }
+
+  private static void respond(HttpExchange exchange, String json) throws IOException {
+    byte[] answer = json.getBytes(StandardCharsets.UTF_8);
     exchange.sendResponseHeaders(201, answer.length);
     try (exchange) {
       exchange.getResponseBody().write(answer);

@@ -2,18 +2,27 @@ package org.justonce.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import org.justonce.it.rig.TicketsArchive;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.it.rig.BuildOutput;
 
-/** An application that was built with the released SDK is built and runs with this one. */
+/** An application that was built with a released library is built and runs with this one. */
 class LibraryPromiseIT {
 
-  private static final String SIGNATURES = "sdk.jar";
+  @ParameterizedTest
+  @CsvSource({
+    "schema-15, sdk.jar",
+    "schema-30, sdk.jar",
+    "schema-30, layers.jar",
+    "schema-30, client.jar"
+  })
+  void everyPublicOrProtectedPartOfTheReleasedClassesIsAsItWas(String release, String jar)
+      throws IOException {
+    File built = BuildOutput.ofLibraries("justonce-" + jar).toFile();
+    LibraryApi.writeSignatures(built, Promises.tested(jar));
 
-  @Test
-  void everyPublicOrProtectedPartOfTheReleasedClassesIsAsItWas() throws IOException {
-    LibraryApi.writeSignatures(TicketsArchive.sdk(), Promises.tested(SIGNATURES));
-    assertThat(LibraryApi.broken(Promises.released(SIGNATURES), TicketsArchive.sdk())).isEmpty();
+    assertThat(LibraryApi.broken(Promises.released(release, jar), built)).isEmpty();
   }
 }

@@ -12,6 +12,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Settings keep their names, and so do the queue, the topic and the resources that a server, a
@@ -33,16 +35,43 @@ class NamesPromiseTest {
   private static final Pattern BEGINNING = Pattern.compile("\"(justonce\\.(?:[a-z0-9-]+\\.)+)\"");
   private static final Pattern END = Pattern.compile("\"(\\.[a-z0-9-]+)\"");
 
+  /** Where the settings of the gateway and of endpoints stand behind a prefix. */
+  private static final Pattern AFTER_PREFIX =
+      Pattern.compile("(?:name = PREFIX \\+ |\\b(?:text|number|isSecond)\\()\"([a-z.-]+)\"");
+
+  private static final Pattern OF_ROUTE = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
+
+  @ParameterizedTest
+  @MethodSource(Promises.RELEASES)
+  void everyReleasedNameIsStillKnown(String release) throws IOException {
+    Set<String> names = namesInSources();
+    Promises.write(FILE, names);
+    assertThat(Promises.gone(release, FILE, names))
+        .as("released names that nothing reads")
+        .isEmpty();
+  }
+
+  /** A setting that the patterns miss would be promised by no release. */
   @Test
-  void everyReleasedNameIsStillKnown() throws IOException {
+  void everyDocumentedSettingIsFound() throws IOException {
+    String manual =
+        read(Path.of("src/docs/configuration.md"))
+            .replaceAll("<[a-z]+>", "*")
+            .replace(".demo.", ".*.");
+
+    assertThat(found(Pattern.compile("(?m)^\\| `(justonce\\.[a-z0-9.*-]+)`"), manual))
+        .isNotEmpty()
+        .isSubsetOf(namesInSources());
+  }
+
+  private static Set<String> namesInSources() throws IOException {
     Set<String> names = new TreeSet<>();
     for (String folder : List.of("src/main/java", "src/main/resources/META-INF", "liberty")) {
       try (Stream<Path> files = Files.walk(Path.of(folder))) {
         files.filter(Files::isRegularFile).forEach(file -> names.addAll(names(read(file))));
       }
     }
-    Promises.write(FILE, names);
-    assertThat(Promises.gone(FILE, names)).as("released names that nothing reads").isEmpty();
+    return names;
   }
 
   private static String read(Path file) {
@@ -57,6 +86,8 @@ class NamesPromiseTest {
     Set<String> names = new TreeSet<>(found(NAME, text));
     for (String beginning : found(BEGINNING, text)) {
       found(END, text).forEach(end -> names.add(beginning + "*" + end));
+      found(AFTER_PREFIX, text).forEach(end -> names.add(beginning + end));
+      found(OF_ROUTE, text).forEach(end -> names.add(beginning + "routes.*." + end));
     }
     return names;
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the last release promised to the programs that use it. Each run also writes down what the
+ * What the releases promised to the programs that use them. Each run also writes down what the
  * state promises that it tests, to be kept when that is released.
  */
 final class Promises {
@@ -17,24 +17,32 @@ final class Promises {
   private static final Path RELEASED = Path.of("src/test/resources/released");
   private static final Path TESTED = Path.of("target/promises");
 
+  /** For {@code @MethodSource}. */
+  static final String RELEASES = "org.justonce.it.compat.Promises#releases";
+
   private Promises() {}
 
-  static File released(String name) {
-    return RELEASED.resolve(name).toFile();
+  /** The names of their folders. */
+  static List<String> releases() {
+    return List.of("schema-15", "schema-30");
   }
 
-  /** The lines of a file of the last release. */
-  static List<String> releasedLines(String name) {
+  static File released(String release, String name) {
+    return RELEASED.resolve(release).resolve(name).toFile();
+  }
+
+  /** The lines of a file of a release. */
+  static List<String> releasedLines(String release, String name) {
     try {
-      return Files.readAllLines(RELEASED.resolve(name));
+      return Files.readAllLines(released(release, name).toPath());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /** The lines of that file that are not among those of the tested state. */
-  static List<String> gone(String name, Set<String> tested) {
-    return releasedLines(name).stream().filter(line -> !tested.contains(line)).toList();
+  static List<String> gone(String release, String name, Set<String> tested) {
+    return releasedLines(release, name).stream().filter(line -> !tested.contains(line)).toList();
   }
 
   /** Where a file of the tested state is written. */

@@ -41,16 +41,17 @@ abstract class ReleasedDataContract {
 
   private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z");
 
-  private final JsonObject memory;
+  final ReleasedPeers peers;
+  final JsonObject memory;
   private final Duration age;
-  private final AppServer server;
+  final AppServer server;
   private final Api operator;
 
   ReleasedDataContract(TestBed bed, ReleasedData data, String name) {
     this.memory = data.memory();
     this.age = data.layDown();
-    KeyedProvider provider = bed.keep(new KeyedProvider());
-    this.server = bed.start(data.server(name, TestArchive.product()).withProviders(provider.url()));
+    this.peers = new ReleasedPeers(bed);
+    this.server = bed.start(peers.knownTo(data.server(name, TestArchive.product())));
     this.operator = new Api(server, Api.OPERATOR);
   }
 

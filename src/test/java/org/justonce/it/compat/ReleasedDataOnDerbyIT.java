@@ -7,9 +7,10 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /** Data of a node with everything embedded. */
-@Tag("proof")
+@Tag("not-per-server")
 @OwnServers
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ReleasedDataOnDerbyIT extends ReleasedDataContract {
 
   ReleasedDataOnDerbyIT(TestBed bed) {

@@ -1,5 +1,6 @@
 package org.justonce.it.compat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.OwnServers;
@@ -10,6 +11,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("the embedded broker's folder")
+@Tag("landing")
 class ReleasedDataOnPostgresIT extends ReleasedDataContract {
 
   ReleasedDataOnPostgresIT(TestBed bed) {

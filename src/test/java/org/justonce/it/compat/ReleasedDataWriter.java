@@ -37,7 +37,7 @@ import org.justonce.it.rig.WebhookSender;
  * build; to add a release, run in its checkout, or with {@code -Drelease.war=} its archive:
  *
  * <pre>
- * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-15
+ * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-30
  * </pre>
  */
 @ExtendWith(TestBedExtension.class)
@@ -53,6 +53,7 @@ class ReleasedDataWriter {
   private static final Duration ON_ITS_WAY = Duration.ofMinutes(2);
 
   private final TestBed bed;
+  private final ReleasedPeers peers;
   private final KeyedProvider provider;
   private final JsonObjectBuilder memory = Json.createObjectBuilder();
   private final JsonArrayBuilder answers = Json.createArrayBuilder();
@@ -63,7 +64,8 @@ class ReleasedDataWriter {
 
   ReleasedDataWriter(TestBed bed) {
     this.bed = bed;
-    this.provider = bed.keep(new KeyedProvider());
+    this.peers = new ReleasedPeers(bed);
+    this.provider = peers.provider();
   }
 
   private static Path archive() {
@@ -82,12 +84,12 @@ class ReleasedDataWriter {
 
   private void write(ReleasedData data, String name) {
     ServerSetup usual =
-        data.server(name, archive())
-            .withProviders(provider.url())
-            .with("justonce.idempotency.lease", "PT3S");
+        peers.knownTo(data.server(name, archive())).with("justonce.idempotency.lease", "PT3S");
     server = bed.start(usual);
     EventSubscription.openEmbedded(usual.brokerUrl(), ReleasedDataContract.SUBSCRIBER);
     useAllDoors();
+    Schema30Writer later = new Schema30Writer(server, shop, this::command, memory, looks);
+    later.write();
     breakOffAPaymentRequest();
     data.database()
         .change(
@@ -102,6 +104,7 @@ class ReleasedDataWriter {
         .until(() -> new Api(server, shop).statusOf(order("expired")).equals("EXPIRED"));
     leaveThingsWaiting();
     remember();
+    later.leaveARefundUnanswered(new Api(server, shop), provider);
     server.stop();
     data.save(memory.build());
   }
@@ -339,6 +342,7 @@ class ReleasedDataWriter {
     }
     told.get(order("awaited")).add("2 order.paid");
     told.keySet().removeAll(List.of(order("waiting"), order("parked")));
+    told.keySet().retainAll(orders.values());
     JsonObjectBuilder events = Json.createObjectBuilder();
     told.forEach(events::add);
     return events;

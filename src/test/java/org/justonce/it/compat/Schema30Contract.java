@@ -1,0 +1,116 @@
+package org.justonce.it.compat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.Base64;
+import org.junit.jupiter.api.Test;
+import org.justonce.application.WebhookSignature;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.Subscriber;
+import org.justonce.it.rig.TestBed;
+
+/** As {@link ReleasedDataContract}, and what {@link Schema30Writer} has stored goes on, too. */
+abstract class Schema30Contract extends ReleasedDataContract {
+
+  private final Api shop;
+
+  Schema30Contract(TestBed bed, ReleasedData data, String name) {
+    super(bed, data, name);
+    this.shop = new Api(server, Api.ACME);
+  }
+
+  private int amount(String order, String field) {
+    return shop.get(Api.ORDERS + "/" + memory.getString(order)).send().json().getInt(field);
+  }
+
+  private Answer refund(String order, String body) {
+    return shop.post(Schema30Writer.refundsOf(memory.getString(order)), body).send();
+  }
+
+  private JsonObject refundOf(String order) {
+    return shop.get(Schema30Writer.refundsOf(memory.getString(order)))
+        .send()
+        .json()
+        .getJsonArray("items")
+        .getJsonObject(0);
+  }
+
+  @Test
+  void aRefundIsKnownByItsReferenceAndCountsAgainstTheLimit() {
+    assertThat(refund("refunded", Schema30Writer.RETURN).status()).isEqualTo(200);
+    assertThat(refund("refunded", "{\"amountMinor\":601}").summary())
+        .isEqualTo("422 refund-too-high");
+  }
+
+  @Test
+  void aPendingRefundEndsByItsWebhook() {
+    Schema30Writer.report(
+        server,
+        "payment.refunded",
+        "refundPending",
+        refundOf("refundPending").getString("refundRef"),
+        300);
+
+    assertThat(refundOf("refundPending").getString("status")).isEqualTo("DONE");
+    assertThat(amount("refundPending", "refundedMinor")).isEqualTo(300);
+  }
+
+  @Test
+  void aRefundWithoutAResponseIsRetriedUnderItsKeyAndNoOtherIsSent() {
+    await("the end of the old node's claim")
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> amount("refundUnanswered", "refundedMinor") == 200);
+
+    assertThat(peers.provider().refunds()).containsExactly(memory.getString("unansweredRefundRef"));
+  }
+
+  @Test
+  void anOpenDisputeHoldsRefundsAndCanBeWon() {
+    assertThat(amount("disputeOpen", "disputedMinor")).isEqualTo(1000);
+    assertThat(refund("disputeOpen", "{\"amountMinor\":1}").summary())
+        .isEqualTo("422 refund-too-high");
+
+    Schema30Writer.report(server, "payment.dispute-won", "disputeOpen", "dp-1", 1000);
+    assertThat(amount("disputeOpen", "disputedMinor")).isZero();
+  }
+
+  @Test
+  void anEndpointGetsWhatWaitedSignedWithItsSecret() {
+    byte[] secret =
+        Base64.getDecoder().decode(memory.getString("endpointSecret").substring("whsec_".length()));
+    String endpoint = memory.getString("endpoint");
+    try (Receiver receiver = new Receiver()) {
+      Subscriber.patch(shop, endpoint, "{\"enabled\":true,\"url\":\"" + receiver.url() + "\"}")
+          .send();
+      await().until(() -> shop.get(endpoint).send().json().isNull("oldestWaitingSince"));
+      Subscriber.patch(shop, endpoint, "{\"enabled\":false}").send();
+
+      assertThat(receiver.steps(memory.getString("undelivered")))
+          .containsExactly("1 order.placed", "2 order.paid");
+      assertThat(receiver.steps(memory.getString("delivered"))).isEmpty();
+      assertThat(receiver.requests())
+          .allSatisfy(
+              request ->
+                  assertThat(request.header("webhook-signature"))
+                      .isEqualTo(
+                          WebhookSignature.of(
+                              secret,
+                              request.id(),
+                              request.header("webhook-timestamp"),
+                              request.body().getBytes(UTF_8))));
+    }
+  }
+
+  @Test
+  void aGatewayKeyWhoseEffectIsUnknownIsNotSentAgain() {
+    assertThat(Question.read(memory.getJsonObject("bookingInDoubt")).ask(server).summary())
+        .isEqualTo("503 effect-unknown");
+    assertThat(peers.service().seen("bookings")).isEmpty();
+  }
+}
