@@ -19,7 +19,10 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Well-formed bodies with members that no order or payment can have: each is told by its path. */
+/**
+ * Well-formed bodies with members that no order or payment can have: each is told by its path.
+ * {@code InvalidFieldsTest} has the tables.
+ */
 @ExtendWith(TestBedExtension.class)
 class HostileMembersIT {
 
@@ -64,36 +67,6 @@ class HostileMembersIT {
     return answer;
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      value = {
-        "1e400          | wrong-type",
-        "-1e400         | wrong-type",
-        "1E2            | wrong-type",
-        "1e-2           | wrong-type",
-        "2.0            | wrong-type",
-        "1e999999999    | wrong-type",
-        "1e-999999999   | wrong-type",
-        "\"2\"          | wrong-type",
-        "[1]            | wrong-type",
-        "{}             | wrong-type",
-        "true           | wrong-type",
-        "null           | required",
-        "-0             | range",
-        "0              | range",
-        "-1             | range",
-        "18446744073709551617 | range",
-        "-9223372036854775809 | range"
-      })
-  void aNumberThatIsNoPositiveIntegerIsRefused(String number, String code) {
-    assertThat(errors(place(order("\"EUR\"", line(SKU, number)))))
-        .containsExactly("lines[0].quantity " + code);
-    assertThat(errors(pay("\"demo\"", "\"r\"", number, "\"EUR\"")))
-        .containsExactly("amountMinor " + code);
-  }
-
   @Test
   void anIntegerOfAThousandDigitsIsOutOfRange() {
     String digits = "9".repeat(1_000);
@@ -103,25 +76,6 @@ class HostileMembersIT {
         .containsExactly("amountMinor range");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "EU,   unknown-currency",
-    "XYZ,  unknown-currency",
-    "XXX,  unknown-currency",
-    "XTS,  unknown-currency",
-    "XAU,  unknown-currency",
-    "'',   length",
-    "EURO, length",
-    "\\u0045UR\\u0000, length",
-    "EU\\ud800, unknown-currency"
-  })
-  void aCodeThatNoCurrencyHasIsRefused(String currency, String code) {
-    assertThat(errors(place(order("\"" + currency + "\"", line(SKU, "1")))))
-        .containsExactly("currency " + code);
-    assertThat(errors(pay("\"demo\"", "\"r\"", "100", "\"" + currency + "\"")))
-        .containsExactly("currency " + code);
-  }
-
   /** The standard still lists it, so a late payment can be told from nonsense. */
   @Test
   void aWithdrawnCurrencyIsNeverTheOneThatThePriceIsIn() {
@@ -129,29 +83,6 @@ class HostileMembersIT {
         .containsExactly("lines[0].sku currency-mismatch");
     assertThat(pay("\"demo\"", "\"r\"", "100", "\"DEM\"").summary())
         .isEqualTo("422 amount-mismatch");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      ignoreLeadingAndTrailingWhitespace = false,
-      value = {
-        " a|form",
-        "a |form",
-        "a\\u0000|form",
-        "\\n|form",
-        "a\\u007f|form",
-        "\\ud800|form",
-        "a\\udc00b|form",
-        "''|length"
-      })
-  void aTextThatNoDatabaseKeepsIsRefused(String text, String code) {
-    assertThat(errors(place(order("\"EUR\"", line(text, "1")))))
-        .containsExactly("lines[0].sku " + code);
-    assertThat(errors(pay("\"demo\"", "\"" + text + "\"", "100", "\"EUR\"")))
-        .containsExactly("providerRef " + code);
-    assertThat(errors(site.acme().requestPayment(site.acme().newOrder(), text).send()))
-        .containsExactly("provider " + code);
   }
 
   @Test
@@ -241,5 +172,34 @@ class HostileMembersIT {
                 + ", 10)",
             sku);
     return sku;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1e400, wrong-type", "null, required", "18446744073709551617, range"})
+  void aNumberThatIsNoPositiveIntegerIsRefused(String number, String code) {
+    assertThat(errors(place(order("\"EUR\"", line(SKU, number)))))
+        .containsExactly("lines[0].quantity " + code);
+    assertThat(errors(pay("\"demo\"", "\"r\"", number, "\"EUR\"")))
+        .containsExactly("amountMinor " + code);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"XXX, unknown-currency", "EURO, length"})
+  void aCodeThatNoCurrencyHasIsRefused(String currency, String code) {
+    assertThat(errors(place(order("\"" + currency + "\"", line(SKU, "1")))))
+        .containsExactly("currency " + code);
+    assertThat(errors(pay("\"demo\"", "\"r\"", "100", "\"" + currency + "\"")))
+        .containsExactly("currency " + code);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a\\u0000, form", "\\ud800, form", "'', length"})
+  void aTextThatNoDatabaseKeepsIsRefused(String text, String code) {
+    assertThat(errors(place(order("\"EUR\"", line(text, "1")))))
+        .containsExactly("lines[0].sku " + code);
+    assertThat(errors(pay("\"demo\"", "\"" + text + "\"", "100", "\"EUR\"")))
+        .containsExactly("providerRef " + code);
+    assertThat(errors(site.acme().requestPayment(site.acme().newOrder(), text).send()))
+        .containsExactly("provider " + code);
   }
 }
