@@ -34,6 +34,15 @@ public class Catalogue {
   @Inject private Database database;
   @Inject private StockLevels levels;
 
+  /** For the container. */
+  public Catalogue() {}
+
+  Catalogue(EntityManager entityManager, Database database, StockLevels levels) {
+    this.entityManager = entityManager;
+    this.database = database;
+    this.levels = levels;
+  }
+
   /**
    * Makes the product, or gives it another name and price. Orders that were placed keep their
    * price. A withdrawn product is sold again.

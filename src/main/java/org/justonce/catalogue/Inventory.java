@@ -20,8 +20,17 @@ import org.justonce.platform.SqlChange;
 @ApplicationScoped
 public class Inventory {
 
-  @Inject private Database database;
-  @Inject private HeadStart headStart;
+  private Database database;
+  private HeadStart headStart;
+
+  /** For the container. */
+  public Inventory() {}
+
+  @Inject
+  Inventory(Database database, HeadStart headStart) {
+    this.database = database;
+    this.headStart = headStart;
+  }
 
   /**
    * Locks the products with these skus until the transaction ends; unknown skus are left out. What

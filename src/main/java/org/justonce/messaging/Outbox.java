@@ -27,6 +27,16 @@ public class Outbox {
   @Inject private FreshEvents fresh;
   @Inject private Database database;
 
+  /** For the container. */
+  public Outbox() {}
+
+  Outbox(EntityManager entityManager, RelayWakeUp relay, FreshEvents fresh, Database database) {
+    this.entityManager = entityManager;
+    this.relay = relay;
+    this.fresh = fresh;
+    this.database = database;
+  }
+
   /** Up to the end of the claim. */
   private static final String INSERT =
       """

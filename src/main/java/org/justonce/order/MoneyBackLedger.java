@@ -35,6 +35,24 @@ class MoneyBackLedger {
   @Inject private Event<Outcome> outcomes;
   @Inject private Database database;
 
+  /** For the container. */
+  MoneyBackLedger() {}
+
+  MoneyBackLedger(
+      EntityManager entityManager,
+      PaymentLedger payments,
+      OrderStore orders,
+      OrderHistory history,
+      Event<Outcome> outcomes,
+      Database database) {
+    this.entityManager = entityManager;
+    this.payments = payments;
+    this.orders = orders;
+    this.history = history;
+    this.outcomes = outcomes;
+    this.database = database;
+  }
+
   Optional<MoneyBack> find(MoneyBackFact fact) {
     return find(fact.payment().provider(), fact.change().kind(), fact.reference());
   }

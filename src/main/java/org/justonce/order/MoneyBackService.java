@@ -17,12 +17,31 @@ import org.justonce.platform.StoredInstant;
 @ApplicationScoped
 public class MoneyBackService {
 
-  @Inject private OrderStore orders;
-  @Inject private PaymentLedger payments;
-  @Inject private MoneyBackLedger ledger;
-  @Inject private RefundStore refunds;
-  @Inject private OrderHistory history;
-  @Inject private Database database;
+  private OrderStore orders;
+  private PaymentLedger payments;
+  private MoneyBackLedger ledger;
+  private RefundStore refunds;
+  private OrderHistory history;
+  private Database database;
+
+  /** For the container. */
+  public MoneyBackService() {}
+
+  @Inject
+  MoneyBackService(
+      OrderStore orders,
+      PaymentLedger payments,
+      MoneyBackLedger ledger,
+      RefundStore refunds,
+      OrderHistory history,
+      Database database) {
+    this.orders = orders;
+    this.payments = payments;
+    this.ledger = ledger;
+    this.refunds = refunds;
+    this.history = history;
+    this.database = database;
+  }
 
   /**
    * Takes a fact, once, however often and in which order such facts are told. The order that the

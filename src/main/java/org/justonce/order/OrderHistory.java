@@ -18,6 +18,13 @@ class OrderHistory {
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
+  /** For the container. */
+  OrderHistory() {}
+
+  OrderHistory(EntityManager entityManager) {
+    this.entityManager = entityManager;
+  }
+
   void attempted(
       String orderId, PaymentFact fact, Arrival arrival, PaymentResult result, Instant now) {
     attempted(

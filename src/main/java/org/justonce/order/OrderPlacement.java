@@ -46,17 +46,27 @@ class OrderPlacement {
     record Rejected(PlaceResult why) implements Draft {}
   }
 
-  @Inject private Inventory inventory;
-  @Inject private ShopNumbers numbers;
-  @Inject private OrderStore orders;
+  private final Inventory inventory;
+  private final ShopNumbers numbers;
+  private final OrderStore orders;
+  private final Duration reservation;
+  private final Duration longestReservation;
 
   @Inject
-  @ConfigProperty(name = "justonce.order.reservation", defaultValue = "PT30M")
-  private Duration reservation;
-
-  @Inject
-  @ConfigProperty(name = "justonce.order.longest-reservation", defaultValue = "P14D")
-  private Duration longestReservation;
+  OrderPlacement(
+      Inventory inventory,
+      ShopNumbers numbers,
+      OrderStore orders,
+      @ConfigProperty(name = "justonce.order.reservation", defaultValue = "PT30M")
+          Duration reservation,
+      @ConfigProperty(name = "justonce.order.longest-reservation", defaultValue = "P14D")
+          Duration longestReservation) {
+    this.inventory = inventory;
+    this.numbers = numbers;
+    this.orders = orders;
+    this.reservation = reservation;
+    this.longestReservation = longestReservation;
+  }
 
   /**
    * Transaction: mandatory. The stock rows stay locked until it ends. Unless the order is {@link

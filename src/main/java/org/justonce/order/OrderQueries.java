@@ -28,6 +28,17 @@ public class OrderQueries {
   @Inject private PaymentLedger payments;
   @Inject private Database database;
 
+  /** For the container. */
+  public OrderQueries() {}
+
+  OrderQueries(
+      EntityManager entityManager, OrderStore orders, PaymentLedger payments, Database database) {
+    this.entityManager = entityManager;
+    this.orders = orders;
+    this.payments = payments;
+    this.database = database;
+  }
+
   /**
    * The order with this id, if there is one. Transaction: required.
    *

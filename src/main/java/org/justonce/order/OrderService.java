@@ -26,16 +26,43 @@ import org.justonce.platform.StoredInstant;
 @Stateless
 public class OrderService {
 
-  @Inject private OrderStore orders;
-  @Inject private OrderPlacement placement;
-  @Inject private OrderSettlement settlement;
-  @Inject private Inventory inventory;
-  @Inject private ReservedPieces pieces;
-  @Inject private PaymentLedger payments;
-  @Inject private MoneyBackLedger moneyBack;
-  @Inject private OrderHistory history;
-  @Inject private Database database;
-  @Inject private Event<Outcome> outcomes;
+  private OrderStore orders;
+  private OrderPlacement placement;
+  private OrderSettlement settlement;
+  private Inventory inventory;
+  private ReservedPieces pieces;
+  private PaymentLedger payments;
+  private MoneyBackLedger moneyBack;
+  private OrderHistory history;
+  private Database database;
+  private Event<Outcome> outcomes;
+
+  /** For the container. */
+  public OrderService() {}
+
+  @Inject
+  OrderService(
+      OrderStore orders,
+      OrderPlacement placement,
+      OrderSettlement settlement,
+      Inventory inventory,
+      ReservedPieces pieces,
+      PaymentLedger payments,
+      MoneyBackLedger moneyBack,
+      OrderHistory history,
+      Database database,
+      Event<Outcome> outcomes) {
+    this.orders = orders;
+    this.placement = placement;
+    this.settlement = settlement;
+    this.inventory = inventory;
+    this.pieces = pieces;
+    this.payments = payments;
+    this.moneyBack = moneyBack;
+    this.history = history;
+    this.database = database;
+    this.outcomes = outcomes;
+  }
 
   /**
    * Places an order if every line can be reserved; of rivals for the last pieces those win that

@@ -16,10 +16,19 @@ import org.justonce.platform.SqlChange;
 @NodeSingleton
 class OrderSettlement {
 
-  @Inject private OrderStore orders;
-  @Inject private PaymentLedger payments;
-  @Inject private MoneyBackLedger moneyBack;
-  @Inject private OrderHistory history;
+  private final OrderStore orders;
+  private final PaymentLedger payments;
+  private final MoneyBackLedger moneyBack;
+  private final OrderHistory history;
+
+  @Inject
+  OrderSettlement(
+      OrderStore orders, PaymentLedger payments, MoneyBackLedger moneyBack, OrderHistory history) {
+    this.orders = orders;
+    this.payments = payments;
+    this.moneyBack = moneyBack;
+    this.history = history;
+  }
 
   /**
    * The insert of the payment decides whether the fact is new; only otherwise is it looked for.

@@ -48,6 +48,22 @@ class OrderStore {
   @Inject private Database database;
   @Inject private PostponedChanges postponed;
 
+  /** For the container. */
+  OrderStore() {}
+
+  OrderStore(
+      EntityManager entityManager,
+      Outbox outbox,
+      EventAudience audience,
+      Database database,
+      PostponedChanges postponed) {
+    this.entityManager = entityManager;
+    this.outbox = outbox;
+    this.audience = audience;
+    this.database = database;
+    this.postponed = postponed;
+  }
+
   /**
    * Locks an order until the transaction ends; a rival that holds it is waited for.
    *

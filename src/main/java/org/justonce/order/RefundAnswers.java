@@ -22,12 +22,31 @@ public class RefundAnswers {
 
   private static final Log LOG = Log.of(RefundAnswers.class);
 
-  @Inject private OrderStore orders;
-  @Inject private MoneyBackLedger ledger;
-  @Inject private MoneyBackService moneyBack;
-  @Inject private RefundStore refunds;
-  @Inject private OrderHistory history;
-  @Inject private Database database;
+  private OrderStore orders;
+  private MoneyBackLedger ledger;
+  private MoneyBackService moneyBack;
+  private RefundStore refunds;
+  private OrderHistory history;
+  private Database database;
+
+  /** For the container. */
+  public RefundAnswers() {}
+
+  @Inject
+  RefundAnswers(
+      OrderStore orders,
+      MoneyBackLedger ledger,
+      MoneyBackService moneyBack,
+      RefundStore refunds,
+      OrderHistory history,
+      Database database) {
+    this.orders = orders;
+    this.ledger = ledger;
+    this.moneyBack = moneyBack;
+    this.refunds = refunds;
+    this.history = history;
+    this.database = database;
+  }
 
   /**
    * Claims refunds for which a provider is to be asked now. Of nodes that want one, one gets it.

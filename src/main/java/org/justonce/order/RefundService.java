@@ -27,14 +27,37 @@ import org.justonce.platform.StoredInstant;
 @Transactional
 public class RefundService {
 
-  @Inject private OrderStore orders;
-  @Inject private Refundables refundables;
-  @Inject private RefundStore refunds;
-  @Inject private OrderHistory history;
-  @Inject private Catalogue catalogue;
-  @Inject private ReservedPieces pieces;
-  @Inject private Database database;
-  @Inject private Event<RefundAsked> asked;
+  private OrderStore orders;
+  private Refundables refundables;
+  private RefundStore refunds;
+  private OrderHistory history;
+  private Catalogue catalogue;
+  private ReservedPieces pieces;
+  private Database database;
+  private Event<RefundAsked> asked;
+
+  /** For the container. */
+  public RefundService() {}
+
+  @Inject
+  RefundService(
+      OrderStore orders,
+      Refundables refundables,
+      RefundStore refunds,
+      OrderHistory history,
+      Catalogue catalogue,
+      ReservedPieces pieces,
+      Database database,
+      Event<RefundAsked> asked) {
+    this.orders = orders;
+    this.refundables = refundables;
+    this.refunds = refunds;
+    this.history = history;
+    this.catalogue = catalogue;
+    this.pieces = pieces;
+    this.database = database;
+    this.asked = asked;
+  }
 
   /**
    * Records a refund that is to be made, and puts the returned pieces back into the stock. Never is

@@ -24,6 +24,14 @@ class RefundStore {
 
   @Inject private Database database;
 
+  /** For the container. */
+  RefundStore() {}
+
+  RefundStore(EntityManager entityManager, Database database) {
+    this.entityManager = entityManager;
+    this.database = database;
+  }
+
   void add(Refund refund) {
     entityManager.persist(refund);
     entityManager.flush();

@@ -10,8 +10,17 @@ import java.util.function.Predicate;
 @ApplicationScoped
 class Refundables {
 
-  @Inject private PaymentLedger payments;
-  @Inject private MoneyBackLedger ledger;
+  private PaymentLedger payments;
+  private MoneyBackLedger ledger;
+
+  /** For the container. */
+  Refundables() {}
+
+  @Inject
+  Refundables(PaymentLedger payments, MoneyBackLedger ledger) {
+    this.payments = payments;
+    this.ledger = ledger;
+  }
 
   /**
    * The payments that have settled an order, the first ones first. What a provider has given back

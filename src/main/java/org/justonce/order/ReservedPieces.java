@@ -27,9 +27,19 @@ class ReservedPieces {
   private static final SqlQuery<String> SKUS =
       new SqlQuery<>("SELECT sku FROM order_line WHERE order_id = ?", row -> row.getString(1));
 
-  @Inject private Inventory inventory;
-  @Inject private OrderStore orders;
-  @Inject private Database database;
+  private Inventory inventory;
+  private OrderStore orders;
+  private Database database;
+
+  /** For the container. */
+  ReservedPieces() {}
+
+  @Inject
+  ReservedPieces(Inventory inventory, OrderStore orders, Database database) {
+    this.inventory = inventory;
+    this.orders = orders;
+    this.database = database;
+  }
 
   /**
    * On Derby, locks the products of an order that waits for its payment. Not by JPA, which would

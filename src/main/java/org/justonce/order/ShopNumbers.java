@@ -19,6 +19,14 @@ class ShopNumbers {
 
   @Inject private Database database;
 
+  /** For the container. */
+  ShopNumbers() {}
+
+  ShopNumbers(EntityManager entityManager, Database database) {
+    this.entityManager = entityManager;
+    this.database = database;
+  }
+
   /** The newest order with this number, whatever its status, as committed. */
   Optional<OrderReference> newest(String tenant, String reference) {
     return entityManager

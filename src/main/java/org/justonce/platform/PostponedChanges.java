@@ -22,6 +22,11 @@ public class PostponedChanges {
   /** For the container. */
   public PostponedChanges() {}
 
+  PostponedChanges(TransactionSynchronizationRegistry transactions, Database database) {
+    this.transactions = transactions;
+    this.database = database;
+  }
+
   /**
    * Says that the caller will {@link #take} them before this transaction commits.
    *

@@ -11,6 +11,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.apache.commons.dbcp2.DataSourceConnectionFactory;
+import org.apache.commons.dbcp2.PoolableConnection;
+import org.apache.commons.dbcp2.PoolableConnectionFactory;
+import org.apache.commons.dbcp2.PoolingDataSource;
+import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.justonce.application.SchemaMigration;
 
 /**
@@ -19,8 +24,8 @@ import org.justonce.application.SchemaMigration;
  */
 public final class TestDatabase implements AutoCloseable {
 
-  private final DataSource dataSource;
   private final String lockWaits;
+  private final PoolingDataSource<PoolableConnection> pool;
   private final EntityManagerFactory unit;
 
   /**
@@ -29,10 +34,20 @@ public final class TestDatabase implements AutoCloseable {
    * @param lockWaits a query for the number of transactions that wait for a lock
    */
   TestDatabase(DataSource dataSource, String lockWaits) {
-    this.dataSource = dataSource;
     this.lockWaits = lockWaits;
     SchemaMigration.migrate(dataSource, false);
-    this.unit = persistenceUnit(dataSource);
+    this.pool = pooled(dataSource);
+    this.unit = persistenceUnit(pool);
+  }
+
+  /** A new connection to PostgreSQL costs more than most transactions of a test. */
+  private static PoolingDataSource<PoolableConnection> pooled(DataSource dataSource) {
+    PoolableConnectionFactory factory =
+        new PoolableConnectionFactory(new DataSourceConnectionFactory(dataSource), null);
+    GenericObjectPool<PoolableConnection> connections = new GenericObjectPool<>(factory);
+    connections.setMaxTotal(-1);
+    factory.setPool(connections);
+    return new PoolingDataSource<>(connections);
   }
 
   /** The application's persistence unit on the given database, without JTA. */
@@ -90,7 +105,7 @@ public final class TestDatabase implements AutoCloseable {
 
   /** Runs one statement by itself. */
   public void execute(String sql) {
-    try (Connection connection = dataSource.getConnection();
+    try (Connection connection = pool.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     } catch (SQLException e) {
@@ -100,7 +115,7 @@ public final class TestDatabase implements AutoCloseable {
 
   /** The number that a query answers. */
   public long number(String query) {
-    try (Connection connection = dataSource.getConnection();
+    try (Connection connection = pool.getConnection();
         Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(query)) {
       row.next();
@@ -118,5 +133,10 @@ public final class TestDatabase implements AutoCloseable {
   @Override
   public void close() {
     unit.close();
+    try {
+      pool.close();
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
   }
 }

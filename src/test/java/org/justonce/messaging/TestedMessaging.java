@@ -1,0 +1,19 @@
+package org.justonce.messaging;
+
+import org.justonce.platform.Transactions;
+
+/** The message layer on the store harness. */
+public final class TestedMessaging {
+
+  private TestedMessaging() {}
+
+  /** An outbox without a relay: its events stay in the table. */
+  public static Outbox outbox(Transactions transactions) {
+    FreshEvents fresh = new FreshEvents();
+    return new Outbox(
+        transactions.entityManager,
+        new RelayWakeUp(transactions.registry, fresh),
+        fresh,
+        transactions.database);
+  }
+}

@@ -1,0 +1,196 @@
+package org.justonce.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.order.TestedOrders.TENANT;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.order.MoneyBackFact.Change;
+import org.justonce.platform.Rivals;
+import org.justonce.platform.TestDatabase;
+
+/** Refunds and disputes of an order that was paid with 200, on every database. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class RefundServiceContract {
+
+  private static final Decision DECISION = new Decision("operator", "transferred");
+
+  private TestedOrders shop;
+  private String sku;
+  private String order;
+
+  @BeforeAll
+  void wire(TestDatabase database) {
+    shop = new TestedOrders(database);
+  }
+
+  @BeforeEach
+  void sell() {
+    sku = shop.product(10);
+    order = shop.place(sku, 2, false);
+    shop.orders.markPaid(TENANT, payment(200), Arrival.byApi());
+  }
+
+  private PaymentFact payment(long amountMinor) {
+    return new PaymentFact("demo", "pay-" + order, order, amountMinor, "EUR");
+  }
+
+  private RefundResult ask(long amountMinor, String reference, PlaceOrder.Line... returned) {
+    return shop.refunds.ask(
+        TENANT,
+        order,
+        new AskRefund(amountMinor, null, reference, List.of(returned)),
+        Arrival.byApi());
+  }
+
+  private RefundRequest asked(long amountMinor) {
+    return ((RefundResult.Asked) ask(amountMinor, null)).refund().request();
+  }
+
+  private static String outcome(RefundResult result) {
+    return result instanceof RefundResult.Refused rejected
+        ? rejected.refusal().problem().code()
+        : result.getClass().getSimpleName();
+  }
+
+  private MoneyBackResult report(Change change, String reference, long amountMinor) {
+    MoneyBackFact fact = new MoneyBackFact(change, payment(amountMinor), reference + order, null);
+    return shop.transactions.commit(
+        () -> shop.moneyBack.take(fact, new Arrival(Door.CALLBACK, "delivery", null)));
+  }
+
+  private JsonObject stored(RefundRequest refund) {
+    return shop.refunds.find(refund.id()).orElseThrow().json();
+  }
+
+  private int refunded() {
+    return shop.order(order).getInt("refundedMinor");
+  }
+
+  @Test
+  void concurrentRefundsTakeNoMoreThanWasPaid() {
+    try (Rivals callers = new Rivals()) {
+      assertThat(callers.race(8, () -> outcome(ask(40, null))))
+          .containsOnly("Asked", "refund-too-high")
+          .filteredOn("Asked"::equals)
+          .hasSize(5);
+    }
+  }
+
+  @Test
+  void aReferenceIdentifiesARefund() {
+    assertThat(outcome(ask(30, "R-1"))).isEqualTo("Asked");
+    assertThat(outcome(ask(30, "R-1"))).isEqualTo("DoneBefore");
+    assertThat(outcome(ask(31, "R-1"))).isEqualTo("refund-reference-used");
+    assertThat(shop.refunds.ofOrder(TENANT, order).orElseThrow()).hasSize(1);
+  }
+
+  @Test
+  void returnedUnitsAreRestockedOnceAndNoMoreThanWereSold() {
+    ask(30, "R-1", new PlaceOrder.Line(sku, 1));
+    ask(30, "R-1", new PlaceOrder.Line(sku, 1));
+
+    assertThat(outcome(ask(30, "R-2", new PlaceOrder.Line(sku, 2)))).isEqualTo("return-too-high");
+    assertThat(shop.available(sku)).isEqualTo(9);
+  }
+
+  @Test
+  void onlyAPaidOrderOfTheCallerIsRefunded() {
+    AskRefund command = new AskRefund(1, null, null, List.of());
+    assertThat(outcome(shop.refunds.ask("globex", order, command, Arrival.byApi())))
+        .isEqualTo("order-not-found");
+
+    order = shop.place(sku, 1, false);
+    assertThat(outcome(ask(1, null))).isEqualTo("order-state-conflict");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theProvidersResponseAndItsWebhookAreOneRefund(boolean isWebhookFirst) {
+    RefundRequest refund = asked(30);
+    if (isWebhookFirst) {
+      report(Change.REFUNDED, "re", 30);
+    }
+    shop.answers.take(refund, "re" + order, RefundStatus.DONE);
+    report(Change.REFUNDED, "re", 30);
+
+    assertThat(stored(refund).getString("status")).isEqualTo("DONE");
+    assertThat(refunded()).isEqualTo(30);
+    assertThat(shop.events(order)).containsOnlyOnce("order.refunded");
+  }
+
+  @Test
+  void aRejectedRefundFreesItsAmount() {
+    RefundRequest refund = asked(200);
+    shop.answers.refuse(refund, "http-422");
+
+    assertThat(stored(refund).getString("failure")).isEqualTo("http-422");
+    assertThat(shop.events(order)).endsWith("order.refund-failed");
+    assertThat(outcome(ask(200, null))).isEqualTo("Asked");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REFUNDED, DONE, 30", "REFUND_FAILED, FAILED, 0"})
+  void aPendingRefundEndsByAWebhookWithItsAmount(Change change, String status, int refundedMinor) {
+    RefundRequest refund = asked(30);
+    shop.answers.take(refund, "re" + order, RefundStatus.PENDING);
+
+    assertThat(report(change, "re", 20)).isEqualTo(MoneyBackResult.OTHER_AMOUNT);
+    assertThat(outcome(ask(171, null))).isEqualTo("refund-too-high");
+    assertThat(report(change, "re", 30)).isEqualTo(MoneyBackResult.TAKEN);
+    assertThat(stored(refund).getString("status")).isEqualTo(status);
+    assertThat(refunded()).isEqualTo(refundedMinor);
+  }
+
+  @Test
+  void aRefundThatGetsTheProvidersIdOfAnotherWaitsForAnOperator() {
+    shop.answers.take(asked(30), "re" + order, RefundStatus.DONE);
+    RefundRequest second = asked(30);
+    shop.answers.take(second, "re" + order, RefundStatus.DONE);
+
+    assertThat(stored(second).getBoolean("needsOperator")).isTrue();
+    assertThat(refunded()).isEqualTo(30);
+  }
+
+  @Test
+  void anOperatorDecidesOnceAndNotWhileTheProviderIsAsked() {
+    RefundRequest refund = asked(30);
+    assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION)))
+        .isEqualTo("refund-state-conflict");
+    shop.answers.leaveToOperator(refund);
+
+    assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION))).isEqualTo("Asked");
+    assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION)))
+        .isEqualTo("DoneBefore");
+    assertThat(outcome(shop.answers.decide(refund.id(), false, null, DECISION)))
+        .isEqualTo("refund-state-conflict");
+    report(Change.REFUNDED, "re", 30);
+    assertThat(refunded()).isEqualTo(30);
+  }
+
+  @Test
+  void aFailedRefundStaysFailedWhenItsSuccessIsReportedLate() {
+    report(Change.REFUND_FAILED, "re", 30);
+    report(Change.REFUNDED, "re", 30);
+
+    assertThat(refunded()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DISPUTE_WON, Asked", "DISPUTE_LOST, refund-too-high"})
+  void disputedMoneyIsRefundedOnlyAfterTheDisputeIsWon(Change verdict, String outcome) {
+    report(Change.DISPUTED, "dp", 200);
+    assertThat(outcome(ask(1, null))).isEqualTo("refund-too-high");
+
+    report(verdict, "dp", 200);
+    report(Change.DISPUTED, "dp", 200);
+    assertThat(outcome(ask(200, null))).isEqualTo(outcome);
+  }
+}

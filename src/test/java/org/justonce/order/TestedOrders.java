@@ -1,0 +1,137 @@
+package org.justonce.order;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import jakarta.persistence.EntityManager;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.justonce.catalogue.Product;
+import org.justonce.catalogue.TestedCatalogue;
+import org.justonce.endpoint.TestedEndpoints;
+import org.justonce.messaging.TestedMessaging;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.TestDatabase;
+import org.justonce.platform.Transactions;
+
+/** The order and refund services on the store harness, wired as the container wires them. */
+public final class TestedOrders {
+
+  public static final String TENANT = "acme";
+
+  public final Transactions transactions;
+  public final OrderService orders;
+  public final OrderQueries queries;
+  public final RefundService refunds;
+  public final RefundAnswers answers;
+  public final MoneyBackService moneyBack;
+
+  private final TestDatabase rows;
+
+  public TestedOrders(TestDatabase rows) {
+    this.rows = rows;
+    transactions = new Transactions(rows);
+    EntityManager entities = transactions.entityManager;
+    Database database = transactions.database;
+    TestedCatalogue stock = new TestedCatalogue(transactions, new OrderedPieces(entities));
+    OrderStore store =
+        new OrderStore(
+            entities,
+            TestedMessaging.outbox(transactions),
+            TestedEndpoints.audience(),
+            database,
+            transactions.postponed);
+    PaymentLedger payments = new PaymentLedger(entities);
+    OrderHistory history = new OrderHistory(entities);
+    MoneyBackLedger ledger =
+        new MoneyBackLedger(
+            entities, payments, store, history, Transactions.unobserved(), database);
+    ReservedPieces reserved = new ReservedPieces(stock.inventory(), store, database);
+    RefundStore refundStore =
+        transactions.managed(RefundStore.class, new RefundStore(entities, database));
+    OrderPlacement placement =
+        new OrderPlacement(
+            stock.inventory(),
+            new ShopNumbers(entities, database),
+            store,
+            Duration.ofMinutes(30),
+            Duration.ofDays(14));
+    orders =
+        transactions.managed(
+            OrderService.class,
+            new OrderService(
+                store,
+                placement,
+                new OrderSettlement(store, payments, ledger, history),
+                stock.inventory(),
+                reserved,
+                payments,
+                ledger,
+                history,
+                database,
+                Transactions.unobserved()));
+    queries =
+        transactions.managed(
+            OrderQueries.class, new OrderQueries(entities, store, payments, database));
+    refunds =
+        transactions.managed(
+            RefundService.class,
+            new RefundService(
+                store,
+                new Refundables(payments, ledger),
+                refundStore,
+                history,
+                stock.catalogue(),
+                reserved,
+                database,
+                Transactions.unobserved()));
+    moneyBack = new MoneyBackService(store, payments, ledger, refundStore, history, database);
+    answers =
+        transactions.managed(
+            RefundAnswers.class,
+            new RefundAnswers(store, ledger, moneyBack, refundStore, history, database));
+  }
+
+  /** The sku of a new product that costs 100 minor units of EUR. */
+  public String product(int available) {
+    String sku = UUID.randomUUID().toString();
+    rows.run(entities -> entities.persist(new Product(sku, "EUR", 100, available)));
+    return sku;
+  }
+
+  /** The id of a new order. */
+  public String place(String sku, int quantity, boolean partialPayments) {
+    return ((PlaceResult.Placed)
+            orders.place(TENANT, command(sku, quantity, null, partialPayments)))
+        .order()
+        .id();
+  }
+
+  static PlaceOrder command(String sku, int quantity, String reference, boolean partialPayments) {
+    return new PlaceOrder(
+        "EUR",
+        List.of(new PlaceOrder.Line(sku, quantity)),
+        new OrderDetails(reference, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, partialPayments));
+  }
+
+  /** The order as the API shows it. */
+  public JsonObject order(String id) {
+    return queries.find(TENANT, id).orElseThrow().json();
+  }
+
+  public long available(String sku) {
+    return rows.number("SELECT available FROM product WHERE sku = '" + sku + "'");
+  }
+
+  /** The types of an order's events, in their sequence. */
+  public List<String> events(String orderId) {
+    return strings("SELECT type FROM outbox WHERE stream = ? ORDER BY sequence", orderId);
+  }
+
+  /** The first column of a query. */
+  public List<String> strings(String query, Object... values) {
+    return transactions.commit(
+        () -> transactions.database.read(new SqlQuery<>(query, row -> row.getString(1)), values));
+  }
+}

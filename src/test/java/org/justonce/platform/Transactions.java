@@ -1,0 +1,142 @@
+package org.justonce.platform;
+
+import static net.bytebuddy.matcher.ElementMatchers.isDeclaredBy;
+
+import jakarta.ejb.Stateless;
+import jakarta.enterprise.event.Event;
+import jakarta.persistence.EntityManager;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import net.bytebuddy.ByteBuddy;
+import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
+import net.bytebuddy.implementation.InvocationHandlerAdapter;
+
+/**
+ * Container-managed transactions without a server: each thread has its own on the {@link
+ * TestDatabase}, and beans get the one that their annotations ask for.
+ */
+public final class Transactions {
+
+  private record Current(EntityManager entityManager, OneTransaction registry) {}
+
+  private static final ThreadLocal<Current> CURRENT = new ThreadLocal<>();
+
+  /** Of the calling thread's transaction. */
+  public final EntityManager entityManager = ofCurrent(EntityManager.class, Current::entityManager);
+
+  /** Of the calling thread's transaction. */
+  public final TransactionSynchronizationRegistry registry =
+      ofCurrent(TransactionSynchronizationRegistry.class, Current::registry);
+
+  public final Database database = new Database(entityManager);
+  public final HeadStart headStart = new HeadStart(registry, database);
+  public final PostponedChanges postponed = new PostponedChanges(registry, database);
+
+  private final TestDatabase store;
+
+  public Transactions(TestDatabase store) {
+    this.store = store;
+  }
+
+  /** Whether the calling thread is in a transaction. */
+  public static boolean isActive() {
+    return CURRENT.get() != null;
+  }
+
+  /** Does the work in a new transaction, which is rolled back if it throws. */
+  public <T> T commit(Supplier<T> work) {
+    Current suspended = CURRENT.get();
+    OneTransaction transaction = new OneTransaction();
+    int outcome = Status.STATUS_ROLLEDBACK;
+    try {
+      T result =
+          store.commit(
+              own -> {
+                CURRENT.set(new Current(own, transaction));
+                return work.get();
+              });
+      outcome = Status.STATUS_COMMITTED;
+      return result;
+    } finally {
+      CURRENT.set(suspended);
+      transaction.end(outcome);
+    }
+  }
+
+  /** The bean behind a proxy that follows {@link Transactional} and {@link Stateless}. */
+  public <T> T managed(Class<T> type, T bean) {
+    InvocationHandler handler =
+        (proxy, method, arguments) ->
+            needsNew(method)
+                ? commit(() -> invoke(bean, method, arguments))
+                : invoke(bean, method, arguments);
+    try {
+      return new ByteBuddy()
+          .subclass(type)
+          .method(isDeclaredBy(type))
+          .intercept(InvocationHandlerAdapter.of(handler))
+          .make()
+          .load(
+              type.getClassLoader(),
+              ClassLoadingStrategy.UsingLookup.of(
+                  MethodHandles.privateLookupIn(type, MethodHandles.lookup())))
+          .getLoaded()
+          .getDeclaredConstructor()
+          .newInstance();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException(type + " cannot have a proxy", e);
+    }
+  }
+
+  /** An event that nobody observes. */
+  @SuppressWarnings("unchecked") // it does nothing with what is fired
+  public static <T> Event<T> unobserved() {
+    return (Event<T>) proxy(Event.class, (proxy, method, arguments) -> null);
+  }
+
+  private static boolean needsNew(Method method) {
+    Class<?> owner = method.getDeclaringClass();
+    TxType type =
+        Optional.ofNullable(method.getAnnotation(Transactional.class))
+            .or(() -> Optional.ofNullable(owner.getAnnotation(Transactional.class)))
+            .map(Transactional::value)
+            .orElse(owner.isAnnotationPresent(Stateless.class) ? TxType.REQUIRED : TxType.SUPPORTS);
+    return type == TxType.REQUIRES_NEW || (type == TxType.REQUIRED && !isActive());
+  }
+
+  private static <T> T ofCurrent(Class<T> type, Function<Current, T> part) {
+    return proxy(
+        type,
+        (proxy, method, arguments) ->
+            invoke(
+                part.apply(Objects.requireNonNull(CURRENT.get(), "no transaction")),
+                method,
+                arguments));
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private static Object invoke(Object target, Method method, Object[] arguments) {
+    try {
+      method.setAccessible(true);
+      return method.invoke(target, arguments);
+    } catch (ReflectiveOperationException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
+    }
+  }
+}
