@@ -2,16 +2,28 @@ pipeline {
   agent any
 
   options {
-    timeout(time: 90, unit: 'MINUTES')
+    timeout(time: 4, unit: 'HOURS')
     disableConcurrentBuilds()
     buildDiscarder(logRotator(numToKeepStr: '20'))
   }
 
+  triggers {
+    cron('H 1 * * *')
+  }
+
   stages {
-    // both test commands; the agent is root or has Chromium, its driver and Redis
+    // the agent is root or has Chromium, its driver, Node.js and Redis
     stage('Tests') {
       steps {
         sh 'git clean -fdxq && .ci/run'
+      }
+    }
+    stage('Nightly proof') {
+      when {
+        triggeredBy 'TimerTrigger'
+      }
+      steps {
+        sh '.ci/run proof'
       }
     }
   }

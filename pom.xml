@@ -40,10 +40,10 @@
     <!-- files that stood before Error Prone came, and are not clean yet -->
     <error-prone.exempt>.*/(AnsweredKeys|ApiKeyProblem|ApiOutcome|ArchitectureTest|BrokerConsole|CallContext|CallerTenant|CampaignBooks|CampaignSchedule|Chart|ClaimCosts|Client|CommandConstraints|CommonProblem|ConcurrentOrdersIT|ConsoleIT|DocumentationIT|FailureAnswerTest|FailuresResource|FormRequest|Http2Wire|HttpAnswer|IdempotencyProblem|IdempotencyRecord|IdempotencyStoreContract|IdempotentReceiver|InboxContract|KnownVulnerabilitiesIT|Log|LogLines|LostNodesIT|MessagesIT|MessagingProblem|Metrics|OpenApiProblems|OrderProblem|OrderTest|OrderTraffic|OrdersIT|OutboxEvent|PaymentRequest|PeriodicWork|PgBench|PostgresErrorContext|ProtectedOperation|Protection|ProviderProblem|PurgeWatch|RecentAnswersTest|RecentFigures|RecordProblem|RelayTest|Release|RequestBodiesIT|RequestDocument|RequestHeadersFuzz|RotateApiKey|Rounds|SchemaMigrationContract|SdkDocumentationTest|SdkSchemaContract|SenderTest|ServerConfigurationTest|ServerJvm|SettingsCheck|Slice|StandingRecord|StoredAnswer|StoredHeadersTest|TestBed|Ticket|TraceContext|WaitingIT|WebhookProblem|WebhookVerifier).java</error-prone.exempt>
 
-    <!-- whether target/justonce-server.jar is left out -->
-    <server.skip>true</server.skip>
+    <!-- when target/justonce-server.jar is made -->
+    <server.phase>none</server.phase>
 
-    <!-- when the tests' servers and tools are fetched -->
+    <!-- when the format is checked, and the tests' servers and tools are fetched -->
     <test-tools.phase>pre-integration-test</test-tools.phase>
 
     <!-- whether these are not fetched for tests -->
@@ -57,7 +57,9 @@
     <it.server>liberty</it.server>
     <it.include>**/*IT.java</it.include>
     <it.groups/>
-    <it.excluded.groups>proof</it.excluded.groups>
+    <it.excluded.groups>landing | proof</it.excluded.groups>
+    <!-- the budget of server starts; empty for none -->
+    <it.starts>4</it.starts>
     <it.in-container.database>postgres</it.in-container.database>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <!-- what starts soon, for tests that do not measure -->
@@ -227,6 +229,8 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version><scope>test</scope></dependency>
+    <!-- gives services their transactions without a server -->
+    <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.3</version><scope>test</scope></dependency>
     <!-- makes up input for parsers, led by the code that it reaches -->
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.26.0</version><scope>test</scope></dependency>
     <!-- compares the library's classes with the released ones; without its XML reports, and with the browser driver's Guava, which is newer -->
@@ -361,7 +365,7 @@
         </configuration>
         <executions>
           <execution>
-            <phase>process-sources</phase>
+            <phase>${test-tools.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -375,7 +379,12 @@
           <skip>${unit.skip}</skip>
           <excludedGroups>${unit.excluded.groups}</excludedGroups>
           <forkCount>2</forkCount>
-          <argLine>-XX:TieredStopAtLevel=1 -Duser.timezone=UTC -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Duser.timezone=UTC -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
+          <!-- what the tests log is in target/surefire-reports -->
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <systemPropertyVariables>
+            <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -468,13 +477,12 @@
           <!-- Open Liberty with the features in use and no others -->
           <execution>
             <id>small-runtime</id>
-            <phase>package</phase>
+            <phase>${server.phase}</phase>
             <goals>
               <goal>create</goal>
               <goal>package</goal>
             </goals>
             <configuration>
-              <skip>${server.skip}</skip>
               <serverName>justonce-package</serverName>
               <bootstrapProperties>
                 <justonce.http.kind>tls</justonce.http.kind>
@@ -528,12 +536,11 @@
           <!-- what sets other servers up, with the libraries that they lack -->
           <execution>
             <id>other-servers</id>
-            <phase>package</phase>
+            <phase>${server.phase}</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${server.skip}</skip>
               <target>
                 <copy todir="${project.build.directory}/servers">
                   <fileset dir="src/servers"/>
@@ -550,12 +557,11 @@
           <!-- the configuration comes from liberty/, since the server that was made above has the values of development -->
           <execution>
             <id>server-jar</id>
-            <phase>package</phase>
+            <phase>${server.phase}</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${server.skip}</skip>
               <target>
                 <delete file="${project.build.directory}/justonce-server.jar"/>
                 <jar destfile="${project.build.directory}/justonce-server.jar" level="1">
@@ -666,12 +672,14 @@
           <includes>
             <include>${it.include}</include>
           </includes>
+          <failIfNoTests>true</failIfNoTests>
           <groups>${it.groups}</groups>
           <excludedGroups>${it.excluded.groups}</excludedGroups>
           <reportsDirectory>${it.reports}</reportsDirectory>
           <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
           <systemPropertyVariables>
             <it.server>${it.server}</it.server>
+            <it.starts>${it.starts}</it.starts>
             <!-- or else each object of JSON would search the class path -->
             <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
             <!-- the container of arquillian.xml -->
@@ -750,22 +758,48 @@
     <profile>
       <id>server</id>
       <properties>
-        <server.skip>false</server.skip>
+        <server.phase>package</server.phase>
       </properties>
     </profile>
-    <!-- what decides beside the quick build whether a change lands -->
+    <!-- the second tier: what decides beside the default build whether a change lands -->
+    <profile>
+      <id>landing</id>
+      <properties>
+        <unit.skip>true</unit.skip>
+        <server.phase>package</server.phase>
+        <it.groups>landing | in-container</it.groups>
+        <it.excluded.groups>proof</it.excluded.groups>
+        <it.starts>30</it.starts>
+        <it.in-container.database>derby</it.in-container.database>
+        <it.reports>${project.build.directory}/landing-reports</it.reports>
+      </properties>
+    </profile>
+    <!-- the third tier: everything else. The first server lets the others start sooner -->
     <profile>
       <id>proof</id>
       <properties>
         <unit.skip>true</unit.skip>
-        <server.skip>false</server.skip>
+        <server.phase>package</server.phase>
         <wildfly.skip>false</wildfly.skip>
         <payara.skip>false</payara.skip>
         <activemq.skip>false</activemq.skip>
-        <it.groups>proof | in-container | first</it.groups>
+        <it.groups>proof | first</it.groups>
         <it.excluded.groups/>
-        <it.in-container.database>derby</it.in-container.database>
+        <it.starts/>
         <it.reports>${project.build.directory}/proof-reports</it.reports>
+      </properties>
+    </profile>
+    <!-- -Pproof -Dtopic='payments|orders': the integration tests of these packages, of all tiers -->
+    <profile>
+      <id>topic</id>
+      <activation>
+        <property>
+          <name>topic</name>
+        </property>
+      </activation>
+      <properties>
+        <it.include>%regex[org/justonce/(it/)?(${topic})/.*IT.class]</it.include>
+        <it.groups/>
       </properties>
     </profile>
     <!-- the black-box tests on another server -->
@@ -773,10 +807,11 @@
       <id>wildfly</id>
       <properties>
         <unit.skip>true</unit.skip>
-        <server.skip>false</server.skip>
+        <server.phase>package</server.phase>
         <wildfly.skip>false</wildfly.skip>
         <it.server>wildfly</it.server>
-        <it.excluded.groups>liberty | in-container | (proof &amp; !browser)</it.excluded.groups>
+        <it.excluded.groups>liberty | in-container | not-per-server</it.excluded.groups>
+        <it.starts/>
         <it.reports>${project.build.directory}/wildfly-reports</it.reports>
       </properties>
     </profile>
@@ -784,10 +819,11 @@
       <id>payara</id>
       <properties>
         <unit.skip>true</unit.skip>
-        <server.skip>false</server.skip>
+        <server.phase>package</server.phase>
         <payara.skip>false</payara.skip>
         <it.server>payara</it.server>
-        <it.excluded.groups>liberty | in-container | (proof &amp; !browser)</it.excluded.groups>
+        <it.excluded.groups>liberty | in-container | not-per-server</it.excluded.groups>
+        <it.starts/>
         <it.reports>${project.build.directory}/payara-reports</it.reports>
       </properties>
     </profile>
@@ -803,6 +839,7 @@
         <unit.skip>true</unit.skip>
         <it.groups/>
         <it.excluded.groups/>
+        <it.starts/>
       </properties>
     </profile>
     <!-- unit tests that need no database -->
@@ -833,6 +870,7 @@
         <unit.skip>true</unit.skip>
         <it.include>org/justonce/it/chaos/PurgeUnderTrafficIT.java</it.include>
         <it.excluded.groups/>
+        <it.starts/>
         <it.jit/>
         <failsafe.systemPropertiesFile>${project.basedir}/src/test/long/purge.properties</failsafe.systemPropertiesFile>
       </properties>
@@ -843,6 +881,7 @@
         <unit.skip>true</unit.skip>
         <it.include>org/justonce/it/chaos/OutagesIT.java, org/justonce/it/chaos/QuietRun*IT.java</it.include>
         <it.excluded.groups/>
+        <it.starts/>
         <failsafe.systemPropertiesFile>${project.basedir}/src/test/long/messages.properties</failsafe.systemPropertiesFile>
       </properties>
     </profile>
@@ -852,6 +891,7 @@
         <unit.skip>true</unit.skip>
         <it.include>org/justonce/it/chaos/Campaign.java</it.include>
         <it.excluded.groups/>
+        <it.starts/>
         <failsafe.systemPropertiesFile>${project.basedir}/src/test/long/campaign.properties</failsafe.systemPropertiesFile>
       </properties>
     </profile>
@@ -861,6 +901,7 @@
         <unit.skip>true</unit.skip>
         <it.include>org/justonce/it/chaos/WeakenedCampaignIT.java</it.include>
         <it.excluded.groups/>
+        <it.starts/>
         <failsafe.systemPropertiesFile>${project.basedir}/src/test/long/weakened-campaign.properties</failsafe.systemPropertiesFile>
       </properties>
     </profile>
@@ -870,6 +911,7 @@
       <properties>
         <unit.skip>true</unit.skip>
         <it.include>org/justonce/speed/*Speed.java</it.include>
+        <it.starts/>
         <it.jit/>
       </properties>
     </profile>

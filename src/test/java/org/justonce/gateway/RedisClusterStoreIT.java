@@ -10,6 +10,7 @@ import org.justonce.it.rig.RedisProcess;
 
 /** The contract on a cluster of Redis, of which the store is told one node. */
 @Tag("proof")
+@Tag("not-per-server")
 class RedisClusterStoreIT extends GatewayStoreContract {
 
   private static List<RedisProcess> nodes;

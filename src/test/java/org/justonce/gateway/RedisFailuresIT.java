@@ -33,6 +33,7 @@ import redis.clients.jedis.Jedis;
  * The keys of a node while a real Redis fails. No request is let through, and no answer is lost.
  */
 @Tag("proof")
+@Tag("not-per-server")
 class RedisFailuresIT {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);

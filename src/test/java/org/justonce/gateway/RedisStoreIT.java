@@ -9,6 +9,7 @@ import org.justonce.it.rig.RedisProcess;
 
 /** The contract on one Redis. */
 @Tag("proof")
+@Tag("not-per-server")
 class RedisStoreIT extends GatewayStoreContract {
 
   private static RedisProcess redis;

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The tests of the class run inside the server: on PostgreSQL in the quick build, on Derby in the
- * second one.
+ * The tests of the class run inside the server: on PostgreSQL in the default build, on Derby with
+ * {@code -Planding}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -18,6 +18,7 @@ import org.jboss.arquillian.core.spi.LoadableExtension;
 import org.jboss.arquillian.test.spi.event.suite.AfterSuite;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.ClassArchive;
+import org.justonce.it.rig.ServerStarts;
 
 /**
  * Lays down the server of the in-container tests before Arquillian starts it: the product's own
@@ -55,6 +56,7 @@ public class ServerExtension implements LoadableExtension {
      */
     public void prepare(@Observes(precedence = BEFORE_THE_CONTAINER) SetupContainer event)
         throws IOException {
+      ServerStarts.count();
       ContainerDef container = event.getContainer().getContainerConfiguration();
       String kind = event.getContainer().getName();
       String prefix = "justonce-arquillian-" + kind + "-";

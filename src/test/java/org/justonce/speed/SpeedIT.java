@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.justonce.it.rig.TestBedExtension;
 /** The measurements' short form: that the answers are right, and that a wrong one is seen. */
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("its JVM options and figures")
+@Tag("proof")
 class SpeedIT {
 
   private static final int CLIENTS = 4;

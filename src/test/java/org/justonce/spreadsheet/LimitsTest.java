@@ -40,7 +40,7 @@ class LimitsTest {
     @Override
     public void accept(Row row) {
       rows++;
-      if (rows % (ROWS / 4) == 0) {
+      if (rows <= ROWS && rows % (ROWS / 4) == 0) {
         most = Math.max(most, used() - before);
       }
     }

@@ -16,13 +16,13 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
-@Tag("proof")
+@Tag("not-per-server")
 class CampaignIT {
 
   private static final int SERVER_BLOWS = 6;
   private static final int PART_BLOWS = 14;
   private static final int CLIENTS = 4;
-  private static final long SEED = Long.getLong("campaign.seed", System.nanoTime());
+  private static final long FIXED_SEED = 1;
 
   private final TestBed bed;
 
@@ -31,12 +31,27 @@ class CampaignIT {
   }
 
   @Test
+  @Tag("landing")
+  void withAFixedSeedEverythingHappensOnce() throws Exception {
+    run("fixed-campaign", FIXED_SEED, SERVER_BLOWS / 2, PART_BLOWS / 2);
+  }
+
+  @Test
+  @Tag("proof")
   void whateverBreaksEverythingHappensOnce() throws Exception {
+    run(
+        "short-campaign",
+        Long.getLong("campaign.seed", System.nanoTime()),
+        SERVER_BLOWS,
+        PART_BLOWS);
+  }
+
+  private void run(String name, long seed, int serverFaults, int partFaults) throws Exception {
     CampaignAudit audit =
-        new CampaignRun(bed, "short-campaign", SEED, CLIENTS, false, Optional.empty())
+        new CampaignRun(bed, name, seed, CLIENTS, false, Optional.empty())
             .onTwoServers(
-                (schedule, parts) -> schedule.strikeServers(SERVER_BLOWS),
-                (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
-    assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
+                (schedule, parts) -> schedule.strikeServers(serverFaults),
+                (schedule, parts) -> schedule.strikeParts(parts, partFaults));
+    assertThat(audit.breaches()).as("seed %d", seed).isEmpty();
   }
 }

@@ -15,6 +15,7 @@ import org.justonce.it.rig.TestBedExtension;
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 class CrashOnDerbyIT extends CrashContract {
 
   CrashOnDerbyIT(TestBed bed) {

@@ -1,6 +1,7 @@
 package org.justonce.it.chaos;
 
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
@@ -14,6 +15,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class CrashOnPostgresIT extends CrashContract {
 
   CrashOnPostgresIT(TestBed bed) {

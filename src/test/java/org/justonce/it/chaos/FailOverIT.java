@@ -17,6 +17,7 @@ import org.justonce.it.rig.TestBedExtension;
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 class FailOverIT {
 
   private static final int CLIENTS = 4;

@@ -39,6 +39,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
+@Tag("not-per-server")
 @Tag("disk")
 class FullDiskIT {
 

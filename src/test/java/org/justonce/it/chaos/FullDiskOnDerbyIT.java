@@ -24,6 +24,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 @Tag("disk")
 class FullDiskOnDerbyIT {
 

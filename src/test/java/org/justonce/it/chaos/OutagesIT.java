@@ -56,6 +56,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
+@Tag("not-per-server")
 class OutagesIT {
 
   private static final int TORN = Integer.getInteger("messages.torn", 400);

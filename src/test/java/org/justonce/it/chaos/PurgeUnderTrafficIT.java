@@ -29,6 +29,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 class PurgeUnderTrafficIT {
 
   private static final int ROWS = Integer.getInteger("purge.rows", 20_000);

@@ -24,6 +24,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 class QuietRunOnDerbyIT extends QuietRunContract {
 
   private static final int ORDERS = Integer.getInteger("messages.orders", 100);

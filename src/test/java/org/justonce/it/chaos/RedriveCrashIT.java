@@ -37,6 +37,7 @@ import org.justonce.messaging.PausedRedrive;
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
+@Tag("not-per-server")
 class RedriveCrashIT {
 
   private static final int LETTERS = 20;

@@ -23,6 +23,7 @@ import org.justonce.it.rig.TestBedExtension;
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 class UpgradeIT {
 
   private static final int CLIENTS = 2;

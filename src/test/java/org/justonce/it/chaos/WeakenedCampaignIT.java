@@ -24,6 +24,7 @@ import org.justonce.it.rig.TestBedExtension;
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 class WeakenedCampaignIT {
 
   private static final int CLIENTS = 6;

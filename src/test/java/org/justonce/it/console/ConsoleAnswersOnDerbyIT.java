@@ -1,9 +1,11 @@
 package org.justonce.it.console;
 
+import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.TestBed;
 
 @OnLibertyOnly("Derby")
+@Tag("proof")
 class ConsoleAnswersOnDerbyIT extends ConsoleAnswersContract {
 
   ConsoleAnswersOnDerbyIT(TestBed bed) {

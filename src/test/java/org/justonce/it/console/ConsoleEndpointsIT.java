@@ -18,7 +18,6 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** An operator finds out why a shop hears nothing, and puts it right, in a real browser. */
 @Tag("proof")
-@Tag("browser")
 @ExtendWith(TestBedExtension.class)
 class ConsoleEndpointsIT {
 

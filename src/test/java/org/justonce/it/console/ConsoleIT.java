@@ -32,7 +32,6 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** The console as an operator meets it, in a real browser. */
 @Tag("proof")
-@Tag("browser")
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleIT {

@@ -28,10 +28,9 @@ import org.openqa.selenium.Keys;
  * The questions that operators bring, in a real browser, each with the clicks that it takes from
  * the overview. What is typed or pasted is no click.
  */
-@Tag("proof")
-@Tag("browser")
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("landing")
 class ConsoleJobsIT {
 
   private final Site site;

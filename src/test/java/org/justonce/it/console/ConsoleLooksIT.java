@@ -23,7 +23,6 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Each page of the console, and each of its parts, serves everybody in a real browser. */
 @Tag("proof")
-@Tag("browser")
 @ExtendWith(TestBedExtension.class)
 class ConsoleLooksIT {
 

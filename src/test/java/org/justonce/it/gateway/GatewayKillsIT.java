@@ -59,6 +59,7 @@ import org.justonce.platform.Rivals;
  * documents, which knows nothing of keys.
  */
 @Tag("proof")
+@Tag("not-per-server")
 @OwnServers
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)

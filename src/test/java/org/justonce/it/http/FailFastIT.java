@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** The fail-fast switch in the hands of an operator, with two nodes on one database. */
 @ExtendWith(TestBedExtension.class)
+@Tag("proof")
 class FailFastIT {
 
   private static final String PATH = Api.ADMIN + "/fail-fast";

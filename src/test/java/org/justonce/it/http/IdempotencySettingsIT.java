@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -38,6 +39,7 @@ import org.justonce.platform.Sha256;
 /** The API layer, the login and messages, with other settings than the default ones. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
+@Tag("proof")
 class IdempotencySettingsIT {
 
   private static final int MAX_RESPONSE_BYTES = 600;

@@ -30,6 +30,7 @@ import org.justonce.it.rig.TestBedExtension;
  * examples of the documents use them.
  */
 @Tag("proof")
+@Tag("not-per-server")
 @ExtendWith(TestBedExtension.class)
 class GeneratedClientsIT {
 

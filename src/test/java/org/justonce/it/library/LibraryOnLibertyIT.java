@@ -1,6 +1,7 @@
 package org.justonce.it.library;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.OwnServers;
@@ -12,6 +13,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("it starts its own kind of server")
+@Tag("landing")
 class LibraryOnLibertyIT extends LibraryContract {
 
   LibraryOnLibertyIT(TestBed bed) throws IOException {

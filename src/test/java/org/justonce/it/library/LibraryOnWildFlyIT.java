@@ -12,6 +12,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 class LibraryOnWildFlyIT extends LibraryContract {
 
   LibraryOnWildFlyIT(TestBed bed) throws IOException {

@@ -15,6 +15,7 @@ import org.example.tickets.failing.FailingTicketResource.Failure;
 import org.example.tickets.failing.FailingTicketResource.Till;
 import org.example.tickets.failing.Tills;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.justonce.it.rig.TicketsArchive;
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("the example application's configuration")
+@Tag("proof")
 class SdkFailuresIT {
 
   private final PostgresDatabase database;

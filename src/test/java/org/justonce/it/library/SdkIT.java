@@ -12,6 +12,7 @@ import java.util.UUID;
 import org.example.tickets.Users;
 import org.example.tickets.async.AsyncTicketResource;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,6 +36,7 @@ import org.justonce.it.rig.TicketsArchive;
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("the example application's configuration")
+@Tag("proof")
 class SdkIT {
 
   private static final String TICKETS = TicketsArchive.TICKETS;

@@ -44,6 +44,7 @@ import org.justonce.messaging.PausedRedrive;
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
+@Tag("not-per-server")
 class ActiveMqClassicIT {
   private static final long PATIENCE_MS = 60_000;
   private static final String ORDERS = "justonce.orders";

@@ -31,6 +31,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
+@Tag("not-per-server")
 class AnotherProviderIT {
 
   private final Site site;

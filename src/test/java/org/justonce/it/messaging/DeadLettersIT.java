@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ import org.justonce.platform.Sha256;
 
 /** What operators see of messages that the broker has given up, and how they send them again. */
 @ExtendWith(TestBedExtension.class)
+@Tag("proof")
 class DeadLettersIT {
 
   private static final String ORIGINAL_QUEUE = "_AMQ_ORIG_QUEUE";

@@ -30,6 +30,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** The receivers of the documents take what a server sends, and nothing else. */
 @Tag("proof")
+@Tag("not-per-server")
 @ExtendWith(TestBedExtension.class)
 class ReceiverExamplesIT {
 

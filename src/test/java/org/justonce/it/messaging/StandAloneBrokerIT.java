@@ -65,6 +65,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
+@Tag("not-per-server")
 class StandAloneBrokerIT {
 
   private static final String RESULTS = "justonce.payment-results";

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -19,6 +20,7 @@ import org.justonce.it.rig.TestBedExtension;
  * A subscriber of the topic has lost events. This server's broker is the only one of its database.
  */
 @ExtendWith(TestBedExtension.class)
+@Tag("proof")
 class TopicResendIT {
 
   private static final String RESENDS = Api.ADMIN + "/event-resends";

@@ -6,6 +6,7 @@ import jakarta.json.JsonObject;
 import java.io.File;
 import java.util.Arrays;
 import java.util.Comparator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -15,6 +16,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** What a platform is told that starts, watches and replaces nodes; nobody has to log in. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class HealthIT {
 
   private final TestBed bed;

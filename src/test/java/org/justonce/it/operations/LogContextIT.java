@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.ActiveMQException;
 import org.apache.activemq.artemis.api.core.SimpleString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.justonce.platform.Sha256;
 
 /** What the log and the answers say of a request and a message, and that nobody else says it. */
 @ExtendWith(TestBedExtension.class)
+@Tag("proof")
 class LogContextIT {
 
   private static final String REQUEST_ID = "X-Request-ID";

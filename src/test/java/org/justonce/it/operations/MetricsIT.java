@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -29,6 +30,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Which layer has stopped what, to be read from one place. */
 @ExtendWith(TestBedExtension.class)
+@Tag("proof")
 class MetricsIT {
 
   private final String id = UUID.randomUUID().toString();

@@ -7,6 +7,7 @@ import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.justonce.it.rig.TestBedExtension;
  * A trace goes on through each hop, under another parent-id. On a node whose events no other sends.
  */
 @ExtendWith(TestBedExtension.class)
+@Tag("proof")
 class TracesIT {
 
   private static final String SENDER = "b7ad6b7169203331";

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ import org.justonce.it.rig.WebhookSender;
  * <p>{@code -Dledger.seeds=} and {@code -Dledger.actions=} (of each actor) make it last longer.
  */
 @ExtendWith(TestBedExtension.class)
+@Tag("proof")
 class LedgerIT {
 
   private static final List<String> SKUS = Stream.of(65, 66, 67).map(TestArchive::sku).toList();

@@ -7,6 +7,7 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import org.justonce.it.rig.TestBedExtension;
  * <p>{@code -Dledger.seeds=} and {@code -Dledger.actions=} (of each actor) make it last longer.
  */
 @ExtendWith(TestBedExtension.class)
+@Tag("proof")
 class MoneyLedgerIT {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);

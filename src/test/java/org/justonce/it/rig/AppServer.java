@@ -83,6 +83,7 @@ public final class AppServer implements AutoCloseable {
 
   /** Starts the process; the server must not be running. */
   public void launch() {
+    ServerStarts.count();
     if (process != null) {
       // a killed JVM may count as ended before its last thread has let go of the port
       await("the port of " + setup.name())

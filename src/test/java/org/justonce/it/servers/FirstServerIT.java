@@ -28,6 +28,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 @Tag("first")
 @OnLibertyOnly("its archive of classes")
+@Tag("landing")
 class FirstServerIT {
 
   private static final int EXPIRED = 30;

@@ -20,6 +20,7 @@ import java.util.Map;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.ServerStarts;
 
 /**
  * {@code java -jar justonce-server.jar} in a folder, with no other variables than the given ones.
@@ -45,6 +46,7 @@ final class PackagedServer implements AutoCloseable {
     builder.environment().put("JVM_ARGS", "-XX:TieredStopAtLevel=1");
     builder.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
     builder.environment().putAll(variables);
+    ServerStarts.count();
     launcher = builder.start();
   }
 

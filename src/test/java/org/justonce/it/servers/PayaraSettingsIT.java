@@ -18,6 +18,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 class PayaraSettingsIT {
 
   @Test

@@ -41,7 +41,8 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
-@Tag("proof")
+@Tag("not-per-server")
+@Tag("landing")
 class ServerJarIT {
 
   private static final String OPERATOR = "first-key-of-an-operator-" + UUID.randomUUID();

@@ -18,6 +18,7 @@ import java.util.UUID;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,6 +50,7 @@ import org.justonce.it.rig.Traces;
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("its settings for TLS")
+@Tag("proof")
 class ShippedArchiveIT {
 
   private static final String FIRST_KEY = "first-key-of-an-operator-" + UUID.randomUUID();

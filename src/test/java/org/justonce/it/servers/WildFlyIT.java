@@ -11,6 +11,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
+@Tag("not-per-server")
 class WildFlyIT extends OtherServerContract {
   WildFlyIT(TestBed bed) {
     super(bed, ServerKind.WILDFLY);

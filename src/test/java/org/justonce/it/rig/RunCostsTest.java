@@ -1,0 +1,35 @@
+package org.justonce.it.rig;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class RunCostsTest {
+
+  private final RunCosts costs = new RunCosts(2);
+
+  @Test
+  void theStartAboveTheBudgetFailsAndNamesWhoStartedServers() {
+    costs.started("OneIT");
+    costs.started("OneIT");
+
+    assertThatThrownBy(() -> costs.started("OtherIT"))
+        .hasMessageContainingAll("2 servers", "OneIT=2, OtherIT=1");
+  }
+
+  @Test
+  void theTableHasSecondsAndStartsOfEachClass() {
+    costs.ran("FastIT", Duration.ofSeconds(1));
+    costs.started("SlowIT");
+    costs.ran("SlowIT", Duration.ofSeconds(30));
+
+    assertThat(costs.table().lines())
+        .containsExactly(
+            "seconds starts  class",
+            "     30      1  SlowIT",
+            "      1      0  FastIT",
+            "Server starts: 1 of 2");
+  }
+}

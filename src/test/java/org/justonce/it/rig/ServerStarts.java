@@ -1,0 +1,60 @@
+package org.justonce.it.rig;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Keeps a run within {@code it.starts} starts of application servers, and prints what each class
+ * has cost. A shared server counts for the class that needs it first.
+ */
+public final class ServerStarts implements TestExecutionListener {
+
+  private static final RunCosts COSTS =
+      new RunCosts(Integer.getInteger("it.starts", Integer.MAX_VALUE));
+  private static final ThreadLocal<String> RUNNING = new InheritableThreadLocal<>();
+
+  private final Map<String, Instant> begun = new ConcurrentHashMap<>();
+
+  /** Call it before each start or restart; it fails the test that goes above the budget. */
+  public static void count() {
+    COSTS.started(Objects.requireNonNullElse(RUNNING.get(), "another thread"));
+  }
+
+  @Override
+  public void executionStarted(TestIdentifier test) {
+    testClass(test)
+        .ifPresent(
+            name -> {
+              RUNNING.set(name);
+              begun.put(name, Instant.now());
+            });
+  }
+
+  @Override
+  public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    testClass(test)
+        .ifPresent(name -> COSTS.ran(name, Duration.between(begun.get(name), Instant.now())));
+  }
+
+  @Override
+  public void testPlanExecutionFinished(TestPlan plan) {
+    if (begun.keySet().stream().anyMatch(name -> name.endsWith("IT"))) {
+      System.out.println(COSTS.table());
+    }
+  }
+
+  private static Optional<String> testClass(TestIdentifier test) {
+    return test.getSource().orElse(null) instanceof ClassSource source
+        ? Optional.of(source.getClassName())
+        : Optional.empty();
+  }
+}
