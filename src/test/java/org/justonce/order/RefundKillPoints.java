@@ -3,17 +3,33 @@ package org.justonce.order;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Alternative;
+import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.List;
 import org.justonce.it.archive.campaign.KillPoint;
+import org.justonce.platform.Database;
 
 /** The refunds for which providers are asked, with the points at which that can end the server. */
 @Alternative
 @Priority(Interceptor.Priority.APPLICATION)
 @ApplicationScoped
 public class RefundKillPoints extends RefundAnswers {
+
+  /** For the container. */
+  public RefundKillPoints() {}
+
+  @Inject
+  RefundKillPoints(
+      OrderStore orders,
+      MoneyBackLedger ledger,
+      MoneyBackService moneyBack,
+      RefundStore refunds,
+      OrderHistory history,
+      Database database) {
+    super(orders, ledger, moneyBack, refunds, history, database);
+  }
 
   @Override
   public List<RefundRequest> claim(Duration duration, int limit) {

@@ -67,7 +67,7 @@ public final class TestArchive {
    * @param more classes in it
    */
   public static Path writeForCampaign(String fileName, Collection<Class<?>> more) {
-    WebArchive archive = forCampaign(product());
+    WebArchive archive = forCampaign(product()).addClass(RefundKillPoints.class);
     more.forEach(archive::addClass);
     return export(archive, ServerFolder.ofTests().resolve(fileName));
   }
@@ -91,7 +91,6 @@ public final class TestArchive {
   private static WebArchive forCampaign(Path product) {
     return archive(product, PauseFilter.class.getPackage(), KillPoint.class.getPackage())
         .addClass(RelayKillPoints.class)
-        .addClass(RefundKillPoints.class)
         .addAsResource(new StringAsset(JOBS), "sql/dev/V9002__test_jobs.sql");
   }
 
