@@ -378,7 +378,8 @@
         <configuration>
           <skip>${unit.skip}</skip>
           <excludedGroups>${unit.excluded.groups}</excludedGroups>
-          <forkCount>2</forkCount>
+          <!-- many tests wait for a database or a timeout -->
+          <forkCount>3</forkCount>
           <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Duser.timezone=UTC -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
           <!-- what the tests log is in target/surefire-reports -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>

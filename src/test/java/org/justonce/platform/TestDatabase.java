@@ -25,6 +25,7 @@ import org.justonce.application.SchemaMigration;
 public final class TestDatabase implements AutoCloseable {
 
   private final String lockWaits;
+  private final GenericObjectPool<PoolableConnection> connections;
   private final PoolingDataSource<PoolableConnection> pool;
   private final EntityManagerFactory unit;
 
@@ -36,18 +37,23 @@ public final class TestDatabase implements AutoCloseable {
   TestDatabase(DataSource dataSource, String lockWaits) {
     this.lockWaits = lockWaits;
     SchemaMigration.migrate(dataSource, false);
-    this.pool = pooled(dataSource);
+
+    PoolableConnectionFactory factory =
+        new PoolableConnectionFactory(new DataSourceConnectionFactory(dataSource), null);
+    connections = new GenericObjectPool<>(factory);
+    connections.setMaxIdle(0);
+    connections.setMaxTotal(-1);
+    factory.setPool(connections);
+    this.pool = new PoolingDataSource<>(connections);
     this.unit = persistenceUnit(pool);
   }
 
-  /** A new connection to PostgreSQL costs more than most transactions of a test. */
-  private static PoolingDataSource<PoolableConnection> pooled(DataSource dataSource) {
-    PoolableConnectionFactory factory =
-        new PoolableConnectionFactory(new DataSourceConnectionFactory(dataSource), null);
-    GenericObjectPool<PoolableConnection> connections = new GenericObjectPool<>(factory);
-    connections.setMaxTotal(-1);
-    factory.setPool(connections);
-    return new PoolingDataSource<>(connections);
+  /**
+   * From now on connections are used again, which is much faster on PostgreSQL. Not for tests that
+   * read the statistics of their session, or change its settings.
+   */
+  public void reuseConnections() {
+    connections.setMaxIdle(-1);
   }
 
   /** The application's persistence unit on the given database, without JTA. */

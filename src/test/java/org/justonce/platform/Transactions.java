@@ -46,6 +46,7 @@ public final class Transactions {
 
   public Transactions(TestDatabase store) {
     this.store = store;
+    store.reuseConnections();
   }
 
   /** Whether the calling thread is in a transaction. */
