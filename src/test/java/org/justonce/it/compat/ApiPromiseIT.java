@@ -7,6 +7,7 @@ import jakarta.json.JsonObject;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** A client, a probe or a dashboard that was made for the released server works with this one. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ApiPromiseIT {
 
   private static final String API = "api.txt";

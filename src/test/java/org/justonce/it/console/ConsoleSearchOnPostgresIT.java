@@ -1,7 +1,9 @@
 package org.justonce.it.console;
 
+import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.TestBed;
 
+@Tag("landing")
 class ConsoleSearchOnPostgresIT extends ConsoleSearchContract {
 
   ConsoleSearchOnPostgresIT(TestBed bed) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Who may call through the gateway, and what its service and its caller get to see. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class GatewayForwardingIT {
 
   private final String id = UUID.randomUUID().toString();

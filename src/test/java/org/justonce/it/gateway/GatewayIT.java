@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Keys in front of a service that knows nothing of them, with the records in the database. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class GatewayIT {
 
   private static final String IN_PROGRESS = "409 idempotency-request-in-progress";

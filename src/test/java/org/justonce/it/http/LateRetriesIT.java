@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.idempotency.DownstreamKey;
@@ -19,6 +20,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Retries that come after the retention of their key, on a server with tombstones. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class LateRetriesIT {
 
   private final String id = UUID.randomUUID().toString();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -23,6 +24,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Callers that would rather wait for the answer than be told that the first request runs. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class WaitingIT {
 
   private static final String WAITING = "org.justonce.idempotency.Patience";

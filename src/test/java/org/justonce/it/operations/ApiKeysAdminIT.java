@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.justonce.it.rig.Traces;
 
 /** How operators make, find, replace and revoke the keys of clients. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ApiKeysAdminIT {
 
   private static final String KEYS = Api.ADMIN + "/api-keys";

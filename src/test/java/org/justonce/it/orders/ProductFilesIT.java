@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -21,6 +22,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Price lists and stock lists that people send as files. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ProductFilesIT {
 
   private static final String IMPORT = "/api/v1/products/import";
