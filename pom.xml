@@ -76,6 +76,7 @@
     <liberty.bootstrap.justonce.broker.password>development-only</liberty.bootstrap.justonce.broker.password>
     <liberty.bootstrap.justonce.broker.acceptor>tcp://127.0.0.1:61616</liberty.bootstrap.justonce.broker.acceptor>
     <liberty.bootstrap.justonce.payment.providers.demo.url>http://127.0.0.1:9090</liberty.bootstrap.justonce.payment.providers.demo.url>
+    <liberty.bootstrap.justonce.payment.providers.demo.lookups>true</liberty.bootstrap.justonce.payment.providers.demo.lookups>
     <liberty.bootstrap.justonce.payment.providers.demo.webhook-secrets>whsec_anVzdG9uY2UtZGV2ZWxvcG1lbnQtc2VjcmV0LTE=</liberty.bootstrap.justonce.payment.providers.demo.webhook-secrets>
   </properties>
 

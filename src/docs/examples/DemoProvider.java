@@ -20,7 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A payment provider to play with: one payment or refund for each Idempotency-Key, also when restarted. Whoever
- * opens a payment's link has paid it, and the shop is called back.
+ * opens a payment's link has paid it, and the shop is called back; with {@code ?silent} after the link it is not.
  */
 public class DemoProvider {
 
@@ -37,10 +37,16 @@ public class DemoProvider {
 
   private static final Map<String, String> ORDERS = new ConcurrentHashMap<>();
 
+  /** How payments have ended: paid or cancelled. */
+  private static final Map<String, String> ENDS = new ConcurrentHashMap<>();
+
+  private static final Map<String, String> REFUNDS = new ConcurrentHashMap<>();
+
   public static void main(String[] args) throws IOException {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), PORT);
     HttpServer server = HttpServer.create(address, 0);
     server.createContext("/payments", DemoProvider::open);
+    server.createContext("/payments/", DemoProvider::lookUp);
     server.createContext("/refunds", DemoProvider::refund);
     server.createContext("/pay/", DemoProvider::settle);
     server.start();
@@ -67,7 +73,29 @@ public class DemoProvider {
     String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
     String refund = "refund-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
     System.out.println(refund + " for " + key + ": " + request);
-    answer(exchange, 201, "{\"id\":\"" + refund + "\",\"status\":\"done\"}");
+    REFUNDS.put(refund, "{\"id\":\"" + refund + "\",\"status\":\"done\"," + request.strip().substring(1));
+    answer(exchange, 201, REFUNDS.get(refund));
+  }
+
+  /** The optional calls: a payment, its cancellation and its refunds. */
+  private static void lookUp(HttpExchange exchange) throws IOException {
+    String path = exchange.getRequestURI().getPath();
+    String payment = path.split("/", -1)[2];
+    String reference = "\"providerRef\":\"" + payment + "\"";
+    if (path.endsWith("/refunds")) {
+      var own = REFUNDS.values().stream().filter(refund -> refund.contains(reference)).toList();
+      answer(exchange, 200, "{\"items\":[" + String.join(",", own) + "]}");
+    } else if (ORDERS.containsKey(payment)) {
+      if (path.endsWith("/cancel")) {
+        ENDS.putIfAbsent(payment, "cancelled");
+      }
+      String status = ENDS.getOrDefault(payment, "open");
+      String order = ORDERS.get(payment).strip().substring(1);
+      answer(exchange, 200, "{\"status\":\"" + status + "\"," + reference + "," + order);
+    } else {
+      // opened before a restart: its link no longer works
+      answer(exchange, 200, "{\"status\":\"expired\"}");
+    }
   }
 
   /** The same event with the same id each time, as providers do until they get an answer. */
@@ -76,6 +104,14 @@ public class DemoProvider {
     String order = ORDERS.get(payment);
     if (order == null) {
       answer(exchange, 404, "no such payment since this provider was started\n");
+      return;
+    }
+    if (ENDS.computeIfAbsent(payment, open -> "paid").equals("cancelled")) {
+      answer(exchange, 410, "this payment was cancelled\n");
+      return;
+    }
+    if ("silent".equals(exchange.getRequestURI().getQuery())) {
+      answer(exchange, 200, "paid, and the shop was not told\n");
       return;
     }
     String event =

@@ -100,6 +100,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A payment arrived that fits no order. Apply or refund it in the console."
+      - alert: JustonceWebhooksMissed
+        expr: sum by (provider) (increase(justonce_provider_events_total{reason="webhook-missed"}[15m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Polling found money at {{ $labels.provider }} that no webhook had reported. Check the webhook's URL, secret and event types there."
+      - alert: JustonceRefundDoubled
+        expr: sum by (provider) (increase(justonce_provider_events_total{reason="refund-doubled"}[15m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.provider }} has made two refunds for one request. See the provider events in the console."
+      - alert: JustonceReconciliationFails
+        expr: max by (provider) (justonce_reconciliation_failing_seconds) > 600
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.provider }} could not be asked for ten minutes. Its page in the console says why."
       - alert: JustoncePurgeStands
         expr: sum by (instance, table) (increase(justonce_purge_seconds_count[3h])) == 0
         for: 10m

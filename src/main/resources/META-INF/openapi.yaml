@@ -207,7 +207,7 @@ paths:
       summary: Give money of a paid order back
       description: >-
         Records the refund. The provider is asked right afterwards, with one key until it answers, so the refund is made once. Role `payments`.
-      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, refund-reference-used, refund-too-high, return-too-high]
+      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, payment-not-found, refund-reference-used, refund-too-high, return-too-high]
       requestBody:
         required: true
         content:
@@ -832,6 +832,30 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ReceivedPayment"
+  /api/v1/admin/payments/{id}/refunds:
+    parameters:
+      - $ref: "#/components/parameters/paymentId"
+    post:
+      operationId: refundUnappliedPayment
+      tags: [admin payments]
+      summary: Refund an unapplied payment through its provider
+      description: Refunds what is left of it, once. The payment becomes `REFUNDED` when the provider has done so. Role `ops`.
+      x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict]
+      requestBody:
+        $ref: "#/components/requestBodies/Reason"
+      responses:
+        "201":
+          description: The refund is recorded, and its provider will be asked.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RefundOfAnyTenant"
+        "200":
+          description: The refund was asked for before.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RefundOfAnyTenant"
   /api/v1/admin/payments/{id}/resolution:
     parameters:
       - $ref: "#/components/parameters/paymentId"
@@ -1007,7 +1031,7 @@ paths:
       summary: Give money of any tenant's paid order back
       description: >-
         As for the tenant, but a reason is required. The provider is asked right afterwards, with one key until it answers, so the refund is made once. Role `ops`.
-      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, refund-reference-used, refund-too-high, return-too-high]
+      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, payment-not-found, refund-reference-used, refund-too-high, return-too-high]
       requestBody:
         required: true
         content:
@@ -1061,8 +1085,8 @@ paths:
       operationId: endRefund
       tags: [admin payments]
       summary: Say how a refund ended that its provider does not end
-      description: Sends no money. Role `ops`.
-      x-problems: [malformed-request, validation-failed, refund-not-found, refund-state-conflict]
+      description: Sends no money. Before `failed` is accepted, the provider is asked where that is possible. Role `ops`.
+      x-problems: [malformed-request, validation-failed, refund-not-found, refund-state-conflict, provider-failed, provider-timeout]
       requestBody:
         required: true
         content:
@@ -2577,6 +2601,12 @@ components:
         dueMinor: {type: integer, format: int64, description: what is still to be paid; 0 once the order is paid, cancelled or expired}
         refundedMinor: {type: integer, format: int64, description: "what was given back, as the provider tells"}
         disputedMinor: {type: integer, format: int64, description: what customers' banks want back or have got back}
+        payments:
+          type: array
+          description: all payments of the order, the first ones first
+          items:
+            $ref: "#/components/schemas/Payment"
+        paymentProcessing: {type: boolean, description: "the customer has paid by a slow method, and the order waits for the money"}
     Payment:
       type: object
       properties:
@@ -2615,6 +2645,10 @@ components:
             - disputed
             - dispute-won
             - dispute-lost
+            - inquiry
+            - payment-processing
+            - refund-pending
+            - returned
         at: {type: string, format: date-time}
         door:
           $ref: "#/components/schemas/Door"
@@ -2764,7 +2798,7 @@ components:
           type: string
           description: >-
             `payment.settled`, `payment.failed`, `payment.expired`, `payment.cancelled`, `payment.refunded`, `payment.refund-failed`, `payment.disputed`,
-            `payment.dispute-won` or `payment.dispute-lost`; others are kept for an operator
+            `payment.dispute-won`, `payment.dispute-lost`, `payment.processing`, `payment.refund-pending` or `payment.inquiry`; others are kept for an operator
         timestamp: {type: string, format: date-time}
         data:
           $ref: "#/components/schemas/PaymentEventData"
@@ -2776,7 +2810,8 @@ components:
       additionalProperties: false
       required: [amountMinor]
       properties:
-        amountMinor: {type: integer, format: int64, minimum: 1}
+        amountMinor: {type: integer, format: int64, minimum: 0, description: 0 only with `returnLines`}
+        paymentId: {type: [string, "null"], format: uuid, description: "one of the order's `payments`; without it, as few as are needed"}
         reason: {type: [string, "null"], minLength: 1, maxLength: 1024}
         reference: {type: [string, "null"], minLength: 1, maxLength: 64, description: "your own name of the refund: the order has one with it, whatever the key"}
         returnLines:
@@ -2789,11 +2824,16 @@ components:
       type: object
       properties:
         id: {type: string, format: uuid}
-        orderId: {type: string, format: uuid}
+        orderId: {type: string, format: uuid, description: absent in the refund of an unapplied payment}
         status:
           $ref: "#/components/schemas/RefundStatus"
-        amountMinor:
-          $ref: "#/components/schemas/Money"
+        amountMinor: {type: integer, format: int64, minimum: 0, description: minor units of the currency}
+        partOf: {type: [string, "null"], format: uuid, description: the first part of a refund that is split over several payments}
+        parts:
+          type: array
+          description: "only in the response to a request that is split: one refund for each payment. Amount and status are then those of all together"
+          items:
+            $ref: "#/components/schemas/RefundPart"
         currency:
           $ref: "#/components/schemas/Currency"
         reason: {type: [string, "null"]}
@@ -2809,6 +2849,14 @@ components:
         needsOperator: {type: boolean, description: the provider is not asked any more, and nobody knows what it did}
         askedAt: {type: string, format: date-time}
         endedAt: {type: [string, "null"], format: date-time}
+    RefundPart:
+      type: object
+      description: has the other fields of a refund too
+      properties:
+        id: {type: string, format: uuid}
+        amountMinor: {type: integer, format: int64}
+        provider: {type: string}
+        providerRef: {type: string}
     Refunds:
       type: object
       properties:
@@ -2872,7 +2920,7 @@ components:
         id: {type: string}
         provider: {type: string}
         deliveryId: {type: [string, "null"]}
-        reason: {type: string, description: "`unknown-type`, `unreadable`, `unknown-subject`, `other-amount`, `wrong-signature` or `wrong-time`"}
+        reason: {type: string, description: "`unknown-type`, `unreadable`, `unknown-subject`, `other-amount`, `other-account`, `refund-doubled`, `webhook-missed`, `wrong-signature` or `wrong-time`"}
         type: {type: [string, "null"]}
         times: {type: integer, description: how often it has come}
         receivedAt: {type: string, format: date-time, description: the first time}
@@ -3000,6 +3048,7 @@ components:
         reason:
           type: ["string", "null"]
           description: why the payment was not applied, or what differs from the recorded payment
+        detail: {type: string, description: names the field that cannot be read}
     OptionalReason:
       type: object
       additionalProperties: false
@@ -3037,6 +3086,8 @@ components:
         refundRef: {type: string, minLength: 1, maxLength: 255, description: required with `payment.refunded` and `payment.refund-failed`}
         refundId: {type: string, format: uuid, description: "our id of the refund, if the provider was asked for it"}
         disputeRef: {type: string, minLength: 1, maxLength: 255, description: required if the payment is disputed}
+        reason: {type: string, description: "a code of up to 64 ASCII characters: why a refund failed, or a payment is disputed"}
+        dueBy: {type: string, format: date-time, description: when the evidence for a dispute is due}
         amountMinor:
           $ref: "#/components/schemas/Money"
         currency:

@@ -22,6 +22,7 @@ import org.justonce.order.OfOrder;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResource;
 import org.justonce.order.RefundService;
+import org.justonce.platform.KeyHeader;
 import org.justonce.security.Roles;
 
 /** Refunds of an order of any tenant. */
@@ -35,6 +36,7 @@ public class AdminOrderRefundResource {
   private static final String ANY_TENANT = null;
 
   @Inject private RefundService refunds;
+  @Inject private KeyHeader keys;
 
   @Context private HttpServletRequest request;
 
@@ -44,7 +46,7 @@ public class AdminOrderRefundResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response ask(@PathParam("id") String orderId, RequestDocument body) {
     body.text("reason");
-    AskRefund command = AskRefund.read(body);
+    AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
     Decision decision = new Decision(request.getUserPrincipal().getName(), command.reason());
     return RefundResource.toResponse(
         refunds.ask(ANY_TENANT, orderId, command, Arrival.byOperator(decision)),

@@ -21,9 +21,12 @@ import org.justonce.application.ListAnswer;
 import org.justonce.application.ListParameters;
 import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.order.Decision;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentQueries;
 import org.justonce.order.PaymentView;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundResource;
 import org.justonce.order.Refusals;
 import org.justonce.order.ResolutionResult;
 import org.justonce.platform.Problem;
@@ -88,5 +91,19 @@ public class AdminPaymentResource {
       return Problem.validation(invalid.errors()).toResponse();
     }
     return Refusals.toResponse(((ResolutionResult.Refused) result).refusal());
+  }
+
+  /**
+   * 201 with the refund of an unapplied payment, 200 when it was asked for before; 404, 409, 422.
+   */
+  @POST
+  @Path("{id}/refunds")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response refund(@PathParam("id") String id, RequestDocument body) {
+    Decision decision =
+        new Decision(request.getUserPrincipal().getName(), Reason.read(body).reason());
+    return RefundResource.toResponse(
+        resolutions.refundAtProvider(id, decision), Response.Status.CREATED, Refund::forOperators);
   }
 }

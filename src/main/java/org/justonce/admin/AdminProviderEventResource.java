@@ -43,6 +43,7 @@ public class AdminProviderEventResource {
     return ListAnswer.of(
         events.list(
             QueryParameter.text("provider", provider),
+            null,
             QueryParameter.cursor(after, ListCursor::decode),
             size + 1),
         size,

@@ -21,10 +21,10 @@ import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.Decision;
 import org.justonce.order.Refund;
-import org.justonce.order.RefundAnswers;
 import org.justonce.order.RefundResource;
 import org.justonce.order.RefundService;
 import org.justonce.order.RefundStatus;
+import org.justonce.provider.OperatorInquiries;
 import org.justonce.security.Roles;
 
 /** The refunds of all orders: list, and end those that their providers do not end. */
@@ -35,7 +35,7 @@ import org.justonce.security.Roles;
 public class AdminRefundResource {
 
   @Inject private RefundService refunds;
-  @Inject private RefundAnswers answers;
+  @Inject private OperatorInquiries inquiries;
 
   @Context private HttpServletRequest request;
 
@@ -56,16 +56,16 @@ public class AdminRefundResource {
     return request.getContextPath() + "/api/v1/admin/refunds";
   }
 
-  /** 200 with the refund, also when it had ended so before; 404, 409, 422. */
+  /** 200 with the refund, also when it had ended so before; 404, 409, 422, 502, 504. */
   @POST
   @Path("{id}/resolution")
-  @Idempotent
+  @Idempotent(hold = Idempotent.Hold.LEASED)
   @Consumes(MediaType.APPLICATION_JSON)
   public Response decide(@PathParam("id") String id, RequestDocument body) {
     DecideRefund command = DecideRefund.read(body);
     Decision decision = new Decision(request.getUserPrincipal().getName(), command.note());
     return RefundResource.toResponse(
-        answers.decide(id, command.isDone(), command.refundRef(), decision),
+        inquiries.decide(id, command.isDone(), command.refundRef(), decision),
         Response.Status.OK,
         Refund::forOperators);
   }

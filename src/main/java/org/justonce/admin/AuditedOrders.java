@@ -7,6 +7,7 @@ import org.justonce.order.Arrival;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
 import org.justonce.platform.Database;
+import org.justonce.provider.PaymentProviders;
 
 /** Settles orders by operators' word, and notes who has done so and why. */
 @ApplicationScoped
@@ -15,6 +16,7 @@ public class AuditedOrders {
   private static final String ANY_TENANT = null;
 
   @Inject private OrderService orders;
+  @Inject private PaymentProviders providers;
   @Inject private AuditLog log;
   @Inject private Database database;
 
@@ -27,6 +29,7 @@ public class AuditedOrders {
    */
   @Transactional
   public PaymentResult markPaid(MarkOrderPaid command) {
+    providers.checkReference(command.fact().provider(), command.fact().providerRef());
     database.connect();
     PaymentResult result =
         orders.markPaid(ANY_TENANT, command.fact(), Arrival.byOperator(command.decision()));

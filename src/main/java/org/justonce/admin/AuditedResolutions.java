@@ -3,14 +3,22 @@ package org.justonce.admin;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import org.justonce.order.Decision;
+import org.justonce.order.PaymentQueries;
 import org.justonce.order.PaymentResolutionService;
+import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
+import org.justonce.order.UnappliedPayments;
+import org.justonce.provider.PaymentProviders;
 
 /** Resolves unapplied payments and notes who has done so and why. */
 @ApplicationScoped
 public class AuditedResolutions {
 
   @Inject private PaymentResolutionService resolutions;
+  @Inject private UnappliedPayments unapplied;
+  @Inject private PaymentQueries payments;
+  @Inject private PaymentProviders providers;
   @Inject private AuditLog log;
 
   /**
@@ -20,6 +28,11 @@ public class AuditedResolutions {
    */
   @Transactional
   public ResolutionResult resolve(String paymentId, ResolvePayment command) {
+    if (command.found() != null) {
+      payments
+          .providerOf(paymentId)
+          .ifPresent(provider -> providers.checkReference(provider, command.found().providerRef()));
+    }
     ResolutionResult result = command.resolve(paymentId, resolutions);
     if (result instanceof ResolutionResult.Resolved resolved && !resolved.alreadyResolved()) {
       log.record(
@@ -27,6 +40,16 @@ public class AuditedResolutions {
           command.auditAction(),
           paymentId,
           command.decision().note());
+    }
+    return result;
+  }
+
+  /** As {@link UnappliedPayments#refund}; a new refund is noted. Transaction: required. */
+  @Transactional
+  public RefundResult refundAtProvider(String paymentId, Decision decision) {
+    RefundResult result = unapplied.refund(paymentId, decision);
+    if (result instanceof RefundResult.Asked) {
+      log.record(decision.operator(), AuditAction.PAYMENT_REFUNDED, paymentId, decision.note());
     }
     return result;
   }

@@ -21,7 +21,8 @@ public class OpenMoney {
   private static final String UNAPPLIED =
       """
       SELECT p.currency, COUNT(p.id), SUM(CAST(p.amount_minor AS DECIMAL(31)))
-      FROM payment p WHERE p.status = 'UNAPPLIED' GROUP BY p.currency ORDER BY p.currency""";
+      FROM payment p WHERE p.status = 'UNAPPLIED' AND p.reason <> 'other-application'
+      GROUP BY p.currency ORDER BY p.currency""";
 
   /** Of the refunds that are looked at; those that were asked for first come first. */
   private static final int MOST_REFUNDS = 1000;

@@ -52,7 +52,8 @@ class Concerns {
     deadLetters.queues().stream().map(Concerns::dead).forEach(found::add);
     slowRequests().ifPresent(found::add);
     try {
-      Stream.concat(ofMoney(), ofTheRest())
+      Stream.of(ofMoney(), ofProviders(), ofTheRest())
+          .flatMap(some -> some)
           .filter(concern -> concern.count() > 0)
           .forEach(found::add);
     } catch (RuntimeException e) {
@@ -158,6 +159,31 @@ class Concerns {
             "Look at the provider's pages, then say how it ended.",
             "refunds.xhtml?status=PENDING",
             true));
+  }
+
+  private Stream<Concern> ofProviders() {
+    Instant now = StoredInstant.now();
+    return Stream.of(
+        note(
+            backlogs.keptEvents("refund-doubled", now.minus(Duration.ofDays(7))),
+            "doubled refund",
+            "A provider made two refunds for one request. Ask the customer to return one.",
+            "provider-events.xhtml?reason=REFUND_DOUBLED"),
+        note(
+            backlogs.openDisputes(),
+            "open dispute",
+            "Respond at the provider before the evidence is due.",
+            "disputes.xhtml"),
+        note(
+            backlogs.failingProviders(now.minus(Duration.ofMinutes(5))),
+            "unreachable payment provider",
+            "What its webhooks miss stays unknown. Its page says why.",
+            "providers.xhtml"),
+        note(
+            backlogs.keptEvents("webhook-missed", now.minus(Duration.ofDays(1))),
+            "missed webhook",
+            "Polling has booked the money. Check the webhook's URL, secret and event types at the provider.",
+            "provider-events.xhtml?reason=WEBHOOK_MISSED"));
   }
 
   private static String sums(List<OpenMoney.Unapplied> unapplied) {

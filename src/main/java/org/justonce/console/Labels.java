@@ -4,6 +4,8 @@ import static java.util.Map.entry;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Named;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -69,12 +71,32 @@ public class Labels {
     return LAYERS.getOrDefault(layer, layer);
   }
 
+  /** The states that stand beside the status of an order with this money. */
+  public List<String> badges(long paidMinor, long refundedMinor, long disputedMinor) {
+    List<String> badges = new ArrayList<>();
+    if (refundedMinor > 0) {
+      badges.add(refundedMinor < paidMinor ? "PARTLY_REFUNDED" : "REFUNDED");
+    }
+    if (disputedMinor > 0) {
+      badges.add("DISPUTED");
+    }
+    return badges;
+  }
+
   /** How a state is coloured: {@code good}, {@code bad}, {@code open} or {@code plain}. */
   public String tone(Object state) {
     return switch (String.valueOf(state)) {
       case "PAID", "APPLIED", "DONE", "COMPLETED", "SENT", "TAKEN", "ENABLED", "WON", "ON_SALE" ->
           "good";
-      case "UNAPPLIED", "FAILED", "FAILING", "GONE", "GIVEN_UP", "PARKED", "ABANDONED", "LOST" ->
+      case "UNAPPLIED",
+          "FAILED",
+          "FAILING",
+          "GONE",
+          "GIVEN_UP",
+          "PARKED",
+          "ABANDONED",
+          "LOST",
+          "DISPUTED" ->
           "bad";
       case "INVENTORY_RESERVED",
           "PENDING",
@@ -82,7 +104,8 @@ public class Labels {
           "WAITING",
           "BEING_SENT",
           "OPEN",
-          "REPLACED" ->
+          "REPLACED",
+          "TEST_MODE" ->
           "open";
       default -> "plain";
     };

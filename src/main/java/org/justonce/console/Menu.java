@@ -20,6 +20,7 @@ public class Menu {
                   entry("Orders", "orders", "order"),
                   entry("Payments", "payments", "payment"),
                   entry("Refunds", "refunds", "refund"),
+                  entry("Disputes", "disputes"),
                   entry("Money by day", "money", "money-day"),
                   entry("Products", "products", "product", "product-import"))),
           new Group(
@@ -29,6 +30,7 @@ public class Menu {
                   entry("Messages", "inbox"),
                   entry("Failed messages", "message-failures", "closed-message"),
                   entry("Dead letters", "dead-letters", "dead-letter"),
+                  entry("Payment providers", "providers", "provider"),
                   entry("Provider events", "provider-events", "provider-event"))),
           new Group(
               "Going out",

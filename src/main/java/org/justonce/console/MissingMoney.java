@@ -79,7 +79,7 @@ public class MissingMoney {
     }
     PaymentList.Filter naming =
         new PaymentList.Filter(
-            Payment.Status.UNAPPLIED, null, null, number, null, new Span(placed(), null));
+            Payment.Status.UNAPPLIED, null, null, number, null, new Span(placed(), null), false);
     return payments.page(naming, new Paging(Sort.NEWEST, null, MOST)).stream()
         .filter(payment -> number.equals(payment.order()))
         .map(

@@ -30,6 +30,7 @@ public class PaymentAttemptsPart {
   /** How an attempt has ended, by the API's reason. */
   private static final Map<String, String> ENDS =
       Map.ofEntries(
+          entry("paid", "Paid"),
           entry("payment-failed", "Failed at the provider"),
           entry("payment-expired", "Expired at the provider"),
           entry("payment-cancelled", "Cancelled at the provider"),

@@ -51,7 +51,7 @@ public class PaymentPage {
   /** Reads the payment that the parameter names, and the orders that could take it. */
   public void load() {
     payment = Optional.ofNullable(id).flatMap(payments::find).map(PaymentView::json).orElse(null);
-    if (isUnapplied() && isReadable()) {
+    if (isUnapplied() && isReadable() && !isOfOtherApplication()) {
       missingMinor = payments.missingMinor(id);
       candidates = search.of(payment, ConsolePage.request().getParameter("for"));
     }
@@ -93,6 +93,10 @@ public class PaymentPage {
     return payment != null && payment.getString("status").equals(Payment.Status.UNAPPLIED.name());
   }
 
+  public boolean isOfOtherApplication() {
+    return isUnapplied() && show("reason").equals(Payment.OTHER_APPLICATION);
+  }
+
   /** Whether it can pay an order: reference, amount and currency are known. */
   public boolean isReadable() {
     return payment != null
@@ -105,6 +109,7 @@ public class PaymentPage {
   public boolean isOfAnotherOrder() {
     return isUnapplied()
         && isReadable()
+        && !isOfOtherApplication()
         && !show("reason").equals("order-not-found")
         && candidates.stream().noneMatch(Candidates.Candidate::isNamed);
   }

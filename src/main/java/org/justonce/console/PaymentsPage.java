@@ -14,6 +14,11 @@ public class PaymentsPage extends ListPage<PaymentList.Row> {
 
   @Inject private PaymentList payments;
 
+  /** Whose payments can be listed apart. */
+  public enum Owner {
+    OTHER_APPLICATION
+  }
+
   @Override
   protected List<PaymentList.Row> read(String after, int limit) {
     return payments.page(
@@ -23,7 +28,8 @@ public class PaymentsPage extends ListPage<PaymentList.Row> {
             Asked.text("providerRef"),
             Asked.text("order"),
             Asked.amount("amount"),
-            Asked.span("received")),
+            Asked.span("received"),
+            Asked.name("owner", Owner.class) != null),
         Asked.page(after, limit));
   }
 
@@ -47,5 +53,9 @@ public class PaymentsPage extends ListPage<PaymentList.Row> {
 
   public Payment.Status[] getStatuses() {
     return Payment.Status.values();
+  }
+
+  public Owner[] getOwners() {
+    return Owner.values();
   }
 }

@@ -33,6 +33,12 @@ public class ProviderEventsPage {
           "It names another amount than the refund has, or more is gone than was paid. Compare the"
               + " order's refunds with the provider's pages. End a refund as made if any of its money"
               + " went back.",
+          "other-account",
+          "It is of another account, or its mode (live or test) is not that of the API key. Check which webhooks point here.",
+          "refund-doubled",
+          "The provider made two refunds for one request, and both are booked. Ask the customer to return one.",
+          "webhook-missed",
+          "Polling found it, and it is booked. Check the webhook's URL, secret and event types at the provider.",
           "wrong-signature",
           "The secret here is not the provider's, or somebody else has called. Compare the secret"
               + " with the provider's.",
@@ -53,6 +59,7 @@ public class ProviderEventsPage {
             limit ->
                 events.list(
                     Asked.text("provider"),
+                    Asked.name("reason", ProviderEvents.Reason.class),
                     QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
                     limit),
             last -> last.cursor().encode());
@@ -98,5 +105,17 @@ public class ProviderEventsPage {
 
   public void setId(String id) {
     this.id = id;
+  }
+
+  public ProviderEvents.Reason[] getReasons() {
+    return ProviderEvents.Reason.values();
+  }
+
+  /** Which field of the body that is kept in this field cannot be read; null for none. */
+  public String fault(JsonObject kept, String field) {
+    return Optional.ofNullable(kept)
+        .map(found -> found.getString(field, null))
+        .flatMap(body -> ProviderEvents.faultOf(kept.getString("provider"), body))
+        .orElse(null);
   }
 }

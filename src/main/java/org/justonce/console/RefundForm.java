@@ -51,6 +51,7 @@ public class RefundForm {
           new FormMembers()
               .withAmount("amountMinor", amount, order.currencyOfOrder())
               .with("reason", reason)
+              .with("paymentId", getPayment())
               .with("reference", reference)
               .withObjects("returnLines", returned)
               .read(AskRefund::read);
@@ -66,7 +67,9 @@ public class RefundForm {
       }
       ConsolePage.done(
           result instanceof RefundResult.Asked
-              ? "The provider is asked to give the money back."
+              ? command.amountMinor() == 0
+                  ? "The goods are back in stock."
+                  : "The provider is asked to give the money back."
               : "This refund was asked for before. Nothing was changed.");
       return "/admin/order.xhtml?faces-redirect=true&id=" + orderId;
     } catch (ProblemException e) {
@@ -86,6 +89,11 @@ public class RefundForm {
       labels.put("returnLines[" + i + "].quantity", label);
     }
     return labels;
+  }
+
+  /** The id of the payment that was chosen; null for any. */
+  public String getPayment() {
+    return Asked.text("ofPayment");
   }
 
   /** What was typed in as the pieces of a sku that came back; null before. */

@@ -39,7 +39,7 @@ public class RefundListPage extends ListPage<JsonObject> {
     return List.of(
         new FileColumn<>("Asked for (UTC)", row -> Instant.parse(row.getString("askedAt"))),
         new FileColumn<>("Refund", row -> row.getString("id")),
-        new FileColumn<>("Order", row -> row.getString("orderId")),
+        new FileColumn<>("Order", row -> row.getString("orderId", null)),
         new FileColumn<>("Provider", row -> row.getString("provider")),
         new FileColumn<>("The provider's refund", row -> row.getString("refundRef", null)),
         new FileColumn<>("Status", row -> new Labels().of(row.getString("status"))),

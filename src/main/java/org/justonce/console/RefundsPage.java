@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.order.Decision;
 import org.justonce.order.Refund;
-import org.justonce.order.RefundAnswers;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
 import org.justonce.order.RefundStatus;
+import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
+import org.justonce.provider.OperatorInquiries;
 
 /** One refund in the console: read it, and end it if its provider does not. */
 @Named("refunds")
@@ -23,7 +24,7 @@ public class RefundsPage {
   private static final int MAX_REFERENCE = 255;
 
   @Inject private RefundService refunds;
-  @Inject private RefundAnswers answers;
+  @Inject private OperatorInquiries inquiries;
 
   private String id;
   private String reason;
@@ -68,7 +69,10 @@ public class RefundsPage {
           of.isNull("refundRef")
               ? "The provider is being asked."
               : "The provider is working on it.";
-      case DONE -> "The customer has the money.";
+      case DONE ->
+          of.getJsonNumber("amountMinor").longValue() == 0
+              ? "Goods were returned without money."
+              : "The customer has the money.";
       case FAILED -> "Not made. The money is still here.";
     };
   }
@@ -91,8 +95,14 @@ public class RefundsPage {
         && (reference.length() > MAX_REFERENCE || !StoredText.FORM.matcher(reference).matches())) {
       return stay("The provider's reference is not usable. Nothing was changed.");
     }
-    RefundResult result =
-        answers.decide(id, isMade, reference, new Decision(ConsolePage.operator(), reason));
+    RefundResult result;
+    try {
+      result =
+          inquiries.decide(id, isMade, reference, new Decision(ConsolePage.operator(), reason));
+    } catch (ProblemException e) {
+      return stay(
+          "The provider did not say how the refund stands. Try again later. Nothing was changed.");
+    }
     if (result instanceof RefundResult.Refused refused) {
       return stay(ConsolePage.words(refused.refusal()));
     }

@@ -22,6 +22,10 @@ public final class Timeline {
           Map.entry("difference-accepted", "A difference of %s was accepted"),
           Map.entry("payments-released", "The %s that had been paid became unapplied"),
           Map.entry("refund-requested", "A refund of %s was asked for"),
+          Map.entry("refund-pending", "A refund of %s is pending at the provider"),
+          Map.entry("returned", "Goods were returned without a refund"),
+          Map.entry("inquiry", "The customer's bank inquires about %s"),
+          Map.entry("payment-processing", "The customer has paid, and the payment is processing"),
           Map.entry("refunded", "%s went back to the customer"),
           Map.entry("refund-failed", "The refund of %s failed"),
           Map.entry("disputed", "The customer's bank disputes %s"),
@@ -100,6 +104,7 @@ public final class Timeline {
       case "payment-reference-used" -> "another payment has its reference";
       case "order-cancelled" -> "it paid a part of an order that was then cancelled";
       case "order-expired" -> "it paid a part of an order that then expired";
+      case "other-application" -> "it belongs to another application on the same account";
       case "unreadable-data" -> "its reference, amount or currency cannot be read";
       default -> new Labels().of(reason).toLowerCase(Locale.ROOT);
     };

@@ -7,6 +7,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.justonce.order.Payment;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
@@ -24,11 +25,40 @@ public class Backlogs {
   /** A request that holds its key for longer counts as stuck. */
   public static final Duration LONGEST_HOLD = Duration.ofMinutes(2);
 
+  private static final String WITHOUT_EFFECT =
+      " AND reason NOT IN ('webhook-missed', 'refund-doubled')";
+
   @Inject private Database database;
 
-  /** Payments that no order has taken. */
+  /** Payments of ours that no order has taken. */
   public Backlog unappliedPayments() {
-    return count("recorded_at", "payment WHERE status = 'UNAPPLIED'");
+    return count(
+        "recorded_at",
+        "payment WHERE status = 'UNAPPLIED' AND reason <> ?",
+        Payment.OTHER_APPLICATION);
+  }
+
+  /** Disputes that are not decided. */
+  public Backlog openDisputes() {
+    return count("told_at", "money_back WHERE state = 'OPEN'");
+  }
+
+  /** Providers whose reconciliation has failed since then at least, and is still tried. */
+  public Backlog failingProviders(Instant since) {
+    return count(
+        "failing_since",
+        "provider_account WHERE failing_since < ? AND next_run_at > ?",
+        Timestamp.from(since),
+        Timestamp.from(since));
+  }
+
+  /** Events of providers since then that were kept for this reason. */
+  public Backlog keptEvents(String reason, Instant since) {
+    return count(
+        "received_at",
+        "provider_event WHERE repeated_at > ? AND reason = ?",
+        Timestamp.from(since),
+        reason);
   }
 
   /** Messages and callbacks that have failed, and not taken effect since. */
@@ -70,7 +100,10 @@ public class Backlogs {
 
   /** What providers have sent since then and nobody has understood. */
   public Backlog providerEvents(Instant since) {
-    return count("received_at", "provider_event WHERE repeated_at > ?", Timestamp.from(since));
+    return count(
+        "received_at",
+        "provider_event WHERE repeated_at > ?" + WITHOUT_EFFECT,
+        Timestamp.from(since));
   }
 
   /** Callbacks since then that were refused for their signature or its time. */
@@ -85,6 +118,7 @@ public class Backlogs {
   public List<String> providerEventsNaming(String orderId, Instant since, int limit) {
     String sql =
         "SELECT id FROM provider_event WHERE received_at >= ? AND body LIKE ?"
+            + WITHOUT_EFFECT
             + " ORDER BY received_at FETCH FIRST "
             + limit
             + " ROWS ONLY";

@@ -22,7 +22,7 @@ public class OrderList {
   private static final String SELECT =
       """
       SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
-        refunded_minor, partial_payments FROM customer_order""";
+        refunded_minor, disputed_minor, partial_payments FROM customer_order""";
 
   @Inject private Database database;
 
@@ -42,6 +42,7 @@ public class OrderList {
       Long amountMinor,
       long paidMinor,
       long refundedMinor,
+      long disputedMinor,
       boolean takesParts)
       implements Sort.Row {}
 
@@ -120,6 +121,7 @@ public class OrderList {
         Objects.requireNonNullElse(
             row.getObject("paid_minor", Long.class), status == OrderStatus.PAID ? total : 0),
         row.getLong("refunded_minor"),
+        row.getLong("disputed_minor"),
         row.getInt("partial_payments") == 1);
   }
 }

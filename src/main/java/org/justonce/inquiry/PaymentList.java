@@ -49,6 +49,7 @@ public class PaymentList {
    *
    * @param order the id or the shop's number of an order that they have paid or name
    * @param amount as people write it
+   * @param isOfOthers only those of other applications; else they do not count as unapplied
    */
   public record Filter(
       Payment.Status status,
@@ -56,7 +57,8 @@ public class PaymentList {
       String providerRef,
       String order,
       BigDecimal amount,
-      Span span) {}
+      Span span,
+      boolean isOfOthers) {}
 
   /**
    * A page of them. Transaction: required.
@@ -66,6 +68,11 @@ public class PaymentList {
   public List<Row> page(Filter filter, Paging page) {
     return all()
         .and("status = ?", filter.status())
+        .and(
+            filter.isOfOthers() ? "reason = ?" : "reason <> ?",
+            filter.isOfOthers() || filter.status() == Payment.Status.UNAPPLIED
+                ? Payment.OTHER_APPLICATION
+                : null)
         .and("provider = ?", filter.provider())
         .andText("provider_ref IN (%s)", filter.providerRef())
         .and(

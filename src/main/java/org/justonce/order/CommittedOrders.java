@@ -1,7 +1,6 @@
 package org.justonce.order;
 
 import jakarta.annotation.Resource;
-import jakarta.json.JsonValue;
 import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -26,7 +25,7 @@ class CommittedOrders {
           SELECT o.id, o.tenant, o.status, o.last_sequence, o.version, o.created_at, o.expires_at,
                  o.reference, o.metadata, o.adjustments, o.currency, o.total_minor,
                  o.partial_payments, o.paid_minor, o.refunded_minor, o.disputed_minor,
-                 l.line_number, l.sku, l.quantity, l.unit_price_minor
+                 o.provider_wait, l.line_number, l.sku, l.quantity, l.unit_price_minor
           FROM customer_order o JOIN order_line l ON l.order_id = o.id WHERE o.id = ?""",
           Row::new);
 
@@ -76,16 +75,10 @@ class CommittedOrders {
               .map(Row::line)
               .sorted(Comparator.comparingInt(OrderLine::lineNumber))
               .toList();
-      return Optional.of(OrderView.of(order, lines, lastPayment(connection, order)));
+      List<Payment> payments = order.paidMinor() > 0 ? PAYMENTS.on(connection, id) : List.of();
+      return Optional.of(OrderView.of(order, lines, payments));
     } catch (SQLException e) {
       throw new PersistenceException(e);
     }
-  }
-
-  /** Only a paid order shows one, and its payments do not change any more. */
-  private static JsonValue lastPayment(Connection connection, Order order) throws SQLException {
-    List<Payment> all =
-        order.status() == OrderStatus.PAID ? PAYMENTS.on(connection, order.id()) : List.of();
-    return all.isEmpty() ? JsonValue.NULL : OrderView.paymentJson(all.get(all.size() - 1));
   }
 }

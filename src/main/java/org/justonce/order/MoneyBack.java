@@ -8,6 +8,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** A refund or a dispute of money that an order got. */
 @Entity
@@ -62,6 +63,17 @@ public class MoneyBack {
   @Column(name = "told_at")
   private Instant toldAt;
 
+  @Column(name = "refund_id")
+  private String refundId;
+
+  @Column(name = "provider_time")
+  private Instant providerTime;
+
+  @Column(name = "due_by")
+  private Instant dueBy;
+
+  private String reason;
+
   /** For JPA. */
   protected MoneyBack() {}
 
@@ -77,7 +89,7 @@ public class MoneyBack {
 
   /** Whether it is of the order and the amount of this one. */
   boolean isLike(Refund refund) {
-    return refund.orderId().equals(orderId) && refund.amountMinor() == amountMinor;
+    return Objects.equals(refund.orderId(), orderId) && refund.amountMinor() == amountMinor;
   }
 
   /** Gives it to an order, null for none. */
@@ -110,40 +122,64 @@ public class MoneyBack {
     return providerRef;
   }
 
-  /** As the last event about it says, such as {@code dispute-won}. */
-  String code() {
-    return switch (state) {
-      case DONE -> "refunded";
-      case FAILED -> "refund-failed";
-      case OPEN -> "disputed";
-      case WON -> "dispute-won";
-      case LOST -> "dispute-lost";
-    };
-  }
-
-  /** What stands in the history of an order that it comes to later. */
-  MoneyNote note() {
-    return new MoneyNote(
-        code(), provider, reference, amountMinor, currency, null, Arrival.byNobody());
+  /** As the last event about it says. */
+  MoneyBackFact fact() {
+    MoneyBackFact.Change change =
+        Stream.of(MoneyBackFact.Change.values())
+            .filter(one -> one.state() == state)
+            .findFirst()
+            .orElseThrow();
+    return new MoneyBackFact(
+        change,
+        new PaymentFact(provider, providerRef, orderId, amountMinor, currency),
+        reference,
+        refundId,
+        new MoneyBackFact.Details(providerTime, dueBy, reason));
   }
 
   /**
-   * Takes what is told later. Events come in any order: that a dispute was opened changes nothing
-   * once it is decided, nor that a refund was made once it has failed.
+   * Takes what is reported later, unless it is stale.
    *
-   * @return whether it stands otherwise now
+   * @return whether its state or amount has changed
    */
-  boolean turn(State told) {
-    if (told == state || told == State.OPEN || state == State.FAILED) {
+  boolean turn(MoneyBackFact fact) {
+    if (isStale(fact)) {
       return false;
     }
-    state = told;
-    return true;
+    long reportedMinor =
+        currency.equals(fact.payment().currency()) ? fact.payment().amountMinor() : amountMinor;
+    boolean changes = fact.change().state() != state || reportedMinor != amountMinor;
+    MoneyBackFact.Details details = fact.details();
+    state = fact.change().state();
+    amountMinor = reportedMinor;
+    providerTime = details.occurredAt() == null ? providerTime : details.occurredAt();
+    dueBy = details.dueBy() == null ? dueBy : details.dueBy();
+    reason = details.reason() == null ? reason : details.reason();
+    return changes;
   }
 
-  /** How a refund stands. */
-  RefundStatus refundStatus() {
-    return state == State.FAILED ? RefundStatus.FAILED : RefundStatus.DONE;
+  /**
+   * Events come in any order. A failed refund stays failed, and a decided dispute does not open
+   * again. Between verdicts the provider's clock judges; within one of its ticks, money only
+   * returns. Without times the last to arrive counts.
+   */
+  private boolean isStale(MoneyBackFact fact) {
+    State reported = fact.change().state();
+    if (state == State.FAILED || (reported == State.OPEN && state != State.OPEN)) {
+      return true;
+    }
+    Instant time = fact.details().occurredAt();
+    if (time == null || providerTime == null || (state == State.OPEN && reported != State.OPEN)) {
+      return false;
+    }
+    return time.equals(providerTime)
+        ? reported != State.WON && fact.payment().amountMinor() > missingMinor()
+        : time.isBefore(providerTime);
+  }
+
+  /** Whether nobody can say yet, or in this currency, what it leaves of its payment. */
+  boolean holdsRefunds(String currencyOfPayment) {
+    return state == State.OPEN || (state == State.LOST && !currency.equals(currencyOfPayment));
   }
 
   long amountMinor() {

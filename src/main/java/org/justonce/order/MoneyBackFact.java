@@ -1,10 +1,15 @@
 package org.justonce.order;
 
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObjectBuilder;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 import org.justonce.application.ComposedText;
+import org.justonce.application.NullableText;
 import org.justonce.application.RequestDocument;
 import org.justonce.platform.StoredText;
 
@@ -16,15 +21,35 @@ import org.justonce.platform.StoredText;
  * @param reference the provider's name of the refund or dispute, 1 to 255 characters; case matters
  * @param refundId what we call the refund, if it was asked for here and the provider says so; null
  *     for none
+ * @param details what else the provider says
  */
 public record MoneyBackFact(
     Change change,
     PaymentFact payment,
     @NotNull @Size(min = 1, max = 255) @StoredText String reference,
-    @Size(min = 1, max = 255) @StoredText String refundId) {
+    @Size(min = 1, max = 255) @StoredText String refundId,
+    Details details) {
+
+  /**
+   * Each is null when the provider does not say it in a readable form.
+   *
+   * @param occurredAt by the provider's clock; of a dispute only
+   * @param dueBy when the evidence for a dispute must be there
+   * @param reason the code of a dispute's reason or a refund's failure, up to 64 characters
+   */
+  public record Details(Instant occurredAt, Instant dueBy, String reason) {}
+
+  /** Without details. */
+  public MoneyBackFact(Change change, PaymentFact payment, String reference, String refundId) {
+    this(change, payment, reference, refundId, new Details(null, null, null));
+  }
 
   /** What can happen. */
   public enum Change {
+    /** The provider is working on it. */
+    REFUND_PENDING("payment.refund-pending", MoneyBack.Kind.REFUND, null),
+    /** The customer's bank asks about the payment, and has taken nothing. */
+    INQUIRY("payment.inquiry", MoneyBack.Kind.DISPUTE, null),
     /** The customer has it back. */
     REFUNDED("payment.refunded", MoneyBack.Kind.REFUND, MoneyBack.State.DONE),
     /** The customer does not get it. */
@@ -51,6 +76,24 @@ public record MoneyBackFact(
       return Arrays.stream(values()).filter(one -> one.type.equals(type)).findFirst();
     }
 
+    /** The one by which a refund comes to stand so. */
+    public static Change to(RefundStatus status) {
+      return switch (status) {
+        case PENDING -> REFUND_PENDING;
+        case DONE -> REFUNDED;
+        case FAILED -> REFUND_FAILED;
+      };
+    }
+
+    /** Whether it changes the books, unlike a pending refund or an inquiry. */
+    public boolean isBooked() {
+      return state != null;
+    }
+
+    public boolean isOfDispute() {
+      return kind == MoneyBack.Kind.DISPUTE;
+    }
+
     /** Of the event that tells it. */
     public String type() {
       return type;
@@ -60,12 +103,18 @@ public record MoneyBackFact(
       return kind;
     }
 
+    /** Null when no money has moved. */
     MoneyBack.State state() {
       return state;
     }
 
-    RefundStatus refundStatus() {
-      return this == REFUND_FAILED ? RefundStatus.FAILED : RefundStatus.DONE;
+    /** How a refund stands after it. */
+    public RefundStatus refundStatus() {
+      return switch (this) {
+        case REFUND_PENDING -> RefundStatus.PENDING;
+        case REFUND_FAILED -> RefundStatus.FAILED;
+        default -> RefundStatus.DONE;
+      };
     }
 
     /** As the order's history and events call it, such as {@code dispute-won}. */
@@ -80,15 +129,47 @@ public record MoneyBackFact(
   }
 
   /** Reads the whole fact, as providers send it; wrong members are noted in the document. */
-  public static MoneyBackFact read(RequestDocument document, Change change) {
+  public static MoneyBackFact read(RequestDocument document, Change change, Details details) {
     String member = change.kind() == MoneyBack.Kind.REFUND ? "refundRef" : "disputeRef";
     MoneyBackFact fact =
         new MoneyBackFact(
             change,
             PaymentFact.read(document, document.optionalText("orderId")),
             document.text(member),
-            document.optionalText("refundId"));
+            document.optionalText("refundId"),
+            details);
     document.check(fact);
     return fact;
+  }
+
+  /** The same about the refund that has this id here. */
+  MoneyBackFact withRefundId(String id) {
+    return new MoneyBackFact(change, payment, reference, id, details);
+  }
+
+  /** Its fields in an event of the order. */
+  JsonObjectBuilder json() {
+    JsonObjectBuilder json =
+        JSON.createObjectBuilder()
+            .add("amountMinor", payment.amountMinor())
+            .add("provider", payment.provider())
+            .add("providerRef", payment.providerRef())
+            .add("reason", NullableText.of(details.reason()));
+    return change.isOfDispute()
+        ? json.add("disputeRef", reference)
+        : json.add("refundRef", NullableText.of(reference))
+            .add("refundId", NullableText.of(refundId));
+  }
+
+  /** What stands in the order's history about it. */
+  MoneyNote note(Arrival arrival) {
+    return new MoneyNote(
+        change.code(),
+        payment.provider(),
+        reference,
+        payment.amountMinor(),
+        payment.currency(),
+        details.reason(),
+        arrival);
   }
 }

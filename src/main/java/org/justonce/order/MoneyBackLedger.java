@@ -10,6 +10,7 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.justonce.application.ComposedText;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -96,17 +97,17 @@ class MoneyBackLedger {
   }
 
   /**
-   * A refund that the provider has told of since this one was asked for, that fits it and that no
-   * other one has claimed.
+   * A refund that the provider has told of since this one was asked for, or one of ours that a
+   * restore has lost, that fits it and that no other one has claimed.
    */
   Optional<MoneyBack> findUnclaimed(Refund refund) {
-    MoneyBackFact fact = refund.fact(MoneyBackFact.Change.REFUNDED);
+    MoneyBackFact fact = refund.fact(MoneyBackFact.Change.REFUNDED, null);
     return entityManager
         .createQuery(
             """
             SELECT b FROM MoneyBack b
             WHERE b.kind = :refund AND b.provider = :provider AND b.providerRef IN :payments
-            AND b.amountMinor = :amount AND b.toldAt >= :since AND NOT EXISTS (
+            AND b.amountMinor = :amount AND (b.toldAt >= :since OR b.refundId IS NOT NULL) AND NOT EXISTS (
               SELECT r FROM Refund r WHERE r.provider = b.provider AND r.backRef = b.reference)""",
             MoneyBack.class)
         .setParameter("refund", MoneyBack.Kind.REFUND)
@@ -128,8 +129,8 @@ class MoneyBackLedger {
     return database.insertIfAbsent(
         """
         INSERT INTO money_back (id, order_id, kind, provider, back_ref, provider_ref, amount_minor,
-          currency, state, told_at)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
+          currency, state, told_at, refund_id, provider_time, due_by, reason)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
         Identifiers.next(),
         order == null ? null : order.id(),
         fact.change().kind().name(),
@@ -139,7 +140,15 @@ class MoneyBackLedger {
         fact.payment().amountMinor(),
         fact.payment().currency(),
         fact.change().state().name(),
-        Timestamp.from(now));
+        Timestamp.from(now),
+        fact.refundId(),
+        column(fact.details().occurredAt()),
+        column(fact.details().dueBy()),
+        fact.details().reason());
+  }
+
+  private static Timestamp column(Instant time) {
+    return time == null ? null : Timestamp.from(time);
   }
 
   List<MoneyBack> ofPayment(String provider, String providerRef) {
@@ -161,7 +170,21 @@ class MoneyBackLedger {
 
   /** Writes into the order how much of its money is missing. */
   void count(Order order) {
-    List<MoneyBack> all = ofOrder(order);
+    count(order, ofOrder(order));
+  }
+
+  /** As {@link #count}, with what is about to {@link #join} it: {@code order.paid} must say it. */
+  void countWith(Order order, Payment payment) {
+    count(order, Stream.concat(ofOrder(order).stream(), joining(payment).stream()).toList());
+  }
+
+  private List<MoneyBack> joining(Payment payment) {
+    return ofPayment(payment.provider(), payment.providerRef()).stream()
+        .filter(one -> one.isAt(null) && one.currency().equals(payment.currency()))
+        .toList();
+  }
+
+  private static void count(Order order, List<MoneyBack> all) {
     order.balance().miss(sum(all, MoneyBack.Kind.REFUND), sum(all, MoneyBack.Kind.DISPUTE));
   }
 
@@ -171,16 +194,13 @@ class MoneyBackLedger {
 
   /** Gives an order what was told about its payment while that was unapplied. */
   void join(Order order, Payment payment, Instant now) {
-    List<MoneyBack> told =
-        ofPayment(payment.provider(), payment.providerRef()).stream()
-            .filter(one -> one.isAt(null))
-            .toList();
+    List<MoneyBack> told = joining(payment);
     told.forEach(one -> one.moveTo(order));
     if (!told.isEmpty()) {
       count(order);
-      told.forEach(one -> orders.tellMoneyBack(order, "order." + one.code(), now));
+      told.forEach(one -> orders.tellMoneyBack(order, one.fact(), now));
       told.stream()
-          .map(MoneyBack::note)
+          .map(one -> one.fact().note(Arrival.byNobody()))
           .filter(note -> !history.has(order.id(), note))
           .forEach(note -> history.noted(order.id(), note, now));
     }

@@ -13,5 +13,8 @@ public enum MoneyBackResult {
    * It names another amount than the refund that it tells of, and does not count; or it counts, and
    * more is gone than was paid.
    */
-  OTHER_AMOUNT
+  OTHER_AMOUNT,
+
+  /** It counts, and is the provider's second refund for one of ours. */
+  DOUBLED
 }

@@ -68,18 +68,72 @@ public class MoneyBackService {
       String why = "The payment has found or lost an order meanwhile.";
       throw new PessimisticLockException(why, new SQLTransactionRollbackException(why, "40001"));
     }
-    if (payment.filter(found -> !told.currency().equals(found.currency())).isPresent()) {
+    if (!fact.change().isOfDispute()
+        && payment.filter(found -> !told.currency().equals(found.currency())).isPresent()) {
       return MoneyBackResult.UNKNOWN_SUBJECT;
     }
     if (isOfAnotherAmount(fact)) {
       return MoneyBackResult.OTHER_AMOUNT;
     }
+    MoneyBackResult result =
+        fact.change().state() == null
+            ? note(fact, named, arrival)
+            : book(fact, payment, settled, named, arrival);
+    if (isDoubled(fact)) {
+      return MoneyBackResult.DOUBLED;
+    }
+    return payment.filter(Payment::isOfOtherApplication).isPresent()
+        ? MoneyBackResult.TAKEN
+        : result;
+  }
+
+  /** Of a pending refund or an inquiry, by which no money has moved. */
+  private MoneyBackResult note(MoneyBackFact fact, Optional<Order> named, Arrival arrival) {
+    boolean isInquiry = fact.change().isOfDispute();
+    MoneyNote note = fact.note(arrival);
+    if (isInquiry || (ledger.find(fact).isEmpty() && refunds.addPending(fact))) {
+      named
+          .filter(order -> !history.has(order.id(), note))
+          .ifPresent(order -> history.noted(order.id(), note, StoredInstant.now()));
+    }
+    if (!isInquiry) {
+      refunds
+          .told(fact)
+          .filter(asked -> asked.isPending() && asked.backRef() == null)
+          .ifPresent(asked -> asked.isKnownAs(fact.reference()));
+    }
+    return result(!isInquiry || named.isPresent());
+  }
+
+  private boolean isDoubled(MoneyBackFact fact) {
+    if (fact.refundId() == null) {
+      return false;
+    }
+    String known = refunds.told(fact).map(Refund::backRef).orElse(null);
+    return refunds.reported(fact.payment().provider(), fact.payment().providerRef()).stream()
+            .filter(one -> fact.refundId().equals(one.refundId()) || one.refundRef().equals(known))
+            .filter(one -> one.status() != RefundStatus.FAILED)
+            .count()
+        > 1;
+  }
+
+  private MoneyBackResult book(
+      MoneyBackFact fact,
+      Optional<Payment> payment,
+      Optional<String> settled,
+      Optional<Order> named,
+      Arrival arrival) {
+    PaymentFact told = fact.payment();
     Instant now = StoredInstant.now();
     boolean isUnapplied = payment.isPresent() && settled.isEmpty();
     Optional<Order> home =
         named.filter(order -> !isUnapplied && order.currency().equals(told.currency()));
     if (!record(fact, home.orElse(null), named, arrival, now)) {
       return MoneyBackResult.UNKNOWN_SUBJECT;
+    }
+    if (settled.isPresent() && fact.change().isOfDispute()) {
+      // a bank may take more than is left, and in another currency
+      return MoneyBackResult.TAKEN;
     }
     if (!isUnapplied) {
       boolean isTooMuch = payment.filter(ledger::isOverdrawn).isPresent();
@@ -119,20 +173,20 @@ public class MoneyBackService {
     if (known.isPresent() && !known.get().isAt(order)) {
       return false;
     }
-    if (known.isPresent() && !known.get().turn(fact.change().state())) {
+    if (known.isPresent() && !known.get().turn(fact)) {
       return true;
     }
     if (known.isEmpty() && !ledger.add(fact, order, now)) {
       return false;
     }
-    if (fact.change().kind() == MoneyBack.Kind.REFUND) {
-      endAsked(fact, now);
-    }
+    Optional<Refund> asked = fact.change().isOfDispute() ? Optional.empty() : refunds.told(fact);
+    asked.ifPresent(refund -> refund.endAs(fact, now));
     if (order != null) {
       ledger.count(order);
-      orders.tellMoneyBack(order, "order." + fact.change().code(), now);
+      orders.tellMoneyBack(
+          order, asked.map(refund -> fact.withRefundId(refund.id())).orElse(fact), now);
     }
-    named.ifPresent(found -> history.noted(found.id(), note(fact, arrival), now));
+    named.ifPresent(found -> history.noted(found.id(), fact.note(arrival), now));
     orders.flush();
     return true;
   }
@@ -155,28 +209,5 @@ public class MoneyBackService {
     }
     boolean isNew = fact.change() == MoneyBackFact.Change.REFUNDED && refunds.told(fact).isEmpty();
     return isNew ? ledger.findUnnamed(fact) : Optional.empty();
-  }
-
-  /** Ends the refund that was asked for here, if it was. */
-  private void endAsked(MoneyBackFact fact, Instant now) {
-    refunds
-        .told(fact)
-        .ifPresent(
-            refund -> {
-              refund.isKnownAs(fact.reference());
-              refund.end(fact.change().refundStatus(), "provider", now);
-            });
-  }
-
-  private static MoneyNote note(MoneyBackFact fact, Arrival arrival) {
-    PaymentFact payment = fact.payment();
-    return new MoneyNote(
-        fact.change().code(),
-        payment.provider(),
-        fact.reference(),
-        payment.amountMinor(),
-        payment.currency(),
-        null,
-        arrival);
   }
 }

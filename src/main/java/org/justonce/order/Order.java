@@ -20,6 +20,7 @@ import java.io.StringReader;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,6 +66,15 @@ public class Order {
 
   @Column(name = "expires_at")
   private Instant expiresAt;
+
+  /** Null when no provider has to be heard. */
+  @Column(name = "provider_wait")
+  @Enumerated(EnumType.STRING)
+  private ProviderWait providerWait;
+
+  /** Null until it is found overdue during that wait. */
+  @Column(name = "held_until")
+  private Instant heldUntil;
 
   private String reference;
 
@@ -119,6 +129,8 @@ public class Order {
     version = row.getInt("version");
     createdAt = row.getTimestamp("created_at").toInstant();
     expiresAt = row.getTimestamp("expires_at").toInstant();
+    providerWait =
+        Optional.ofNullable(row.getString("provider_wait")).map(ProviderWait::valueOf).orElse(null);
     reference = row.getString("reference");
     metadata = row.getString("metadata");
     adjustments = row.getString("adjustments");
@@ -190,7 +202,30 @@ public class Order {
 
   /** Whether it waits for a payment though its time is over. */
   boolean isOverdue(Instant now) {
-    return status == OrderStatus.INVENTORY_RESERVED && !expiresAt.isAfter(now);
+    return status == OrderStatus.INVENTORY_RESERVED
+        && !expiresAt.isAfter(now)
+        && !isPaymentProcessing();
+  }
+
+  boolean isPaymentProcessing() {
+    return status == OrderStatus.INVENTORY_RESERVED && providerWait == ProviderWait.PROCESSING;
+  }
+
+  /** Takes what it waits for at providers; null for nothing. */
+  void awaitProvider(ProviderWait wait) {
+    if (status == OrderStatus.INVENTORY_RESERVED && wait != providerWait) {
+      providerWait = wait;
+      heldUntil = null;
+    }
+  }
+
+  /** Puts the expiry off, once for each wait; returns whether this call did. */
+  boolean holdForProvider(Instant now, Duration longestReservation) {
+    if (providerWait == null || heldUntil != null) {
+      return false;
+    }
+    heldUntil = providerWait.end(now, createdAt.plus(longestReservation));
+    return true;
   }
 
   /**

@@ -214,4 +214,8 @@ class OrderPlacement {
         now,
         wished == null ? now.plus(reservation) : wished);
   }
+
+  Duration longestReservation() {
+    return longestReservation;
+  }
 }

@@ -50,9 +50,7 @@ public class OrderQueries {
   }
 
   private OrderView view(Order order) {
-    // only a paid order shows one
-    return OrderView.of(
-        order, order.status() == OrderStatus.PAID ? payments.lastOf(order.id()) : null);
+    return OrderView.of(order, payments.of(order));
   }
 
   /**
@@ -66,8 +64,10 @@ public class OrderQueries {
   public List<OrderView> list(OrderFilter filter, ListCursor after, int limit) {
     database.connect();
     List<Order> page = OrderPage.query(entityManager, filter, after, limit);
-    Map<String, Payment> paid = payments.applied(page.stream().map(Order::id).toList());
-    return page.stream().map(order -> OrderView.of(order, paid.get(order.id()))).toList();
+    Map<String, List<Payment>> paid = payments.applied(page.stream().map(Order::id).toList());
+    return page.stream()
+        .map(order -> OrderView.of(order, paid.getOrDefault(order.id(), List.of())))
+        .toList();
   }
 
   /**

@@ -94,7 +94,7 @@ public class OrderService {
     }
     if (draft instanceof OrderPlacement.Draft.Known known) {
       Order order = known.order();
-      return new PlaceResult.PlacedBefore(OrderView.of(order, payments.lastOf(order.id())));
+      return new PlaceResult.PlacedBefore(OrderView.of(order, payments.of(order)));
     }
     OrderPlacement.Draft.Reserved reserved = (OrderPlacement.Draft.Reserved) draft;
     Order order = reserved.order();
@@ -104,7 +104,7 @@ public class OrderService {
       events.addAll(orders.telling(order, "order.paid", order.createdAt()));
     }
     writer.accept(orders.adding(order, inventory.writing(reserved.products()), events));
-    return new PlaceResult.Placed(OrderView.of(order, null));
+    return new PlaceResult.Placed(OrderView.of(order, List.of()));
   }
 
   /**
@@ -232,6 +232,16 @@ public class OrderService {
   }
 
   /**
+   * Says what an unpaid order waits for at providers. Transaction: required.
+   *
+   * @param wait null for nothing
+   */
+  public void awaitProvider(String orderId, ProviderWait wait) {
+    orders.lock(null, orderId).ifPresent(order -> order.awaitProvider(wait));
+    orders.flush();
+  }
+
+  /**
    * Cancels an order and puts its pieces back, once, however often it is called.
    *
    * <p>A payment that holds the order's row wins; the cancellation is then refused.
@@ -257,14 +267,15 @@ public class OrderService {
       history.cancelled(order.id(), now);
       orders.flush();
     }
-    return new CancelResult.Cancelled(OrderView.of(order, null));
+    return new CancelResult.Cancelled(OrderView.of(order, List.of()));
   }
 
   /**
    * Expires an order that still waits for its payment when its time is over, and puts its pieces
    * back, once, on however many nodes it is called. The database's clock judges.
    *
-   * <p>A payment or cancellation that holds the order's row wins; nothing is changed then.
+   * <p>A payment or cancellation that holds the order's row wins; nothing is changed then. An order
+   * with a {@link ProviderWait} is put off for a bounded time.
    *
    * <p>Transaction: required; one order in each, so that no rival waits for a whole batch.
    *
@@ -274,6 +285,10 @@ public class OrderService {
     database.connect();
     pieces.lockBeforeOrder(orderId);
     Optional<Order> overdue = orders.lockOverdue(orderId);
+    if (overdue.isPresent()
+        && overdue.get().holdForProvider(StoredInstant.now(), placement.longestReservation())) {
+      return false;
+    }
     overdue.ifPresent(
         order -> {
           Instant now = StoredInstant.now();

@@ -69,6 +69,9 @@ class OrderSettlement {
     Payment payment = recorded.payment();
     boolean needsTheEntity = arrival.door().showsOrder() || recorded.hasMoneyBack();
     Order order = needsTheEntity ? orders.entity(locked) : locked;
+    if (recorded.hasMoneyBack()) {
+      moneyBack.countWith(order, payment);
+    }
     List<SqlChange> changes = new ArrayList<>(orders.settling(order, fact, now));
     if (needsTheEntity) {
       moneyBack.join(order, payment, now);
@@ -79,7 +82,7 @@ class OrderSettlement {
     changes.add(history.applying(order.id(), fact, arrival, now));
     orders.write(changes);
     return new PaymentResult.Applied(
-        arrival.door().showsOrder() ? Optional.of(OrderView.of(order, payment)) : Optional.empty());
+        arrival.door().showsOrder() ? Optional.of(view(order, payment)) : Optional.empty());
   }
 
   /** A fact that is recorded already is not recorded again, and that is why it is refused. */
@@ -97,11 +100,16 @@ class OrderSettlement {
     return result;
   }
 
-  private static PaymentResult repeat(Order order, Payment known, PaymentFact fact, Door door) {
+  private OrderView view(Order order, Payment payment) {
+    return OrderView.paidBy(
+        payment, order, order.balance().takesParts() ? payments.of(order) : List.of(payment));
+  }
+
+  private PaymentResult repeat(Order order, Payment known, PaymentFact fact, Door door) {
     if (!known.isAppliedTo(order)) {
       return referenceUsed();
     }
-    OrderView paid = OrderView.of(order, known);
+    OrderView paid = view(order, known);
     if (known.hasAmountOf(fact)) {
       return new PaymentResult.AlreadyPaid(paid, Optional.empty());
     }

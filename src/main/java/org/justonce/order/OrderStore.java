@@ -36,7 +36,7 @@ class OrderStore {
           """
           SELECT id, tenant, status, last_sequence, version, created_at, expires_at, reference,
                  metadata, adjustments, currency, total_minor, partial_payments, paid_minor,
-                 refunded_minor, disputed_minor
+                 refunded_minor, disputed_minor, provider_wait
           FROM customer_order WHERE id = ?""",
           Order::new);
 
@@ -118,7 +118,8 @@ class OrderStore {
         .createQuery(
             """
             SELECT o FROM Order o WHERE o.id = :id AND o.status = :waiting
-            AND o.expiresAt <= CURRENT_TIMESTAMP""",
+            AND o.expiresAt <= CURRENT_TIMESTAMP
+            AND (o.heldUntil IS NULL OR o.heldUntil <= CURRENT_TIMESTAMP)""",
             Order.class)
         .setParameter("id", orderId)
         .setParameter("waiting", OrderStatus.INVENTORY_RESERVED)
@@ -187,18 +188,19 @@ class OrderStore {
 
   /** Appends an event to those of the order, which the caller has locked or just made. */
   void tell(Order order, String type, Instant occurredAt) {
-    tell(order, type, occurredAt, data(order));
+    write(telling(order, type, occurredAt));
   }
 
-  /** As {@link #tell}, with how much of its money is missing. */
-  void tellMoneyBack(Order order, String type, Instant occurredAt) {
-    tell(
-        order,
-        type,
-        occurredAt,
-        data(order)
-            .add("refundedMinor", order.balance().refundedMinor())
-            .add("disputedMinor", order.balance().disputedMinor()));
+  /** As {@link #tell}, with the refund or dispute that it is about. */
+  void tellMoneyBack(Order order, MoneyBackFact fact, Instant occurredAt) {
+    tell(order, "order." + fact.change().code(), occurredAt, money(order).addAll(fact.json()));
+  }
+
+  private static JsonObjectBuilder money(Order order) {
+    return data(order)
+        .add("paidMinor", order.paidMinor())
+        .add("refundedMinor", order.balance().refundedMinor())
+        .add("disputedMinor", order.balance().disputedMinor());
   }
 
   private void tell(Order order, String type, Instant occurredAt, JsonObjectBuilder data) {
@@ -207,7 +209,7 @@ class OrderStore {
 
   /** The statements that append an event to those of an order. */
   List<SqlChange> telling(Order order, String type, Instant occurredAt) {
-    return telling(order, type, occurredAt, data(order));
+    return telling(order, type, occurredAt, type.equals("order.paid") ? money(order) : data(order));
   }
 
   private List<SqlChange> telling(
@@ -267,6 +269,7 @@ class OrderStore {
                 """
                 SELECT NEW org.justonce.order.Overdue(o.id, o.expiresAt) FROM Order o
                 WHERE o.status = :waiting AND o.expiresAt <= CURRENT_TIMESTAMP
+                AND (o.heldUntil IS NULL OR o.heldUntil <= CURRENT_TIMESTAMP)
                 AND (o.expiresAt > :at OR (o.expiresAt = :at AND o.id > :id))
                 ORDER BY o.expiresAt, o.id""",
                 Overdue.class)

@@ -21,13 +21,26 @@ import org.justonce.application.NullableText;
 public record OrderView(
     String id, String tenant, JsonObject json, String version, ListCursor cursor) {
 
-  /** The order with its payment, or null. */
-  static OrderView of(Order order, Payment payment) {
-    return of(order, order.lines(), paymentOf(order, payment));
+  /** The order with its payments, the first ones first. */
+  static OrderView of(Order order, List<Payment> payments) {
+    return of(order, order.lines(), payments);
   }
 
-  /** Of an order whose lines and payment were read apart from it. */
-  static OrderView of(Order order, List<OrderLine> itsLines, JsonValue payment) {
+  /** As the response to one of its payments shows it. */
+  static OrderView paidBy(Payment payment, Order order, List<Payment> payments) {
+    return of(order, order.lines(), payments, payment);
+  }
+
+  /** Of an order whose lines and payments were read apart from it. */
+  static OrderView of(Order order, List<OrderLine> lines, List<Payment> payments) {
+    return of(
+        order, lines, payments, payments.isEmpty() ? null : payments.get(payments.size() - 1));
+  }
+
+  private static OrderView of(
+      Order order, List<OrderLine> itsLines, List<Payment> itsPayments, Payment shown) {
+    var payments = JSON.createArrayBuilder();
+    itsPayments.forEach(payment -> payments.add(paymentJson(payment)));
     var lines = JSON.createArrayBuilder();
     for (OrderLine line : itsLines) {
       lines.add(
@@ -43,7 +56,7 @@ public record OrderView(
             .add("currency", order.currency())
             .add("totalMinor", order.totalMinor())
             .add("lines", lines)
-            .add("payment", payment)
+            .add("payment", paymentOf(order, shown))
             .add("createdAt", order.createdAt().toString())
             .add("expiresAt", order.expiresAt().toString())
             .add("reference", NullableText.of(order.reference()))
@@ -53,7 +66,9 @@ public record OrderView(
             .add("paidMinor", order.paidMinor())
             .add("dueMinor", order.dueMinor())
             .add("refundedMinor", order.balance().refundedMinor())
-            .add("disputedMinor", order.balance().disputedMinor());
+            .add("disputedMinor", order.balance().disputedMinor())
+            .add("payments", payments)
+            .add("paymentProcessing", order.isPaymentProcessing());
     return new OrderView(
         order.id(),
         order.tenant(),

@@ -38,6 +38,9 @@ public class Payment {
     DISMISSED
   }
 
+  /** The reason of an unapplied payment that belongs to somebody else on the same account. */
+  public static final String OTHER_APPLICATION = "other-application";
+
   @Id private String id;
 
   private String provider;
@@ -118,6 +121,10 @@ public class Payment {
 
   boolean hasAmountOf(PaymentFact fact) {
     return Long.valueOf(fact.amountMinor()).equals(amountMinor) && fact.currency().equals(currency);
+  }
+
+  boolean isOfOtherApplication() {
+    return status != Status.APPLIED && OTHER_APPLICATION.equals(reason);
   }
 
   /** Whether the money can be read from it. */

@@ -3,7 +3,6 @@ package org.justonce.order;
 import java.sql.Timestamp;
 import java.time.Instant;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.ProblemType;
 import org.justonce.platform.SqlChange;
 
 /** The statements that make a payment's row; {@link PaymentLedger} runs them. */
@@ -37,7 +36,7 @@ final class PaymentInserts {
   }
 
   /** Of a fact that no order takes. */
-  static SqlChange unapplied(PaymentFact fact, ProblemType reason, Arrival arrival, Instant now) {
+  static SqlChange unapplied(PaymentFact fact, String reason, Arrival arrival, Instant now) {
     return SqlChange.of(
         INSERT,
         Identifiers.next(),
@@ -48,7 +47,7 @@ final class PaymentInserts {
         fact.orderId(),
         fact.amountMinor(),
         fact.currency(),
-        reason.code(),
+        reason,
         arrival.door().name(),
         arrival.rawEvent(),
         Timestamp.from(now));

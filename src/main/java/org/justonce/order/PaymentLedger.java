@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.application.ComposedText;
@@ -155,8 +154,8 @@ class PaymentLedger {
         .findFirst();
   }
 
-  /** The last payment of each of these orders that was applied to it, by order id. */
-  Map<String, Payment> applied(Collection<String> orderIds) {
+  /** The payments that were applied to these orders, the first ones first, by order id. */
+  Map<String, List<Payment>> applied(Collection<String> orderIds) {
     if (orderIds.isEmpty()) {
       return Map.of();
     }
@@ -167,14 +166,12 @@ class PaymentLedger {
                 Payment.class)
             .setParameter("ids", orderIds)
             .getResultList();
-    return payments.stream()
-        .collect(Collectors.toMap(Payment::orderId, Function.identity(), (one, later) -> later));
+    return payments.stream().collect(Collectors.groupingBy(Payment::orderId));
   }
 
-  /** The last payment that was applied to the order; null for none. */
-  Payment lastOf(String orderId) {
-    List<Payment> all = settling(orderId);
-    return all.isEmpty() ? null : all.get(all.size() - 1);
+  /** As {@link #settling}, without a query while nothing is paid. */
+  List<Payment> of(Order order) {
+    return order.paidMinor() > 0 ? settling(order.id()) : List.of();
   }
 
   /** All payments that have settled an order, the first ones first. */
@@ -260,6 +257,10 @@ class PaymentLedger {
 
   /** Records the fact as unapplied, unless it is recorded already. */
   boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, ProblemType reason) {
+    return recordUnapplied(fact, arrival, now, reason.code());
+  }
+
+  boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, String reason) {
     SqlChange insert = PaymentInserts.unapplied(fact, reason, arrival, now);
     return !isKnownInAnotherForm(fact)
         && database.insertIfAbsent(insert.sql(), insert.values().toArray());

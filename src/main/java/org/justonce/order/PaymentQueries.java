@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.application.ListCursor;
 import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
 
 /** What there is to read of payments, of all tenants: for operators. Changes and locks nothing. */
 @Stateless
@@ -56,5 +58,18 @@ public class PaymentQueries {
   public List<PaymentView> ofOrder(String orderId, int limit) {
     database.connect();
     return payments.ofOrder(orderId, limit).stream().map(PaymentView::of).toList();
+  }
+
+  /** The name of a payment's provider, if there is such a payment. Transaction: required. */
+  public Optional<String> providerOf(String paymentId) {
+    return Identifiers.isWellFormed(paymentId)
+        ? database
+            .read(
+                new SqlQuery<>(
+                    "SELECT provider FROM payment WHERE id = ?", row -> row.getString(1)),
+                paymentId)
+            .stream()
+            .findFirst()
+        : Optional.empty();
   }
 }

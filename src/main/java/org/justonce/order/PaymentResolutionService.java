@@ -25,12 +25,34 @@ import org.justonce.platform.StoredInstant;
 @Stateless
 public class PaymentResolutionService {
 
-  @Inject private OrderStore orders;
-  @Inject private OrderService settlement;
-  @Inject private PaymentLedger payments;
-  @Inject private MoneyBackLedger moneyBack;
-  @Inject private OrderHistory history;
-  @Inject private Database database;
+  private OrderStore orders;
+  private OrderService settlement;
+  private PaymentLedger payments;
+  private MoneyBackLedger moneyBack;
+  private Refundables refundables;
+  private OrderHistory history;
+  private Database database;
+
+  /** For the container. */
+  public PaymentResolutionService() {}
+
+  @Inject
+  PaymentResolutionService(
+      OrderStore orders,
+      OrderService settlement,
+      PaymentLedger payments,
+      MoneyBackLedger moneyBack,
+      Refundables refundables,
+      OrderHistory history,
+      Database database) {
+    this.orders = orders;
+    this.settlement = settlement;
+    this.payments = payments;
+    this.moneyBack = moneyBack;
+    this.refundables = refundables;
+    this.history = history;
+    this.database = database;
+  }
 
   /**
    * Settles an order of any tenant, not only the claimed one, by an unapplied payment, which must
@@ -112,6 +134,7 @@ public class PaymentResolutionService {
             return refusal;
           }
           attach(payment, order, decision, now);
+          moneyBack.countWith(order, payment);
           if (isAccepted) {
             settleAnyway(order, fact, decision, now);
           } else {
@@ -179,6 +202,7 @@ public class PaymentResolutionService {
                   && order.canAccept(fact)
                   && payments.recordApplied(fact, Door.OPERATOR, now);
           if (isAccepted) {
+            moneyBack.countWith(order, payments.find(fact).orElseThrow());
             settleAnyway(order, fact, decision, now);
             moneyBack.join(order, payments.find(fact).orElseThrow(), now);
           } else {
@@ -245,11 +269,19 @@ public class PaymentResolutionService {
     if (done) {
       return new ResolutionResult.Resolved(PaymentView.of(payment), true);
     }
-    Optional<Refusal> refusal = payment.refusalTo(action).or(work);
+    Optional<Refusal> refusal =
+        payment.refusalTo(action).or(() -> refusalWhileRefunded(payment)).or(work);
     if (refusal.isPresent()) {
       return new ResolutionResult.Refused(refusal.get());
     }
     orders.flush();
     return new ResolutionResult.Resolved(PaymentView.of(payment), false);
+  }
+
+  private Optional<Refusal> refusalWhileRefunded(Payment payment) {
+    return payment.isReadable() && refundables.isBeingRefunded(payment)
+        ? Optional.of(
+            new Refusal(OrderProblem.PAYMENT_STATE_CONFLICT, "A refund of the payment is pending."))
+        : Optional.empty();
   }
 }

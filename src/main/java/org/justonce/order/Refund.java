@@ -5,6 +5,7 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -19,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.justonce.application.ComposedText;
 import org.justonce.application.ListCursor;
 import org.justonce.application.NullableText;
-import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -35,13 +36,21 @@ public class Refund {
   /** A provider that works on a refund for longer has told nobody how it ended. */
   private static final Duration LONGEST_WORK = Duration.ofDays(7);
 
+  /** The failure of a refund whose provider gives no reason. */
+  private static final String BY_PROVIDER = "provider";
+
   @Id private String id;
 
+  /** Null for the refund of an unapplied payment. */
   @Column(name = "order_id")
   private String orderId;
 
   /** The caller's, or the id. */
   private String reference;
+
+  /** The first refund of its request; null for that one. */
+  @Column(name = "part_of")
+  private String partOf;
 
   private String provider;
 
@@ -97,24 +106,44 @@ public class Refund {
   protected Refund() {}
 
   /**
-   * @param payment whose money it is
+   * A refund that is to be made, unless it was made before or takes no money.
+   *
+   * @param requestId the id of the first part, which has the reference and the returned lines
    * @param operator who asks for it; null for its tenant
    */
-  Refund(Order order, AskRefund command, Refundable payment, String operator, Instant now) {
-    this.id = Identifiers.next();
-    this.orderId = order.id();
-    this.reference = Objects.requireNonNullElse(command.reference(), id);
-    this.provider = payment.provider();
-    this.providerRef = payment.providerRef();
-    this.amountMinor = command.amountMinor();
-    this.currency = order.currency();
+  Refund(
+      String requestId,
+      RefundPart part,
+      String orderId,
+      String currency,
+      AskRefund command,
+      String operator) {
+    boolean isFirst = part.id().equals(requestId);
+    this.id = part.id();
+    this.partOf = isFirst ? null : requestId;
+    this.orderId = orderId;
+    this.reference = isFirst ? Objects.requireNonNullElse(command.reference(), id) : id;
+    this.provider = part.payment().provider();
+    this.providerRef = part.payment().providerRef();
+    this.amountMinor = part.amountMinor();
+    this.currency = currency;
     this.reason = command.reason();
     this.returnLines =
-        command.returnLines().isEmpty() ? null : json(command.returnLines()).toString();
-    this.status = RefundStatus.PENDING;
+        !isFirst || command.returnLines().isEmpty() ? null : json(command.returnLines()).toString();
+    this.backRef = part.made().map(ReportedRefund::refundRef).orElse(null);
+    this.status =
+        part.made()
+            .map(ReportedRefund::status)
+            .orElse(amountMinor == 0 ? RefundStatus.DONE : RefundStatus.PENDING);
+    this.failure = status == RefundStatus.FAILED ? BY_PROVIDER : null;
     this.askedBy = operator;
-    this.askedAt = now;
-    this.dueAt = now;
+    this.askedAt = StoredInstant.now();
+    this.dueAt = status == RefundStatus.PENDING && backRef == null ? askedAt : null;
+    this.endedAt = status == RefundStatus.PENDING ? null : askedAt;
+  }
+
+  boolean isPartOf(Refund first) {
+    return first.id.equals(partOf);
   }
 
   private static JsonArray json(List<PlaceOrder.Line> lines) {
@@ -130,11 +159,11 @@ public class Refund {
     return reference.equals(command.reference());
   }
 
-  /** Whether the command asks for the same. */
-  boolean isAskedBy(AskRefund command) {
+  /** Whether the command returns the same. */
+  boolean hasLinesOf(AskRefund command) {
     Map<String, Integer> wanted = new TreeMap<>();
     command.returnLines().forEach(line -> wanted.put(line.sku(), line.quantity()));
-    return amountMinor == command.amountMinor() && returned().equals(wanted);
+    return returned().equals(wanted);
   }
 
   /** How many pieces of each sku came back. */
@@ -205,19 +234,48 @@ public class Refund {
     endedAt = now;
   }
 
+  /** Ends it as its provider reports; a second refund under its id does not undo the first. */
+  void endAs(MoneyBackFact fact, Instant now) {
+    if (status != RefundStatus.DONE || fact.reference().equals(ComposedText.of(backRef))) {
+      isKnownAs(fact.reference());
+      end(
+          fact.change().refundStatus(),
+          Objects.requireNonNullElse(fact.details().reason(), BY_PROVIDER),
+          now);
+    }
+  }
+
+  /** Whether it could repeat this refund, whose request is lost, without the ids showing it. */
+  boolean mayRepeat(ReportedRefund lost) {
+    return askedBy == null
+        && lost.amountMinor() == amountMinor
+        && lost.status() != RefundStatus.FAILED
+        && !(RefundIds.isDerived(id) && RefundIds.isDerived(lost.refundId()));
+  }
+
   /** What the provider is asked. */
   RefundRequest request() {
     return new RefundRequest(
-        id, orderId, provider, providerRef, amountMinor, currency, reason, keyNumber, firstTriedAt);
+        id,
+        orderId,
+        provider,
+        providerRef,
+        amountMinor,
+        currency,
+        reason,
+        keyNumber,
+        firstTriedAt,
+        backRef);
   }
 
-  /** What is said of it once it has ended. */
-  MoneyBackFact fact(MoneyBackFact.Change change) {
+  /** What is said of it once it has ended, with the code of a failure or null. */
+  MoneyBackFact fact(MoneyBackFact.Change change, String why) {
     return new MoneyBackFact(
         change,
         new PaymentFact(provider, providerRef, orderId, amountMinor, currency),
         backRef,
-        id);
+        id,
+        new MoneyBackFact.Details(null, null, why));
   }
 
   /** The refusal of an operator's word. */
@@ -246,6 +304,10 @@ public class Refund {
 
   String provider() {
     return provider;
+  }
+
+  String providerRef() {
+    return providerRef;
   }
 
   String backRef() {
@@ -280,10 +342,11 @@ public class Refund {
 
   /** As the API shows it. */
   public JsonObject json() {
-    return JSON.createObjectBuilder()
-        .add("id", id)
-        .add("orderId", orderId)
-        .add("status", status.name())
+    JsonObjectBuilder json = JSON.createObjectBuilder().add("id", id);
+    if (orderId != null) {
+      json.add("orderId", orderId);
+    }
+    return json.add("status", status.name())
         .add("amountMinor", amountMinor)
         .add("currency", currency)
         .add("reason", NullableText.of(reason))
@@ -293,6 +356,7 @@ public class Refund {
         .add("providerRef", providerRef)
         .add("refundRef", NullableText.of(backRef))
         .add("failure", NullableText.of(failure))
+        .add("partOf", NullableText.of(partOf))
         .add("needsOperator", needsOperator())
         .add("askedAt", askedAt.toString())
         .add("endedAt", NullableText.of(endedAt == null ? null : endedAt.toString()))

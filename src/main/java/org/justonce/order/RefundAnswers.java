@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.application.ComposedText;
 import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
 
@@ -23,6 +24,7 @@ public class RefundAnswers {
   private static final Log LOG = Log.of(RefundAnswers.class);
 
   private OrderStore orders;
+  private PaymentLedger payments;
   private MoneyBackLedger ledger;
   private MoneyBackService moneyBack;
   private RefundStore refunds;
@@ -35,12 +37,14 @@ public class RefundAnswers {
   @Inject
   RefundAnswers(
       OrderStore orders,
+      PaymentLedger payments,
       MoneyBackLedger ledger,
       MoneyBackService moneyBack,
       RefundStore refunds,
       OrderHistory history,
       Database database) {
     this.orders = orders;
+    this.payments = payments;
     this.ledger = ledger;
     this.moneyBack = moneyBack;
     this.refunds = refunds;
@@ -59,13 +63,42 @@ public class RefundAnswers {
     return refunds.claim(duration, limit);
   }
 
+  /** Has the provider asked again after the backoff, under the same key. Transaction: a new one. */
+  public void postpone(RefundRequest request, Duration backoff) {
+    refunds.postpone(request, backoff);
+  }
+
   /**
-   * Has the provider asked again after the pause. Transaction: a new one.
+   * A refund that is pending or unknown, is not sent any more, and was not looked up within the
+   * interval. It counts as looked up now.
    *
-   * @param withNewKey whether the provider will only repeat its answer to the last key
+   * <p>Transaction: a new one.
    */
-  public void postpone(RefundRequest request, Duration pause, boolean withNewKey) {
-    refunds.postpone(request, pause, withNewKey);
+  public Optional<RefundRequest> nextToFollow(String provider, Duration interval) {
+    return refunds.nextToFollow(provider, interval);
+  }
+
+  /** The refund with this id, unless it has ended. Transaction: a new one. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public Optional<RefundRequest> pending(String id) {
+    database.connect();
+    return refunds.find(id).filter(Refund::isPending).map(Refund::request);
+  }
+
+  /**
+   * Whether its provider has an equal refund of ours that this database has lost by a restore, and
+   * the ids cannot tell whether the two are one.
+   *
+   * <p>Transaction: a new one.
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public boolean mayRepeatALostOne(RefundRequest request) {
+    return refunds.reported(request.provider(), request.providerRef()).stream()
+        .filter(
+            one ->
+                Identifiers.isWellFormed(one.refundId()) && refunds.find(one.refundId()).isEmpty())
+        .filter(one -> refunds.find(request.provider(), one.refundRef()).isEmpty())
+        .anyMatch(lost -> refunds.find(request.id()).orElseThrow().mayRepeat(lost));
   }
 
   /** Leaves the refund to an operator, who asks the provider. Transaction: a new one. */
@@ -80,9 +113,10 @@ public class RefundAnswers {
    * <p>Transaction: a new one.
    *
    * @param reference the provider's name of the refund
+   * @param failure the provider's code, up to 64 characters; null for none
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void take(RefundRequest request, String reference, RefundStatus status) {
+  public void take(RefundRequest request, String reference, RefundStatus status, String failure) {
     Refund refund = lock(request.id());
     if (!refund.isPending()) {
       return;
@@ -98,16 +132,10 @@ public class RefundAnswers {
     refund.isKnownAs(reference);
     orders.flush();
     if (told.isPresent()) {
-      refund.end(told.get().refundStatus(), null, StoredInstant.now());
+      refund.endAs(told.get().fact(), StoredInstant.now());
     } else if (status != RefundStatus.PENDING) {
-      moneyBack.take(refund.fact(change(status)), Arrival.byNobody());
+      moneyBack.take(refund.fact(MoneyBackFact.Change.to(status), failure), Arrival.byNobody());
     }
-  }
-
-  private static MoneyBackFact.Change change(RefundStatus status) {
-    return status == RefundStatus.DONE
-        ? MoneyBackFact.Change.REFUNDED
-        : MoneyBackFact.Change.REFUND_FAILED;
   }
 
   /**
@@ -125,10 +153,13 @@ public class RefundAnswers {
 
   private void fail(Refund refund, String why, Arrival arrival) {
     Instant now = StoredInstant.now();
-    Order order = orders.lock(null, refund.orderId()).orElseThrow();
+    Optional<Order> found = orders.lock(null, refund.orderId());
     refund.end(RefundStatus.FAILED, why, now);
-    history.noted(order.id(), refund.note("refund-failed", arrival), now);
-    orders.tellMoneyBack(order, "order.refund-failed", now);
+    found.ifPresent(
+        order -> {
+          history.noted(order.id(), refund.note("refund-failed", arrival), now);
+          orders.tellMoneyBack(order, refund.fact(MoneyBackFact.Change.REFUND_FAILED, why), now);
+        });
     orders.flush();
   }
 
@@ -194,12 +225,14 @@ public class RefundAnswers {
     if (told.isPresent()) {
       Instant now = StoredInstant.now();
       refund.end(RefundStatus.DONE, null, now);
-      history.noted(refund.orderId(), refund.note("refunded", arrival), now);
+      if (refund.orderId() != null) {
+        history.noted(refund.orderId(), refund.note("refunded", arrival), now);
+      }
       orders.flush();
       return true;
     }
-    return moneyBack.take(refund.fact(MoneyBackFact.Change.REFUNDED), arrival)
-        != MoneyBackResult.UNKNOWN_SUBJECT;
+    moneyBack.take(refund.fact(MoneyBackFact.Change.REFUNDED, null), arrival);
+    return refund.is(RefundStatus.DONE);
   }
 
   private boolean isAnothers(Refund refund, String name) {
@@ -209,11 +242,16 @@ public class RefundAnswers {
         .isPresent();
   }
 
-  /** Locks its order, and reads it as whoever was first has left it. */
+  /** Locks its order or else its payment, and reads it as whoever was first has left it. */
   private Refund lock(String id) {
     database.connect();
     Refund refund = refunds.find(id).orElseThrow();
     orders.lock(null, refund.orderId());
+    if (refund.orderId() == null) {
+      payments
+          .find(refund.provider(), refund.providerRef())
+          .ifPresent(payment -> payments.lock(payment.id()));
+    }
     refunds.refresh(refund);
     return refund;
   }

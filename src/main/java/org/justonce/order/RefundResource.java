@@ -20,9 +20,11 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.CallerTenant;
+import org.justonce.platform.KeyHeader;
 import org.justonce.security.Roles;
 
 /** Refunds of an order of the caller's tenant. */
@@ -34,6 +36,7 @@ import org.justonce.security.Roles;
 public class RefundResource {
 
   @Inject private RefundService refunds;
+  @Inject private KeyHeader keys;
 
   @Context private HttpServletRequest request;
 
@@ -46,7 +49,11 @@ public class RefundResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response ask(@PathParam("id") String orderId, RequestDocument body) {
     RefundResult result =
-        refunds.ask(CallerTenant.require(request), orderId, AskRefund.read(body), Arrival.byApi());
+        refunds.ask(
+            CallerTenant.require(request),
+            orderId,
+            AskRefund.read(body).withKey(keys.fields(request)),
+            Arrival.byApi());
     return toResponse(result, Response.Status.CREATED, Refund::json);
   }
 
@@ -59,12 +66,30 @@ public class RefundResource {
   public static Response toResponse(
       RefundResult result, Response.Status done, Function<Refund, JsonObject> json) {
     if (result instanceof RefundResult.Asked asked) {
-      return Response.status(done).entity(json.apply(asked.refund())).build();
+      return Response.status(done).entity(whole(asked.parts(), json)).build();
     }
     if (result instanceof RefundResult.DoneBefore known) {
-      return Response.ok(json.apply(known.refund())).build();
+      return Response.ok(whole(known.parts(), json)).build();
     }
     return Refusals.toResponse(((RefundResult.Refused) result).refusal());
+  }
+
+  /** The first part; of several, with the amount and status of all together. */
+  private static JsonObject whole(List<Refund> parts, Function<Refund, JsonObject> json) {
+    JsonObject first = json.apply(parts.get(0));
+    if (parts.size() == 1) {
+      return first;
+    }
+    RefundStatus status =
+        Stream.of(RefundStatus.PENDING, RefundStatus.FAILED)
+            .filter(one -> parts.stream().anyMatch(part -> part.is(one)))
+            .findFirst()
+            .orElse(RefundStatus.DONE);
+    return JSON.createObjectBuilder(first)
+        .add("status", status.name())
+        .add("amountMinor", parts.stream().mapToLong(Refund::amountMinor).sum())
+        .add("parts", JSON.createArrayBuilder(parts.stream().map(json).toList()))
+        .build();
   }
 
   /** 200 with all refunds that were asked for here, the first ones first; 404. */

@@ -1,13 +1,25 @@
 package org.justonce.order;
 
-/** How a command about a refund ended. */
+import java.util.List;
+
+/**
+ * How a command about a refund ended. A refund has a part for each payment whose money it takes.
+ */
 public sealed interface RefundResult {
 
   /** It is recorded, and its provider will be asked. */
-  record Asked(Refund refund) implements RefundResult {}
+  record Asked(List<Refund> parts) implements RefundResult {
+    Asked(Refund refund) {
+      this(List.of(refund));
+    }
+  }
 
   /** The same was done before, and nothing more now. */
-  record DoneBefore(Refund refund) implements RefundResult {}
+  record DoneBefore(List<Refund> parts) implements RefundResult {
+    DoneBefore(Refund refund) {
+      this(List.of(refund));
+    }
+  }
 
   /** Nothing was changed. */
   record Refused(Refusal refusal) implements RefundResult {}

@@ -4,18 +4,20 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.justonce.application.ListCursor;
 import org.justonce.catalogue.Catalogue;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 
 /**
  * Gives money of paid orders back. A refund is recorded in the transaction of whoever asks for it;
@@ -62,11 +64,12 @@ public class RefundService {
   /**
    * Records a refund that is to be made, and puts the returned pieces back into the stock. Never is
    * more given back than was paid, however many callers race: refunds that are under way and money
-   * that a customer's bank wants back count. It is taken from a payment of which exactly so much is
-   * left, else from the first that has enough.
+   * that a customer's bank wants back count. It is taken from the payment that is named, else
+   * {@linkplain RefundPart#shares from as few as it needs}.
    *
-   * <p>Refused: 404 {@code order-not-found}; 409 {@code order-state-conflict} unless the order is
-   * paid, {@code refund-reference-used}; 422 {@code refund-too-high}, {@code return-too-high}.
+   * <p>Refused: 404 {@code order-not-found}, {@code payment-not-found}; 409 {@code
+   * order-state-conflict} unless the order is paid, {@code refund-reference-used}; 422 {@code
+   * refund-too-high}, {@code return-too-high}.
    *
    * <p>Transaction: required.
    *
@@ -84,45 +87,116 @@ public class RefundService {
     List<Refund> before = refunds.ofOrder(order.id());
     Optional<Refund> known = before.stream().filter(one -> one.isKnownBy(command)).findFirst();
     if (known.isPresent()) {
-      return known.get().isAskedBy(command)
-          ? new RefundResult.DoneBefore(known.get())
-          : new RefundResult.Refused(referenceUsed(known.get()));
+      return repeated(order, known.get(), before, command);
     }
     Optional<Refusal> refusal =
         order.refusalToRefund().or(() -> refusalToReturn(order, before, command));
     if (refusal.isPresent()) {
       return new RefundResult.Refused(refusal.get());
     }
-    List<Refundable> left = refundables.of(order, before);
-    return left.stream()
-        .filter(payment -> payment.leftMinor() == command.amountMinor())
-        .findFirst()
-        .or(
-            () ->
-                left.stream()
-                    .filter(payment -> payment.leftMinor() >= command.amountMinor())
-                    .findFirst())
-        .<RefundResult>map(
-            payment -> new RefundResult.Asked(record(order, command, payment, arrival)))
-        .orElseGet(() -> new RefundResult.Refused(tooHigh(order, left)));
+    List<Refundable> left = sources(order, before, command);
+    if (command.paymentId() != null && left.isEmpty()) {
+      return new RefundResult.Refused(
+          new Refusal(
+              OrderProblem.PAYMENT_NOT_FOUND,
+              "The order has no payment '" + command.paymentId() + "'."));
+    }
+    String id = RefundIds.of(order.id(), command, before);
+    List<RefundPart> parts = parts(id, command.amountMinor(), left);
+    if (parts.stream().mapToLong(RefundPart::amountMinor).sum() != command.amountMinor()) {
+      return new RefundResult.Refused(
+          parts.stream().anyMatch(part -> part.made().isPresent())
+              ? referenceUsed(id)
+              : tooHigh(order, left));
+    }
+    List<Refund> recorded =
+        parts.stream()
+            .map(
+                part ->
+                    new Refund(id, part, order.id(), order.currency(), command, arrival.actor()))
+            .toList();
+    recorded.forEach(refund -> record(refund, arrival));
+    return new RefundResult.Asked(recorded);
   }
 
-  private static Refusal referenceUsed(Refund known) {
+  private RefundResult repeated(Order order, Refund first, List<Refund> all, AskRefund command) {
+    List<Refund> parts =
+        Stream.concat(Stream.of(first), all.stream().filter(one -> one.isPartOf(first))).toList();
+    boolean isOfPayment =
+        command.paymentId() == null
+            || command.amountMinor() == 0
+            || sources(order, all, command).stream()
+                .anyMatch(
+                    payment ->
+                        first.isOf(payment.provider())
+                            && first.providerRef().equals(payment.providerRef()));
+    return isOfPayment
+            && first.hasLinesOf(command)
+            && parts.stream().mapToLong(Refund::amountMinor).sum() == command.amountMinor()
+        ? new RefundResult.DoneBefore(parts)
+        : new RefundResult.Refused(referenceUsed(first.id()));
+  }
+
+  private List<Refundable> sources(Order order, List<Refund> before, AskRefund command) {
+    return refundables.of(order, before).stream()
+        .filter(one -> command.paymentId() == null || one.paymentId().equals(command.paymentId()))
+        .toList();
+  }
+
+  /** What providers have made of this request before a restore, and new parts for the rest. */
+  private List<RefundPart> parts(String id, long amountMinor, List<Refundable> left) {
+    if (amountMinor == 0) {
+      return List.of(new RefundPart(id, Refundable.NOTHING, 0, Optional.empty()));
+    }
+    List<String> ids =
+        IntStream.range(0, left.size()).mapToObj(part -> RefundIds.ofPart(id, part)).toList();
+    Map<String, RefundPart> parts = new HashMap<>();
+    List<Refundable> untouched = new ArrayList<>(left);
+    for (Refundable payment : left) {
+      for (ReportedRefund made : refunds.reported(payment.provider(), payment.providerRef())) {
+        if (made.refundId() != null && ids.contains(made.refundId())) {
+          parts.put(
+              made.refundId(),
+              new RefundPart(made.refundId(), payment, made.amountMinor(), Optional.of(made)));
+          untouched.remove(payment);
+        }
+      }
+    }
+    long rest = amountMinor - parts.values().stream().mapToLong(RefundPart::amountMinor).sum();
+    for (Refundable share : RefundPart.shares(rest, untouched)) {
+      ids.stream()
+          .filter(one -> !parts.containsKey(one))
+          .findFirst()
+          .ifPresent(
+              free ->
+                  parts.put(
+                      free, new RefundPart(free, share, share.leftMinor(), Optional.empty())));
+    }
+    return ids.stream().filter(parts::containsKey).map(parts::get).toList();
+  }
+
+  private void record(Refund refund, Arrival arrival) {
+    refunds.add(refund);
+    putBack(refund);
+    MoneyNote note =
+        refund.amountMinor() == 0
+            ? new MoneyNote("returned", null, null, null, arrival)
+            : refund.note("refund-requested", arrival);
+    history.noted(refund.orderId(), note, refund.askedAt());
+    asked.fire(new RefundAsked());
+  }
+
+  private static Refusal referenceUsed(String refundId) {
     return new Refusal(
         OrderProblem.REFUND_REFERENCE_USED,
-        "The refund " + known.id() + " of this order has the reference, and other content.");
+        "The refund " + refundId + " of this order has the reference, and other content.");
   }
 
   private static Refusal tooHigh(Order order, List<Refundable> left) {
-    long most = left.stream().mapToLong(Refundable::leftMinor).max().orElse(0);
-    long all = left.stream().mapToLong(Refundable::leftMinor).sum();
     return new Refusal(
         OrderProblem.REFUND_TOO_HIGH,
-        "At most %d %s in minor units can be given back%s."
-            .formatted(
-                most,
-                order.currency(),
-                all == most ? "" : " at once, and " + all + " in several refunds"));
+        "At most %d %s in minor units can be given back. Pending refunds count, and an open dispute holds its payment."
+            .formatted(left.stream().mapToLong(Refundable::leftMinor).sum(), order.currency()));
   }
 
   private static Optional<Refusal> refusalToReturn(
@@ -141,16 +215,6 @@ public class RefundService {
                     OrderProblem.RETURN_TOO_HIGH,
                     "Of '%s' at most %d can come back. What has come with an earlier refund, also with one that failed, is in the stock."
                         .formatted(line.sku(), left.getOrDefault(line.sku(), 0))));
-  }
-
-  private Refund record(Order order, AskRefund command, Refundable payment, Arrival arrival) {
-    Instant now = StoredInstant.now();
-    Refund refund = new Refund(order, command, payment, arrival.actor(), now);
-    refunds.add(refund);
-    putBack(refund);
-    history.noted(order.id(), refund.note("refund-requested", arrival), now);
-    asked.fire(new RefundAsked());
-    return refund;
   }
 
   private void putBack(Refund refund) {

@@ -14,10 +14,28 @@ import java.util.Optional;
 import org.justonce.application.ComposedText;
 import org.justonce.application.ListCursor;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
 
-/** The refunds that were asked for here. */
+/** The refunds that were asked for here, and what providers report of refunds. */
 @ApplicationScoped
 class RefundStore {
+
+  private static final SqlQuery<ReportedRefund> REPORTED =
+      new SqlQuery<>(
+          """
+          SELECT back_ref, refund_id, amount_minor, state FROM money_back
+          WHERE provider = ? AND provider_ref = ? AND kind = 'REFUND'
+          UNION ALL
+          SELECT back_ref, refund_id, amount_minor, CAST('PENDING' AS VARCHAR(16)) FROM pending_refund p
+          WHERE provider = ? AND provider_ref = ? AND NOT EXISTS (
+            SELECT 1 FROM money_back b
+            WHERE b.provider = p.provider AND b.kind = 'REFUND' AND b.back_ref = p.back_ref)""",
+          row ->
+              new ReportedRefund(
+                  row.getString(1),
+                  row.getString(2),
+                  row.getLong(3),
+                  RefundStatus.valueOf(row.getString(4))));
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -142,24 +160,65 @@ class RefundStore {
    * Has a refund asked for again after the pause, if it is still to be asked for.
    *
    * <p>Transaction: a new one.
-   *
-   * @param withNewKey whether the key that it was asked for with is spent
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void postpone(RefundRequest refund, Duration pause, boolean withNewKey) {
+  void postpone(RefundRequest refund, Duration pause) {
     database.execute(
-        """
-        UPDATE refund SET due_at = %s, key_number = key_number + ?
-        WHERE id = ? AND key_number = ? AND due_at IS NOT NULL"""
+        "UPDATE refund SET due_at = %s WHERE id = ? AND due_at IS NOT NULL"
             .formatted(database.nowPlus(pause)),
-        withNewKey ? 1 : 0,
-        refund.id(),
-        refund.keyNumber());
+        refund.id());
   }
 
   /** Leaves a refund to an operator. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void leaveToOperator(String id) {
     database.execute("UPDATE refund SET due_at = NULL WHERE id = ?", id);
+  }
+
+  /** All that take money of a payment, the first ones first. */
+  List<Refund> ofPayment(String provider, String providerRef) {
+    return entityManager
+        .createQuery(
+            "SELECT r FROM Refund r WHERE r.provider = :provider AND r.providerRef = :payment ORDER BY r.askedAt",
+            Refund.class)
+        .setParameter("provider", provider)
+        .setParameter("payment", providerRef)
+        .getResultList();
+  }
+
+  /** The refunds that its provider has reported of a payment. */
+  List<ReportedRefund> reported(String provider, String providerRef) {
+    String payment = ComposedText.of(providerRef);
+    return database.read(REPORTED, provider, payment, provider, payment);
+  }
+
+  /** Records that a provider is working on a refund; false when that was known. */
+  boolean addPending(MoneyBackFact fact) {
+    return database.insertIfAbsent(
+        "INSERT INTO pending_refund (provider, provider_ref, back_ref, amount_minor, refund_id) VALUES (?, ?, ?, ?, ?)",
+        fact.payment().provider(),
+        fact.payment().providerRef(),
+        fact.reference(),
+        fact.payment().amountMinor(),
+        fact.refundId());
+  }
+
+  /** See {@link RefundAnswers#nextToFollow}. Transaction: a new one. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  Optional<RefundRequest> nextToFollow(String provider, Duration interval) {
+    String query =
+        """
+        SELECT id FROM refund WHERE status = 'PENDING' AND provider = ? AND due_at IS NULL
+        AND COALESCE(checked_at, asked_at) <= %s
+        ORDER BY COALESCE(checked_at, asked_at) FETCH FIRST 1 ROWS ONLY%s"""
+            .formatted(database.nowPlus(interval.negated()), database.withoutWaiting());
+    Optional<String> next =
+        database.read(new SqlQuery<>(query, row -> row.getString(1)), provider).stream()
+            .findFirst();
+    next.ifPresent(
+        id ->
+            database.execute(
+                "UPDATE refund SET checked_at = " + database.now() + " WHERE id = ?", id));
+    return next.flatMap(this::find).map(Refund::request);
   }
 }

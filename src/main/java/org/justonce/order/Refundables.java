@@ -12,14 +12,16 @@ class Refundables {
 
   private PaymentLedger payments;
   private MoneyBackLedger ledger;
+  private RefundStore refunds;
 
   /** For the container. */
   Refundables() {}
 
   @Inject
-  Refundables(PaymentLedger payments, MoneyBackLedger ledger) {
+  Refundables(PaymentLedger payments, MoneyBackLedger ledger, RefundStore refunds) {
     this.payments = payments;
     this.ledger = ledger;
+    this.refunds = refunds;
   }
 
   /**
@@ -38,19 +40,53 @@ class Refundables {
       String reference = payments.providersName(payment);
       List<MoneyBack> told = ledger.ofPayment(payment.provider(), reference);
       ofNoPayment.removeAll(told);
-      long going =
-          asked.stream()
-              .filter(one -> one.isPendingOf(payment.provider(), reference))
-              .mapToLong(Refund::amountMinor)
-              .sum();
-      long rest = Math.max(0, payment.amountMinor() - missing(told) - going);
-      left.add(new Refundable(payment.provider(), reference, rest));
+      left.add(left(payment, reference, told, asked));
     }
     for (MoneyBack gone : ofNoPayment) {
       long rest = take(gone.missingMinor(), left, gone.provider()::equals);
       take(rest, left, anyProvider -> true);
     }
     return left;
+  }
+
+  /** Of a payment without an order, which the caller has locked. */
+  Refundable of(Payment payment) {
+    String reference = payments.providersName(payment);
+    return left(
+        payment,
+        reference,
+        ledger.ofPayment(payment.provider(), reference),
+        refunds.ofPayment(payment.provider(), reference));
+  }
+
+  /** Whether a refund of it was asked for, here or at its provider, and has not ended. */
+  boolean isBeingRefunded(Payment payment) {
+    String reference = payments.providersName(payment);
+    return pending(payment.provider(), reference, refunds.ofPayment(payment.provider(), reference))
+        > 0;
+  }
+
+  private Refundable left(
+      Payment payment, String reference, List<MoneyBack> told, List<Refund> asked) {
+    boolean isHeld = told.stream().anyMatch(one -> one.holdsRefunds(payment.currency()));
+    long rest =
+        payment.amountMinor() - missing(told) - pending(payment.provider(), reference, asked);
+    return new Refundable(
+        payment.id(), payment.provider(), reference, isHeld ? 0 : Math.max(0, rest));
+  }
+
+  private long pending(String provider, String reference, List<Refund> asked) {
+    long here =
+        asked.stream()
+            .filter(one -> one.isPendingOf(provider, reference))
+            .mapToLong(Refund::amountMinor)
+            .sum();
+    return here
+        + refunds.reported(provider, reference).stream()
+            .filter(one -> one.status() == RefundStatus.PENDING)
+            .filter(one -> asked.stream().noneMatch(own -> one.refundRef().equals(own.backRef())))
+            .mapToLong(ReportedRefund::amountMinor)
+            .sum();
   }
 
   private static long missing(List<MoneyBack> told) {
@@ -64,7 +100,7 @@ class Refundables {
       Refundable one = payments.get(i);
       long taken = providers.test(one.provider()) ? Math.min(toTake, one.leftMinor()) : 0;
       toTake -= taken;
-      payments.set(i, new Refundable(one.provider(), one.providerRef(), one.leftMinor() - taken));
+      payments.set(i, one.limitedTo(one.leftMinor() - taken));
     }
     return toTake;
   }

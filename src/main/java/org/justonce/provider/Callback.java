@@ -3,6 +3,8 @@ package org.justonce.provider;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import org.justonce.messaging.Delivery;
+import org.justonce.platform.Sha256;
 
 /** What a request to the callbacks' door turned out to be. */
 public sealed interface Callback {
@@ -16,6 +18,15 @@ public sealed interface Callback {
    * @param isText false when it was not UTF-8, and characters are missing
    */
   record Genuine(String id, String event, boolean isText) implements Callback {
+
+    /** What a lookup has found: the same finding has the same id. */
+    static Genuine found(String text) {
+      return new Genuine("lookup:" + Sha256.hex(text), text, true);
+    }
+
+    Delivery from(String provider) {
+      return new Delivery("webhook:" + provider, id, event);
+    }
 
     static Genuine of(String id, byte[] event) {
       return new Genuine(id, new String(event, StandardCharsets.UTF_8), isUtf8(event));

@@ -3,8 +3,10 @@ package org.justonce.provider;
 import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import java.util.Optional;
 import org.justonce.application.NullableText;
+import org.justonce.order.Payment;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.Refusal;
 
@@ -13,8 +15,17 @@ import org.justonce.order.Refusal;
  *
  * @param kind what it did
  * @param reason the code of why it did not simply settle an order, or of what differs
+ * @param detail names the field that cannot be read; null for none
  */
-record DeliveryOutcome(Kind kind, Optional<String> reason) {
+record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
+
+  DeliveryOutcome(Kind kind, Optional<String> reason) {
+    this(kind, reason, null);
+  }
+
+  DeliveryOutcome because(String fault) {
+    return new DeliveryOutcome(kind, reason, fault);
+  }
 
   /** What a delivery can do. */
   enum Kind {
@@ -38,6 +49,8 @@ record DeliveryOutcome(Kind kind, Optional<String> reason) {
   static final DeliveryOutcome IGNORED = new DeliveryOutcome(Kind.IGNORED, Optional.empty());
   static final DeliveryOutcome NOTHING_NEW =
       new DeliveryOutcome(Kind.IGNORED, Optional.of("nothing-new"));
+  static final DeliveryOutcome OTHER_APPLICATION =
+      new DeliveryOutcome(Kind.UNAPPLIED, Optional.of(Payment.OTHER_APPLICATION));
   static final DeliveryOutcome UNREADABLE_DATA =
       new DeliveryOutcome(Kind.UNAPPLIED, Optional.of("unreadable-data"));
 
@@ -56,9 +69,10 @@ record DeliveryOutcome(Kind kind, Optional<String> reason) {
 
   /** As a provider is told. */
   JsonObject json() {
-    return JSON.createObjectBuilder()
-        .add("outcome", kind.name())
-        .add("reason", NullableText.of(reason))
-        .build();
+    JsonObjectBuilder json =
+        JSON.createObjectBuilder()
+            .add("outcome", kind.name())
+            .add("reason", NullableText.of(reason));
+    return (detail == null ? json : json.add("detail", detail)).build();
   }
 }

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.justonce.application.LoopbackListeners;
+import org.justonce.application.NullableText;
 import org.justonce.order.DueResult;
 import org.justonce.order.RefundRequest;
 import org.justonce.platform.CallContext;
@@ -36,8 +37,17 @@ class GenericProtocol implements ProviderProtocol {
   private static final int MAX_BODY_BYTES = 64 * 1024;
   private static final Set<Integer> SUCCESS = Set.of(200, 201);
 
-  @Inject private LoopbackListeners listeners;
-  @Inject private ProviderHttp http;
+  private LoopbackListeners listeners;
+  private ProviderHttp http;
+
+  /** For the container. */
+  GenericProtocol() {}
+
+  @Inject
+  GenericProtocol(LoopbackListeners listeners, ProviderHttp http) {
+    this.listeners = listeners;
+    this.http = http;
+  }
 
   private WebhookVerifier verifier;
 
@@ -67,50 +77,57 @@ class GenericProtocol implements ProviderProtocol {
   }
 
   @Override
-  public ProviderPayment open(ProviderSettings provider, PaymentAttempt attempt, DueResult.Due due)
+  public ProviderPayment open(
+      ProviderSettings provider, PaymentAttempt attempt, DueResult.Due due, String installation)
       throws IOException, TimeoutException, InterruptedException {
     return ProviderPayment.read(ask(provider, "/payments", attempt.key(), attempt.body()));
   }
 
   @Override
-  public Optional<ProviderRefund> refund(ProviderSettings provider, RefundRequest refund)
+  public Optional<ProviderLookups> lookups(ProviderSettings provider) {
+    return provider
+        .url()
+        .filter(url -> provider.hasLookups())
+        .map(url -> new GenericLookups(provider, http));
+  }
+
+  @Override
+  public ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException {
-    if (refund.firstTriedAt().plus(provider.keyLifetime()).isBefore(StoredInstant.now())) {
-      return Optional.empty();
-    }
+
     JsonObjectBuilder body =
         JSON.createObjectBuilder()
             .add("refundId", refund.id())
-            .add("orderId", refund.orderId())
+            .add("orderId", NullableText.of(refund.orderId()))
             .add("providerRef", refund.providerRef())
             .add("amountMinor", refund.amountMinor())
             .add("currency", refund.currency());
     if (refund.reason() != null) {
       body.add("reason", refund.reason());
     }
-    String key = provider.keys().ofRefund(refund.id(), refund.keyNumber());
-    return Optional.of(
-        ProviderRefund.read(ask(provider, "/refunds", key, body.build().toString())));
+    String key = provider.keys().ofRefund(refund.id());
+    return ProviderRefund.read(ask(provider, "/refunds", key, body.build().toString()));
   }
 
   private byte[] ask(ProviderSettings provider, String path, String key, String body)
       throws IOException, TimeoutException, InterruptedException {
-    URI address = URI.create(provider.url().orElseThrow() + path);
-    return read(http.send(provider, request(provider, address, key, body), MAX_BODY_BYTES));
+    HttpRequest request =
+        request(provider, path)
+            .header("Content-Type", "application/json")
+            .header("Idempotency-Key", key)
+            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    return read(http.send(provider, request, MAX_BODY_BYTES));
   }
 
-  private static HttpRequest request(
-      ProviderSettings provider, URI address, String key, String body) {
+  static HttpRequest.Builder request(ProviderSettings provider, String path) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(address)
+        HttpRequest.newBuilder(URI.create(provider.url().orElseThrow() + path))
             .timeout(provider.timeout())
-            .header("Content-Type", "application/json")
-            .header("Accept", "application/json")
-            .header("Idempotency-Key", key)
-            .POST(HttpRequest.BodyPublishers.ofString(body));
+            .header("Accept", "application/json");
     CallContext.current().trace().passTo(request::header);
     provider.apiKey().ifPresent(apiKey -> request.header("Authorization", "Bearer " + apiKey));
-    return request.build();
+    return request;
   }
 
   private static byte[] read(HttpResponse<byte[]> answer) throws IOException {
@@ -119,7 +136,7 @@ class GenericProtocol implements ProviderProtocol {
       throw new RefusedByProviderException(status);
     }
     if (!SUCCESS.contains(status)) {
-      throw new IOException("HTTP status " + status + ".");
+      throw new ProviderStatusException(status, false);
     }
     return answer.body();
   }

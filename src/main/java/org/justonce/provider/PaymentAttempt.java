@@ -53,6 +53,12 @@ public class PaymentAttempt {
   @Column(name = "end_reason")
   private String endReason;
 
+  /** Null unless its page is watched: it may still bring money, and can be looked up. */
+  @Column(name = "checked_at")
+  private Instant checkedAt;
+
+  private int processing;
+
   /** For JPA. */
   protected PaymentAttempt() {}
 
@@ -128,6 +134,32 @@ public class PaymentAttempt {
     providerPaymentId = paymentId;
     endReason = reason;
     endedAt = now;
+  }
+
+  /** Has its page looked up again some time after now. */
+  void watch(Instant now) {
+    checkedAt = now;
+  }
+
+  void stopWatching() {
+    checkedAt = null;
+    processing = 0;
+  }
+
+  void beginProcessing() {
+    processing = 1;
+  }
+
+  boolean isWatched() {
+    return checkedAt != null;
+  }
+
+  boolean isProcessing() {
+    return processing == 1;
+  }
+
+  boolean hasEndedBy(String reason) {
+    return reason.equals(endReason);
   }
 
   /** As operators see it. */

@@ -12,20 +12,46 @@ import org.justonce.order.MoneyBackFact;
 import org.justonce.order.MoneyBackService;
 import org.justonce.order.MoneyNote;
 import org.justonce.order.OrderService;
+import org.justonce.order.UnappliedPayments;
 
 /** What the delivery of a payment provider's event does, once, whichever way it comes. */
 @ApplicationScoped
 class PaymentDeliveries {
 
-  @Inject private Inbox inbox;
-
   /** In place of a provider, for messages whose type says nothing about one. */
   private static final String OF_MESSAGES = "queue";
 
-  @Inject private OrderService orders;
-  @Inject private MoneyBackService moneyBack;
-  @Inject private PaymentRequests requests;
-  @Inject private ProviderEvents events;
+  private Inbox inbox;
+  private OrderService orders;
+  private UnappliedPayments unapplied;
+  private PaymentPages pages;
+  private ProviderAccounts accounts;
+  private MoneyBackService moneyBack;
+  private PaymentRequests requests;
+  private ProviderEvents events;
+
+  /** For the container. */
+  PaymentDeliveries() {}
+
+  @Inject
+  PaymentDeliveries(
+      Inbox inbox,
+      OrderService orders,
+      UnappliedPayments unapplied,
+      PaymentPages pages,
+      ProviderAccounts accounts,
+      MoneyBackService moneyBack,
+      PaymentRequests requests,
+      ProviderEvents events) {
+    this.inbox = inbox;
+    this.orders = orders;
+    this.unapplied = unapplied;
+    this.pages = pages;
+    this.accounts = accounts;
+    this.moneyBack = moneyBack;
+    this.requests = requests;
+    this.events = events;
+  }
 
   /**
    * Applies a message of the queue.
@@ -62,6 +88,38 @@ class PaymentDeliveries {
         .orElseGet(() -> stop(event.get(), arrival(delivery, Door.CALLBACK)));
   }
 
+  /**
+   * Takes what was found by asking the provider, through the inbox of its webhooks. What is known
+   * already leaves no trace.
+   *
+   * <p>Transaction: a new one.
+   *
+   * @param wasDue whether a webhook should have brought it by now
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  void receiveFound(String provider, Callback.Genuine found, boolean wasDue) {
+    Delivery delivery = found.from(provider);
+    PaymentEvent event = PaymentEventReader.ofCallback(provider, found.event());
+    if (events.isKnown(delivery, event)) {
+      return;
+    }
+    boolean isNew =
+        inbox.once(delivery, () -> apply(provider, event, delivery, Door.CALLBACK)).isPresent();
+    if (isNew && wasDue) {
+      event
+          .typeOfMoney()
+          .ifPresent(
+              type -> events.keep(provider, delivery, ProviderEvents.Reason.WEBHOOK_MISSED, type));
+    }
+  }
+
+  private boolean isOfOtherApplication(String provider, Delivery delivery, Door door) {
+    return door == Door.CALLBACK
+        && PaymentEventReader.installation(delivery.body())
+            .filter(mark -> !mark.equals(accounts.installation(provider)))
+            .isPresent();
+  }
+
   private static Arrival arrival(Delivery delivery, Door door) {
     return new Arrival(door, delivery.messageId(), delivery.body());
   }
@@ -69,21 +127,35 @@ class PaymentDeliveries {
   private DeliveryOutcome apply(String provider, PaymentEvent event, Delivery delivery, Door door) {
     Arrival arrival = arrival(delivery, door);
     if (event instanceof PaymentEvent.Settled settled) {
-      return DeliveryOutcome.of(orders.markPaid(null, settled.fact(), arrival));
+      return isOfOtherApplication(provider, delivery, door)
+              && unapplied.keepApart(settled.fact(), arrival)
+          ? DeliveryOutcome.OTHER_APPLICATION
+          : DeliveryOutcome.of(orders.markPaid(null, settled.fact(), arrival));
     }
     if (event instanceof PaymentEvent.Incomplete incomplete) {
       orders.keepUnreadable(incomplete.provider(), incomplete.claimedOrderId(), arrival);
-      return DeliveryOutcome.UNREADABLE_DATA;
+      return DeliveryOutcome.UNREADABLE_DATA.because(incomplete.reason());
     }
     if (event instanceof PaymentEvent.Ended ended) {
       return end(ended, delivery, arrival);
     }
+    if (event instanceof PaymentEvent.Processing processing) {
+      return pages.noteProcessing(processing, arrival.withoutEvent())
+          ? DeliveryOutcome.NOTED
+          : keepUnknownPage(processing.provider(), "payment.processing", delivery, door);
+    }
     if (event instanceof PaymentEvent.GivenBack back) {
       return giveBack(back.fact(), delivery, arrival.withoutEvent());
     }
-    String type = ((PaymentEvent.Unknown) event).type();
-    events.keep(provider, delivery, ProviderEvents.Reason.UNKNOWN_TYPE, type);
-    return DeliveryOutcome.IGNORED;
+    PaymentEvent.Unknown unknown = (PaymentEvent.Unknown) event;
+    events.keep(
+        provider,
+        delivery,
+        unknown.type().equals(PaymentEventReader.OF_OTHER_ACCOUNT)
+            ? ProviderEvents.Reason.OTHER_ACCOUNT
+            : ProviderEvents.Reason.UNKNOWN_TYPE,
+        unknown.type());
+    return DeliveryOutcome.IGNORED.because(unknown.fault());
   }
 
   private DeliveryOutcome end(PaymentEvent.Ended ended, Delivery delivery, Arrival arrival) {
@@ -97,7 +169,15 @@ class PaymentDeliveries {
     if (requests.endPayment(ended.orderId(), ended.provider(), ended.providerRef(), note)) {
       return DeliveryOutcome.NOTED;
     }
-    events.keep(ended.provider(), delivery, ProviderEvents.Reason.UNKNOWN_SUBJECT, ended.type());
+    return keepUnknownPage(ended.provider(), ended.type(), delivery, arrival.door());
+  }
+
+  private DeliveryOutcome keepUnknownPage(
+      String provider, String type, Delivery delivery, Door door) {
+    if (isOfOtherApplication(provider, delivery, door)) {
+      return DeliveryOutcome.NOTHING_NEW;
+    }
+    events.keep(provider, delivery, ProviderEvents.Reason.UNKNOWN_SUBJECT, type);
     return DeliveryOutcome.IGNORED;
   }
 
@@ -105,6 +185,7 @@ class PaymentDeliveries {
     ProviderEvents.Reason doubt =
         switch (moneyBack.take(fact, arrival)) {
           case TAKEN -> null;
+          case DOUBLED -> ProviderEvents.Reason.REFUND_DOUBLED;
           case UNKNOWN_SUBJECT -> ProviderEvents.Reason.UNKNOWN_SUBJECT;
           case OTHER_AMOUNT -> ProviderEvents.Reason.OTHER_AMOUNT;
         };

@@ -1,5 +1,6 @@
 package org.justonce.provider;
 
+import java.util.Optional;
 import org.justonce.application.ComposedText;
 import org.justonce.order.MoneyBackFact;
 import org.justonce.order.PaymentFact;
@@ -9,6 +10,9 @@ sealed interface PaymentEvent {
 
   /** Money arrived, and this is what for. */
   record Settled(PaymentFact fact) implements PaymentEvent {}
+
+  /** The customer has paid on this page, by a method whose money comes later. */
+  record Processing(String provider, String orderId, String providerRef) implements PaymentEvent {}
 
   /**
    * Money arrived, and what is said about it is incomplete or of the wrong type.
@@ -39,6 +43,18 @@ sealed interface PaymentEvent {
   /** Money goes back, or somebody wants it back. */
   record GivenBack(MoneyBackFact fact) implements PaymentEvent {}
 
-  /** An event whose type means nothing here, or that tells of no money and says too little. */
-  record Unknown(String type) implements PaymentEvent {}
+  /**
+   * An event whose type means nothing here, or that tells of no money and says too little.
+   *
+   * @param fault names the first wrong field; null when the type is unknown
+   */
+  record Unknown(String type, String fault) implements PaymentEvent {}
+
+  /** Its type, if money has moved by it. */
+  default Optional<String> typeOfMoney() {
+    if (this instanceof GivenBack back && back.fact().change().isBooked()) {
+      return Optional.of(back.fact().change().type());
+    }
+    return this instanceof Settled ? Optional.of("payment.settled") : Optional.empty();
+  }
 }

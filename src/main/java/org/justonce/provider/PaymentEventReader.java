@@ -7,21 +7,31 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.application.RequestDocument;
+import org.justonce.application.TimeMember;
 import org.justonce.order.MoneyBackFact;
 import org.justonce.order.PaymentFact;
 import org.justonce.order.ProviderName;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.StoredInstant;
 import org.justonce.platform.StoredText;
 import org.justonce.platform.StrictJson;
 
 /** Reads the events of payment providers; members that it does not know are ignored. */
 final class PaymentEventReader {
 
+  /** The type under which a protocol hands on an event that is not about our money. */
+  static final String OF_OTHER_ACCOUNT = "other-account";
+
+  private static final String PROCESSING = "payment.processing";
+  private static final Pattern CODE = Pattern.compile("[!-~](?:[ -~]{0,62}[!-~])?");
   private static final String DATA = "data";
   private static final Set<String> ENDS =
       Set.of("payment.failed", "payment.expired", "payment.cancelled");
@@ -86,21 +96,56 @@ final class PaymentEventReader {
     if (type.getString().equals("payment.settled")) {
       return settled(event, provider);
     }
-    if (ENDS.contains(type.getString())) {
+    if (ENDS.contains(type.getString()) || type.getString().equals(PROCESSING)) {
       return ended(event, type.getString());
     }
     return MoneyBackFact.Change.of(type.getString())
         .map(change -> givenBack(event, change, type.getString()))
-        .orElseGet(() -> new PaymentEvent.Unknown(type.getString()));
+        .orElseGet(() -> new PaymentEvent.Unknown(type.getString(), null));
   }
 
   private static PaymentEvent givenBack(
       JsonObject event, MoneyBackFact.Change change, String type) {
     RequestDocument document = new RequestDocument(withPlainAmount(event));
-    MoneyBackFact fact = MoneyBackFact.read(document.object(DATA), change);
+    MoneyBackFact fact = MoneyBackFact.read(document.object(DATA), change, details(event, change));
     return document.errors().isEmpty()
         ? new PaymentEvent.GivenBack(fact)
-        : new PaymentEvent.Unknown(type);
+        : new PaymentEvent.Unknown(type, fault(document));
+  }
+
+  /** These fields are optional, so one that cannot be read does not cost the event. */
+  private static MoneyBackFact.Details details(JsonObject event, MoneyBackFact.Change change) {
+    JsonObject data = data(event);
+    return new MoneyBackFact.Details(
+        change.isOfDispute() ? time(event, "timestamp") : null,
+        time(data, "dueBy"),
+        code(data.getString("reason", null)));
+  }
+
+  private static Instant time(JsonObject parent, String name) {
+    Instant time = TimeMember.optional(new RequestDocument(parent), name);
+    return time == null || !StoredInstant.isStorable(time)
+        ? null
+        : time.truncatedTo(ChronoUnit.MICROS);
+  }
+
+  /** The string if it can be stored as a code, else null. */
+  static String code(String text) {
+    return text != null && CODE.matcher(text).matches() ? text : null;
+  }
+
+  /** The mark of the installation that has opened the payment of a readable event. */
+  static Optional<String> installation(String text) {
+    return Optional.ofNullable(data(object(text)).getString(StripeProtocol.INSTALLATION, null));
+  }
+
+  private static JsonObject data(JsonObject event) {
+    return event.get(DATA) instanceof JsonObject data ? data : JsonValue.EMPTY_JSON_OBJECT;
+  }
+
+  private static String fault(RequestDocument document) {
+    FieldError first = document.errors().get(0);
+    return first.field() + " " + first.detail() + ".";
   }
 
   private static PaymentEvent ended(JsonObject event, String type) {
@@ -113,7 +158,12 @@ final class PaymentEventReader {
             Identifiers.inSmallLetters(data.text("orderId")),
             data.text("providerRef"));
     data.check(new EndedPayment(read.provider(), read.orderId(), read.providerRef()));
-    return document.errors().isEmpty() ? read : new PaymentEvent.Unknown(type);
+    if (!document.errors().isEmpty()) {
+      return new PaymentEvent.Unknown(type, fault(document));
+    }
+    return type.equals(PROCESSING)
+        ? new PaymentEvent.Processing(read.provider(), read.orderId(), read.providerRef())
+        : read;
   }
 
   private record EndedPayment(
@@ -147,9 +197,7 @@ final class PaymentEventReader {
     if (document.errors().isEmpty()) {
       return new PaymentEvent.Settled(fact);
     }
-    FieldError first = document.errors().get(0);
-    return new PaymentEvent.Incomplete(
-        provider, claimedOrderId(event), first.field() + " " + first.detail() + ".");
+    return new PaymentEvent.Incomplete(provider, claimedOrderId(event), fault(document));
   }
 
   /** A provider also tells of money that has nothing to do with us. */

@@ -2,33 +2,83 @@ package org.justonce.provider;
 
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.justonce.order.DueResult;
 import org.justonce.order.RefundRequest;
 import org.justonce.platform.Log;
-import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
+import org.justonce.provider.ProviderOutcome.Cause;
 
-/** A payment provider that opens payments and makes refunds, whatever its protocol. */
+/**
+ * A payment provider, whatever its protocol. Each call to it ends here as done, not done or
+ * unknown.
+ *
+ * <p>Transaction: the caller holds no lock and no connection.
+ */
 public final class PaymentProvider {
 
   private static final Log LOG = Log.of(PaymentProvider.class);
+  private static final String EVENTS = "read events";
 
   private final ProviderSettings settings;
   private final ProviderProtocol protocol;
+  private final Optional<ProviderLookups> lookups;
+  private final Set<String> denied = ConcurrentHashMap.newKeySet();
+  private final AtomicReference<Instant> lastWebhook = new AtomicReference<>();
 
   PaymentProvider(ProviderSettings settings, ProviderProtocol protocol) {
     this.settings = settings;
     this.protocol = protocol;
+    this.lookups = protocol.lookups(settings);
   }
 
-  private interface Question<T> {
-    T ask() throws IOException, TimeoutException, InterruptedException;
+  private interface Call<T> {
+    T send() throws IOException, TimeoutException, InterruptedException;
   }
 
-  String name() {
+  private interface Lookup<T> {
+    T at(ProviderLookups provider) throws IOException, TimeoutException, InterruptedException;
+  }
+
+  public String name() {
     return settings.name();
+  }
+
+  /** Of its protocol. */
+  public String type() {
+    return settings.type();
+  }
+
+  /** {@code live} or {@code test}; empty when nothing tells. */
+  public Optional<String> mode() {
+    return protocol.mode(settings);
+  }
+
+  /** Whether payments and refunds can be looked up there. */
+  public boolean canBeAsked() {
+    return lookups.isPresent();
+  }
+
+  /** Whether it lists its events, and the API key is not known to lack the right to read them. */
+  boolean showsEvents() {
+    return listsEvents() && !denied.contains(EVENTS);
+  }
+
+  boolean listsEvents() {
+    return lookups.filter(ProviderLookups::listsEvents).isPresent();
+  }
+
+  Duration pollInterval() {
+    return settings.pollInterval();
   }
 
   boolean opensPayments() {
@@ -40,75 +90,127 @@ public final class PaymentProvider {
     return protocol.needsReturnUrl();
   }
 
+  Optional<String> faultOfReference(String providerRef) {
+    return protocol.faultOfReference(providerRef);
+  }
+
   /** The key of an attempt, which the provider is to know again. */
   String key(String orderId, int attempt) {
     return settings.keys().of(orderId, settings.name(), attempt);
   }
 
-  /**
-   * Opens the payment of an order, or learns which one was opened before: the provider is asked
-   * with one key and body for each attempt, whoever asks and however often, in the trace of the
-   * request.
-   *
-   * <p>Transaction: none is needed, and none should hold anything while the provider takes its
-   * time.
-   *
-   * @throws RefusedByProviderException when it says that it opens none
-   * @throws SpentKeyException when it will never tell what it has opened
-   * @throws ProblemException 502 {@code provider-failed}; 504 {@code provider-timeout} when the
-   *     answer is not complete within the provider's timeout
-   */
-  ProviderPayment open(PaymentAttempt attempt, DueResult.Due due) {
-    return answer(() -> protocol.open(settings, attempt, due));
-  }
-
-  /**
-   * Has a refund made, or learns what has become of it; once, however often it is called.
-   *
-   * <p>Transaction: as {@link #open}.
-   *
-   * @return empty when an operator must look whether it was made
-   * @throws RefusedByProviderException when it is surely not made
-   * @throws SpentKeyException when it is to be asked for with another key
-   * @throws ProblemException as {@link #open}: the refund may have been made
-   */
-  Optional<ProviderRefund> refund(RefundRequest refund) {
-    return answer(() -> protocol.refund(settings, refund));
-  }
-
-  /** Whether it may have forgotten that it was asked for this refund. */
+  /** Whether it may have forgotten the refund's key by the time a request arrives. */
   boolean mayHaveForgotten(RefundRequest refund) {
-    return refund.firstTriedAt().plus(settings.keyLifetime()).isBefore(StoredInstant.now());
+    Duration safe = settings.keyLifetime().multipliedBy(99).dividedBy(100);
+    return refund.firstTriedAt().plus(safe).isBefore(StoredInstant.now());
   }
 
-  private <T> T answer(Question<T> question) {
+  /** Reads a webhook. */
+  Callback read(Function<String, List<String>> headers, byte[] body) {
+    Callback read = protocol.read(name(), headers, body);
+    if (!(read instanceof Callback.Refused)) {
+      lastWebhook.set(StoredInstant.now());
+    }
+    return read;
+  }
+
+  /** When its last webhook reached this node, if one has since the call before. */
+  Optional<Instant> takeLastWebhook() {
+    return Optional.ofNullable(lastWebhook.getAndSet(null));
+  }
+
+  /** What its API key may not do, as far as this node has seen; null for nothing. */
+  String denied() {
+    return denied.isEmpty() ? null : String.join(", ", new TreeSet<>(denied));
+  }
+
+  /** Opens the payment of an attempt, or learns which one its key has opened. */
+  ProviderOutcome<ProviderPayment> open(
+      PaymentAttempt attempt, DueResult.Due due, String installation) {
+    return logged(outcome(() -> protocol.open(settings, attempt, due, installation)));
+  }
+
+  /** Has a refund made, or learns which one its key has made. */
+  ProviderOutcome<ProviderRefund> refund(RefundRequest refund) {
+    return logged(outcome(() -> protocol.refund(settings, refund)));
+  }
+
+  ProviderOutcome<ProviderLookups.Page> page(String orderId, String paymentId) {
+    return lookUp("read payment pages", provider -> provider.page(orderId, paymentId));
+  }
+
+  ProviderOutcome<Boolean> cancel(String paymentId) {
+    return lookUp("end payment pages", provider -> provider.cancel(paymentId));
+  }
+
+  ProviderOutcome<List<Callback.Genuine>> refunds(String providerRef) {
+    return lookUp("read refunds", provider -> provider.refunds(providerRef));
+  }
+
+  ProviderOutcome<ProviderLookups.Events> events(String cursor, Instant until) {
+    return lookUp(EVENTS, provider -> provider.events(cursor, until));
+  }
+
+  /** Not done when the provider has no such call, or the API key lacks the right. */
+  private <T> ProviderOutcome<T> lookUp(String right, Lookup<T> lookup) {
+    if (lookups.isEmpty()) {
+      return new ProviderOutcome.NotDone<>("unsupported", "The provider cannot be asked.");
+    }
+    return outcome(
+        () -> {
+          try {
+            T found = lookup.at(lookups.get());
+            denied.remove(right);
+            return found;
+          } catch (ProviderStatusException e) {
+            if (e.isForbidden()) {
+              throw deny(right);
+            }
+            throw e;
+          }
+        });
+  }
+
+  private RefusedByProviderException deny(String right) {
+    String fault = "The API key of payment provider " + name() + " may not " + right + ".";
+    boolean isFirst = denied.isEmpty();
+    if (denied.add(right) && isFirst) {
+      LOG.warn(fault + " What its webhooks miss may stay unnoticed until the key gets this right.");
+    }
+    return new RefusedByProviderException("denied", fault);
+  }
+
+  private <T> ProviderOutcome<T> outcome(Call<T> call) {
     try {
-      return question.ask();
+      return new ProviderOutcome.Done<>(call.send());
     } catch (RefusedByProviderException e) {
-      LOG.warn(
-          "Payment provider %s refused, %s: %s"
-              .formatted(settings.name(), e.reason(), e.problem().detail()));
-      throw e;
-    } catch (SpentKeyException e) {
-      LOG.warn("Payment provider " + settings.name() + " failed, and the key is spent");
-      throw e;
+      return new ProviderOutcome.NotDone<>(e.reason(), e.problem().detail());
+    } catch (ProviderStatusException e) {
+      return new ProviderOutcome.Unknown<>(e.meaning(), "failed: " + e.getMessage());
     } catch (TimeoutException | HttpTimeoutException e) {
-      LOG.warn(
-          "Payment provider " + settings.name() + " did not answer within " + settings.timeout());
-      throw new ProblemException(
-          ProviderProblem.TIMEOUT, "The payment provider did not answer in time.");
-    } catch (IOException e) {
-      throw failed(e);
+      return new ProviderOutcome.Unknown<>(
+          Cause.TIMEOUT, "did not answer within " + settings.timeout());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw failed(e);
+      return new ProviderOutcome.Unknown<>(Cause.FAILURE, "failed: " + e);
+    } catch (IOException | RuntimeException e) {
+      // a response that a parser cannot take proves nothing either
+      return new ProviderOutcome.Unknown<>(Cause.FAILURE, "failed: " + e);
     }
   }
 
-  private ProblemException failed(Throwable cause) {
-    LOG.warn("Payment provider " + settings.name() + " failed: " + cause);
-    return new ProblemException(
-        ProviderProblem.FAILED,
-        "The payment provider could not be reached, refused the API key or sent an unusable answer. The server's log says which.");
+  private <T> ProviderOutcome<T> logged(ProviderOutcome<T> outcome) {
+    if (outcome instanceof ProviderOutcome.NotDone<T> rejected) {
+      LOG.warn(
+          "Payment provider "
+              + name()
+              + " refused, "
+              + rejected.reason()
+              + ": "
+              + rejected.detail());
+    } else if (outcome instanceof ProviderOutcome.Unknown<T> unknown) {
+      LOG.warn("Payment provider " + name() + " " + unknown.detail());
+    }
+    return outcome;
   }
 }

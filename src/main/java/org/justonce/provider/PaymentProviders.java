@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
+import org.justonce.platform.FieldError;
 import org.justonce.platform.Log;
+import org.justonce.platform.Problem;
+import org.justonce.platform.ProblemException;
 
 /**
  * The payment providers that are configured, read once; a wrong setting keeps the application from
@@ -35,17 +38,24 @@ public class PaymentProviders {
   @Inject @Any private Instance<ProviderProtocol> beans;
 
   private final Map<String, ProviderProtocol> protocols = new TreeMap<>();
-  private final Map<String, ProviderSettings> providers = new TreeMap<>();
+  private final Map<String, PaymentProvider> providers = new TreeMap<>();
   private WebhookSettings webhooks;
 
   @PostConstruct
   void open() {
-    beans.forEach(protocol -> protocols.put(protocol.type(), protocol));
+    configure(
+        beans, config.getPropertyNames(), name -> config.getOptionalValue(name, String.class));
+  }
+
+  void configure(
+      Iterable<ProviderProtocol> spoken,
+      Iterable<String> names,
+      Function<String, Optional<String>> settings) {
+    spoken.forEach(protocol -> protocols.put(protocol.type(), protocol));
     Map<String, List<ProviderSettings>> byType = new TreeMap<>();
     protocols.keySet().forEach(type -> byType.put(type, new ArrayList<>()));
-    for (String name : ProviderSettings.names(config.getPropertyNames(), protocols.keySet())) {
-      ProviderSettings provider = ProviderSettings.read(name, this::setting, protocols.keySet());
-      providers.put(name, provider);
+    for (String name : ProviderSettings.names(names, protocols.keySet())) {
+      ProviderSettings provider = ProviderSettings.read(name, settings, protocols.keySet());
       byType.get(provider.type()).add(provider);
       if (protocols.containsKey(name) && !provider.type().equals(name)) {
         LOG.warn(
@@ -53,12 +63,20 @@ public class PaymentProviders {
                 .formatted(name, provider.type(), provider.setting("type")));
       }
     }
-    webhooks = WebhookSettings.read(this::setting);
+    webhooks = WebhookSettings.read(settings);
     byType.forEach((type, own) -> protocols.get(type).begin(own, webhooks.tolerance()));
+    byType.values().stream().flatMap(List::stream).forEach(this::add);
   }
 
-  private Optional<String> setting(String name) {
-    return config.getOptionalValue(name, String.class);
+  private void add(ProviderSettings settings) {
+    PaymentProvider provider = new PaymentProvider(settings, protocols.get(settings.type()));
+    providers.put(provider.name(), provider);
+    if (provider.mode().equals(Optional.of("test"))) {
+      LOG.warn(
+          "The payment provider "
+              + provider.name()
+              + " is in test mode: its payments bring no money");
+    }
   }
 
   /** How callbacks are taken. */
@@ -71,15 +89,35 @@ public class PaymentProviders {
    * long as one that is wrongly signed.
    */
   public Callback callback(String provider, Function<String, List<String>> headers, byte[] body) {
-    ProviderSettings known = providers.get(provider);
-    String type = known == null ? GenericProtocol.TYPE : known.type();
-    return protocols.get(type).read(provider, headers, body);
+    PaymentProvider known = providers.get(provider);
+    return known == null
+        ? protocols.get(GenericProtocol.TYPE).read(provider, headers, body)
+        : known.read(headers, body);
   }
 
   /** The provider of this name that opens payments; empty when none is configured. */
   public Optional<PaymentProvider> find(String name) {
-    return Optional.ofNullable(providers.get(name))
-        .map(settings -> new PaymentProvider(settings, protocols.get(settings.type())))
-        .filter(PaymentProvider::opensPayments);
+    return Optional.ofNullable(providers.get(name)).filter(PaymentProvider::opensPayments);
+  }
+
+  /** All that are configured, by name. */
+  public List<PaymentProvider> all() {
+    return List.copyOf(providers.values());
+  }
+
+  /**
+   * Checks a reference that an operator has entered.
+   *
+   * @throws ProblemException 422 when the provider will report that money under another one, so
+   *     that it would count twice
+   */
+  public void checkReference(String provider, String providerRef) {
+    Optional<String> fault =
+        Optional.ofNullable(providers.get(provider))
+            .flatMap(known -> known.faultOfReference(providerRef));
+    if (fault.isPresent()) {
+      throw new ProblemException(
+          Problem.validation(List.of(new FieldError("providerRef", "form", fault.get()))));
+    }
   }
 }

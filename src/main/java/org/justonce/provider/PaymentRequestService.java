@@ -2,27 +2,43 @@ package org.justonce.provider;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredInstant;
 
 /** Opens payments at providers. */
 @ApplicationScoped
 class PaymentRequestService {
 
-  @Inject private PaymentRequests requests;
+  /** The request of an older attempt may be rejected for the times in it alone. */
+  private static final Duration FRESH = Duration.ofMinutes(1);
+
+  private PaymentRequests requests;
+  private ProviderAccounts accounts;
+
+  /** For the container. */
+  PaymentRequestService() {}
+
+  @Inject
+  PaymentRequestService(PaymentRequests requests, ProviderAccounts accounts) {
+    this.requests = requests;
+    this.accounts = accounts;
+  }
 
   /**
    * Opens the payment of an order at a provider, unless it is open already. Two callers at once may
    * both ask the provider, which gives both the same payment.
    *
    * <p>An order that is given up while the provider is asked is refused like one that was given up
-   * before; what the provider has opened then stays with the provider.
+   * before; what the provider has opened stays there, and nobody has its link.
    *
    * <p>Transaction: the record is written in the caller's, or in a new one without; no lock and no
    * connection is held while the provider is asked.
    *
    * @return {@code Opened} or {@code Refused}
    * @throws ProblemException 502 {@code provider-failed}, 504 {@code provider-timeout}: the next
-   *     request asks again under the same key, unless the attempt has ended; then under a new one
+   *     request asks again under the same key, unless the attempt has ended; then under a new one.
+   *     A rejection by the provider is not retryable
    */
   PaymentRequestState open(
       String tenant, String orderId, PaymentProvider provider, RequestPayment wishes) {
@@ -30,18 +46,25 @@ class PaymentRequestService {
     if (!(state instanceof PaymentRequestState.ToOpen toOpen)) {
       return state;
     }
-    return requests.record(tenant, orderId, toOpen.attempt(), ask(provider, toOpen));
-  }
-
-  private ProviderPayment ask(PaymentProvider provider, PaymentRequestState.ToOpen wish) {
-    try {
-      return provider.open(wish.attempt(), wish.due());
-    } catch (RefusedByProviderException e) {
-      requests.endRefused(wish.attempt(), e);
-      throw e;
-    } catch (SpentKeyException e) {
-      requests.endSpent(wish.attempt());
-      throw e;
+    PaymentAttempt attempt = toOpen.attempt();
+    boolean isStale = attempt.begunAt().plus(FRESH).isBefore(StoredInstant.now());
+    ProviderOutcome<ProviderPayment> outcome =
+        provider.open(attempt, toOpen.due(), accounts.of(provider.name()).installation());
+    if (outcome instanceof ProviderOutcome.NotDone<ProviderPayment> rejected) {
+      requests.endRefused(attempt, rejected.reason());
+      if (isStale) {
+        return open(tenant, orderId, provider, wishes);
+      }
+      throw new RefusedByProviderException(rejected.reason(), rejected.detail());
     }
+    if (outcome instanceof ProviderOutcome.Unknown<ProviderPayment> unknown) {
+      if (unknown.cause() == ProviderOutcome.Cause.STORED_FAILURE) {
+        // this key will never yield a link, and a page without one brings no money
+        requests.endSpent(attempt);
+      }
+      throw unknown.thrown();
+    }
+    return requests.record(
+        tenant, orderId, attempt, outcome.done().orElseThrow(), provider.canBeAsked());
   }
 }

@@ -8,6 +8,7 @@ import java.sql.Timestamp;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.order.ProviderWait;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
@@ -23,6 +24,14 @@ class PaymentRequestStore {
   private EntityManager entityManager;
 
   @Inject private Database database;
+
+  /** For the container. */
+  PaymentRequestStore() {}
+
+  PaymentRequestStore(EntityManager entityManager, Database database) {
+    this.entityManager = entityManager;
+    this.database = database;
+  }
 
   /** All attempts of an order, the first ones first. */
   List<PaymentAttempt> attempts(String orderId) {
@@ -93,5 +102,23 @@ class PaymentRequestStore {
   void close(String orderId, String provider) {
     database.execute(
         "DELETE FROM payment_request WHERE order_id = ? AND provider = ?", orderId, provider);
+  }
+
+  /** The attempt that has opened this payment, ended or not. */
+  Optional<PaymentAttempt> attemptOf(String orderId, String provider, String paymentId) {
+    boolean isOpen =
+        open(orderId, provider).filter(open -> open.id().equals(paymentId)).isPresent();
+    return attempts(orderId, provider).stream()
+        .filter(one -> one.isEnded() ? one.isOf(paymentId) : isOpen)
+        .findFirst();
+  }
+
+  /** What the order has to wait for by its attempts; null for nothing. */
+  ProviderWait providerWait(String orderId) {
+    return attempts(orderId).stream()
+        .filter(PaymentAttempt::isWatched)
+        .map(one -> one.isProcessing() ? ProviderWait.PROCESSING : ProviderWait.PAGE)
+        .max(Comparator.naturalOrder())
+        .orElse(null);
   }
 }

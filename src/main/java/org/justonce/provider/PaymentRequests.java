@@ -8,7 +8,9 @@ import java.util.Optional;
 import org.justonce.order.Arrival;
 import org.justonce.order.DueResult;
 import org.justonce.order.MoneyNote;
+import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderService;
+import org.justonce.order.Refusal;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 
@@ -21,8 +23,17 @@ class PaymentRequests {
 
   private static final String ENDED = "payment-attempt-ended";
 
-  @Inject private PaymentRequestStore store;
-  @Inject private OrderService orders;
+  private PaymentRequestStore store;
+  private OrderService orders;
+
+  /** For the container. */
+  PaymentRequests() {}
+
+  @Inject
+  PaymentRequests(PaymentRequestStore store, OrderService orders) {
+    this.store = store;
+    this.orders = orders;
+  }
 
   /**
    * How far the payment is, at this moment. The state of the order decides first. When no attempt
@@ -38,6 +49,11 @@ class PaymentRequests {
     DueResult found = orders.lockDue(tenant, orderId);
     if (!(found instanceof DueResult.Due due)) {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
+    }
+    if (store.attempts(orderId).stream()
+        .anyMatch(one -> one.isProcessing() && !one.isEnded() && one.asksFor(due.amountMinor()))) {
+      return new PaymentRequestState.Refused(
+          new Refusal(OrderProblem.ORDER_STATE_CONFLICT, "A payment of the order is processing."));
     }
     Current current = current(orderId, provider.name());
     if (current.isUnderWay() && !current.attempt().asksFor(due.amountMinor())) {
@@ -73,13 +89,18 @@ class PaymentRequests {
    * <p>Transaction: required.
    *
    * @param attempt that has opened it
+   * @param isWatched whether its page can be looked up
    * @throws ProblemException 502 {@code provider-failed}, and the next request asks anew: when the
    *     attempt has ended or another amount is due meanwhile, or when the provider has given the id
    *     to another order
    */
   @Transactional
   PaymentRequestState record(
-      String tenant, String orderId, PaymentAttempt attempt, ProviderPayment payment) {
+      String tenant,
+      String orderId,
+      PaymentAttempt attempt,
+      ProviderPayment payment,
+      boolean isWatched) {
     DueResult found = orders.lockDue(tenant, orderId);
     if (!(found instanceof DueResult.Due due)) {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
@@ -103,6 +124,10 @@ class PaymentRequests {
       throw new ProblemException(
           ProviderProblem.FAILED, "The provider returned a payment that belongs to another order.");
     }
+    if (isWatched) {
+      current.attempt().watch(StoredInstant.now());
+      orders.awaitProvider(orderId, store.providerWait(orderId));
+    }
     return new PaymentRequestState.Opened(payment);
   }
 
@@ -121,12 +146,19 @@ class PaymentRequests {
    * <p>Transaction: required.
    *
    * @param paymentId the provider's, of the payment that has ended
-   * @param note for the order's history, also when nothing is ended by this
+   * @param note for the order's history, unless it has ended so before
    * @return false when no attempt can have opened it
    */
   @Transactional
   boolean endPayment(String orderId, String provider, String paymentId, MoneyNote note) {
-    if (!orders.note(orderId, note)) {
+    orders.lockDue(null, orderId);
+    Optional<PaymentAttempt> opener = store.attemptOf(orderId, provider, paymentId);
+    if (opener.filter(PaymentAttempt::isWatched).isPresent()) {
+      opener.get().stopWatching();
+      orders.awaitProvider(orderId, store.providerWait(orderId));
+    }
+    if (opener.filter(one -> one.hasEndedBy(note.type())).isEmpty()
+        && !orders.note(orderId, note)) {
       return false;
     }
     Current current = current(orderId, provider);
@@ -154,8 +186,8 @@ class PaymentRequests {
    * <p>Transaction: a new one, since the caller's is rolled back.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void endRefused(PaymentAttempt attempt, RefusedByProviderException refusal) {
-    endUnopened(attempt, PaymentAttempt.REFUSED, refusal.reason());
+  void endRefused(PaymentAttempt attempt, String reason) {
+    endUnopened(attempt, PaymentAttempt.REFUSED, reason);
   }
 
   /**

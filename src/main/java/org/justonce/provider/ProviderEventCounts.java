@@ -3,16 +3,19 @@ package org.justonce.provider;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.LongConsumer;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.platform.Log;
 import org.justonce.platform.Meters;
 
 /**
- * Counts what providers have sent in vain on this node since its start, and says so in the log, at
- * most once a minute for each provider and reason: {@code justonce_provider_events_total}.
+ * Counts the events of providers that an operator should see, on this node since its start, and
+ * says so in the log, at most once a minute for each provider and reason: {@code
+ * justonce_provider_events_total}.
  */
 @ApplicationScoped
 class ProviderEventCounts {
@@ -23,8 +26,11 @@ class ProviderEventCounts {
   private static final Metadata EVENTS =
       Metadata.builder()
           .withName("justonce_provider_events")
-          .withDescription("Events and callbacks of payment providers that took no effect.")
+          .withDescription("Events and callbacks of payment providers that an operator should see.")
           .build();
+
+  private static final Set<ProviderEvents.Reason> WITH_EFFECT =
+      Set.of(ProviderEvents.Reason.WEBHOOK_MISSED, ProviderEvents.Reason.REFUND_DOUBLED);
 
   @Inject private Meters metrics;
 
@@ -34,16 +40,29 @@ class ProviderEventCounts {
    * @param type null when it is not known
    */
   void count(String provider, ProviderEvents.Reason reason, String type) {
-    metrics
-        .counter(EVENTS, new Tag("provider", provider), new Tag("reason", reason.code()))
-        .accept(1);
+    counter(provider, reason).accept(1);
     long now = System.nanoTime();
     Long last = told.get(provider + reason);
     if (last == null || now - last > PAUSE.toNanos()) {
       told.put(provider + reason, now);
       LOG.warn(
-          "Payment provider %s sent something that took no effect: %s%s"
-              .formatted(provider, reason.code(), type == null ? "" : ", type " + type));
+          "Payment provider %s %s: %s%s"
+              .formatted(
+                  provider,
+                  WITH_EFFECT.contains(reason)
+                      ? "needs attention"
+                      : "sent something that took no effect",
+                  reason.code(),
+                  type == null ? "" : ", type " + type));
     }
+  }
+
+  /** Shows counters at 0: an alert sees no increase in a series that begins at 1. */
+  void begin(String provider) {
+    WITH_EFFECT.forEach(reason -> counter(provider, reason).accept(0));
+  }
+
+  private LongConsumer counter(String provider, ProviderEvents.Reason reason) {
+    return metrics.counter(EVENTS, new Tag("provider", provider), new Tag("reason", reason.code()));
   }
 }

@@ -16,11 +16,10 @@ import java.util.UUID;
 import org.justonce.application.ListCursor;
 import org.justonce.messaging.Delivery;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
-/**
- * What providers have sent and nobody has understood: kept, so that nothing about money vanishes.
- */
+/** Events of providers that an operator should see: kept, so that nothing about money vanishes. */
 @ApplicationScoped
 public class ProviderEvents {
 
@@ -33,6 +32,15 @@ public class ProviderEvents {
   @Inject private Database database;
   @Inject private ProviderEventCounts counts;
 
+  /** For the container. */
+  public ProviderEvents() {}
+
+  ProviderEvents(EntityManager entityManager, Database database, ProviderEventCounts counts) {
+    this.entityManager = entityManager;
+    this.database = database;
+    this.counts = counts;
+  }
+
   /** Why an operator should look at an event. */
   public enum Reason {
     /** No type that means something here. */
@@ -43,6 +51,12 @@ public class ProviderEvents {
     UNKNOWN_SUBJECT,
     /** It names another amount than the refund has, or more is gone than was paid. */
     OTHER_AMOUNT,
+    /** It is of another account, or of test mode under a live key or the reverse. */
+    OTHER_ACCOUNT,
+    /** The provider has made two refunds for one of ours. Both count. */
+    REFUND_DOUBLED,
+    /** It took effect, but only polling found it. */
+    WEBHOOK_MISSED,
     /** None of the provider's secrets has signed it. */
     WRONG_SIGNATURE,
     /** It was signed, but too long ago or in the future. */
@@ -126,6 +140,38 @@ public class ProviderEvents {
     }
   }
 
+  /** Whether the inbox has this delivery, or the books its payment. Transaction: mandatory. */
+  boolean isKnown(Delivery delivery, PaymentEvent event) {
+    return exists(
+            "inbox WHERE consumer = ? AND message_id = ?",
+            delivery.consumer(),
+            delivery.messageId())
+        || (event instanceof PaymentEvent.Settled settled
+            && exists(
+                "payment WHERE provider = ? AND provider_ref = ?",
+                settled.fact().provider(),
+                settled.fact().providerRef()));
+  }
+
+  private boolean exists(String rows, Object... values) {
+    return !database.read(new SqlQuery<>("SELECT 1 FROM " + rows, row -> true), values).isEmpty();
+  }
+
+  /** Which field of a kept event cannot be read, in a sentence; empty for none. */
+  public static Optional<String> faultOf(String provider, String body) {
+    try {
+      PaymentEvent event = PaymentEventReader.ofCallback(provider, body);
+      if (event instanceof PaymentEvent.Incomplete incomplete) {
+        return Optional.of(incomplete.reason());
+      }
+      return event instanceof PaymentEvent.Unknown unknown
+          ? Optional.ofNullable(unknown.fault())
+          : Optional.empty();
+    } catch (PaymentEventReader.Unreadable e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
   /** PostgreSQL keeps no text with this character. */
   private static String storable(String text) {
     return text == null ? null : text.replace('\0', '\uFFFD');
@@ -137,15 +183,19 @@ public class ProviderEvents {
    * <p>Transaction: required.
    *
    * @param provider null for any
+   * @param reason null for any
    * @param after the last one of the page before; null for the first page
    * @param limit at least 1
    */
   @Transactional
-  public List<ProviderEvent> list(String provider, ListCursor after, int limit) {
+  public List<ProviderEvent> list(String provider, Reason reason, ListCursor after, int limit) {
     database.connect();
     StringBuilder jpql = new StringBuilder("SELECT e FROM ProviderEvent e WHERE 1 = 1");
     if (provider != null) {
       jpql.append(" AND e.provider = :provider");
+    }
+    if (reason != null) {
+      jpql.append(" AND e.reason = :reason");
     }
     if (after != null) {
       jpql.append(" AND (e.receivedAt < :at OR (e.receivedAt = :at AND e.id < :id))");
@@ -155,6 +205,9 @@ public class ProviderEvents {
             jpql.append(" ORDER BY e.receivedAt DESC, e.id DESC").toString(), ProviderEvent.class);
     if (provider != null) {
       page.setParameter("provider", provider);
+    }
+    if (reason != null) {
+      page.setParameter("reason", reason.code());
     }
     if (after != null) {
       page.setParameter("at", after.createdAt()).setParameter("id", after.id());

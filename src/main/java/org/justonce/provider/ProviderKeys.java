@@ -22,13 +22,9 @@ record ProviderKeys(int length, boolean isQuoted) {
     return fit("justonce-" + orderId + "-" + provider + (attempt == 1 ? "" : "-" + attempt));
   }
 
-  /**
-   * The key of a refund.
-   *
-   * @param spent how many keys it had before
-   */
-  String ofRefund(String refundId, int spent) {
-    return fit("justonce-refund-" + refundId + (spent == 0 ? "" : "-" + spent));
+  /** The one key that a refund ever has. */
+  String ofRefund(String refundId) {
+    return fit("justonce-refund-" + refundId);
   }
 
   private String fit(String wanted) {

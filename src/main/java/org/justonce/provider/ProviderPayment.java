@@ -59,6 +59,11 @@ record ProviderPayment(
    */
   static void check(RequestDocument document, Object read) throws IOException {
     document.check(read);
+    requireValid(document);
+  }
+
+  /** As {@link #check}, for the fields that were read. */
+  static void requireValid(RequestDocument document) throws IOException {
     if (!document.errors().isEmpty()) {
       FieldError first = document.errors().get(0);
       throw new IOException(first.field() + " " + first.detail() + ".");

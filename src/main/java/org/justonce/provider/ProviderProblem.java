@@ -31,7 +31,8 @@ public enum ProviderProblem implements ProblemType {
             title,
             explanation,
             "Send the same request with the same key again. Until the provider says that a payment is"
-                + " over, it gets the same key on every try, so it opens no second one.");
+                + " over, it gets the same key on every try, so it opens no second one."
+                + " If retryable is false, the provider has rejected the request: the detail says why.");
   }
 
   @Override

@@ -40,24 +40,30 @@ interface ProviderProtocol {
    *
    * @param attempt says what is asked for
    * @param due the order as it is now. But for the amount it is so at each try
+   * @param installation the mark by which this installation knows its payments again
    * @throws RefusedByProviderException when it surely opens none under this key
-   * @throws SpentKeyException when it will never tell what it has opened, so that nobody can pay it
    * @throws IOException when nobody knows whether it has
    * @throws TimeoutException likewise
    */
-  ProviderPayment open(ProviderSettings provider, PaymentAttempt attempt, DueResult.Due due)
+  ProviderPayment open(
+      ProviderSettings provider, PaymentAttempt attempt, DueResult.Due due, String installation)
       throws IOException, TimeoutException, InterruptedException;
 
-  /**
-   * Has a refund made, or learns what has become of it since it was asked for before.
-   *
-   * @return empty when it cannot be asked for any more, since it might be made twice
-   * @throws RefusedByProviderException when it is surely not made
-   * @throws SpentKeyException when it is to be asked for with another key
-   * @throws IOException when nobody knows whether it will be made: it is asked for again
-   * @throws TimeoutException likewise
-   */
-  Optional<ProviderRefund> refund(ProviderSettings provider, RefundRequest refund)
+  /** What the provider can be asked; empty for nothing. */
+  Optional<ProviderLookups> lookups(ProviderSettings provider);
+
+  /** {@code live} or {@code test}; empty when nothing tells. */
+  default Optional<String> mode(ProviderSettings provider) {
+    return Optional.empty();
+  }
+
+  /** Why the provider's events will never call a payment so; empty when they may. */
+  default Optional<String> faultOfReference(String providerRef) {
+    return Optional.empty();
+  }
+
+  /** Sends a refund under its key, which never changes. Failures are thrown as by {@link #open}. */
+  ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException;
 
   /**

@@ -13,13 +13,17 @@ import org.justonce.platform.StoredText;
  *
  * @param id the provider's, 1 to 255 characters; its later events have it as the reference
  * @param status how it stands there
+ * @param failure the code of why it has failed; null for none
  */
 record ProviderRefund(
-    @NotNull @Size(min = 1, max = 255) @StoredText String id, @NotNull RefundStatus status) {
+    @NotNull @Size(min = 1, max = 255) @StoredText String id,
+    @NotNull RefundStatus status,
+    String failure) {
 
   /** Composes the id: it is the same in every form of Unicode. */
   ProviderRefund {
     id = ComposedText.of(id);
+    failure = PaymentEventReader.code(failure);
   }
 
   /**
@@ -29,12 +33,12 @@ record ProviderRefund(
    */
   static ProviderRefund read(byte[] answer) throws IOException {
     RequestDocument document = ProviderPayment.document(answer);
-    ProviderRefund refund = new ProviderRefund(document.text("id"), status(document));
+    ProviderRefund refund = new ProviderRefund(document.text("id"), status(document), null);
     ProviderPayment.check(document, refund);
     return refund;
   }
 
-  private static RefundStatus status(RequestDocument document) {
+  static RefundStatus status(RequestDocument document) {
     String text = document.text("status");
     for (RefundStatus status : RefundStatus.values()) {
       if (status.name().equalsIgnoreCase(text)) {

@@ -26,6 +26,9 @@ import java.util.regex.Pattern;
  * @param keyLifetime for how long it surely knows a key again
  * @param webhookSecrets any of which may sign a callback; empty for a provider that does not call
  *     back
+ * @param hasLookups whether a generic provider has the optional calls
+ * @param pollInterval how often it is asked for what its webhooks may have missed
+ * @param account the connected account at Stripe whose events are ours
  */
 record ProviderSettings(
     String name,
@@ -35,7 +38,10 @@ record ProviderSettings(
     Duration timeout,
     ProviderKeys keys,
     Duration keyLifetime,
-    List<String> webhookSecrets) {
+    List<String> webhookSecrets,
+    boolean hasLookups,
+    Duration pollInterval,
+    Optional<String> account) {
 
   /** With the waits for locks before and after it, it stays within the transaction's timeout. */
   static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(20);
@@ -102,7 +108,18 @@ record ProviderSettings(
         settings
             .apply(prefix + ".webhook-secrets")
             .map(list -> Arrays.stream(list.split(",", -1)).map(String::strip).toList())
-            .orElse(List.of()));
+            .orElse(List.of()),
+        truth(prefix + ".lookups", settings),
+        duration(prefix + ".poll-interval", settings, "PT2M", Duration.ofDays(1)),
+        settings.apply(prefix + ".account").map(String::strip));
+  }
+
+  private static boolean truth(String setting, Function<String, Optional<String>> settings) {
+    String value = settings.apply(setting).orElse("false").strip();
+    if (!value.equals("true") && !value.equals("false")) {
+      throw new IllegalArgumentException(setting + " must be true or false");
+    }
+    return value.equals("true");
   }
 
   /**
@@ -166,7 +183,6 @@ record ProviderSettings(
 
   private static ProviderKeys keys(String prefix, Function<String, Optional<String>> settings) {
     String length = settings.apply(prefix + ".key-length").orElse(LONGEST_KEY).strip();
-    String quoted = settings.apply(prefix + ".key-quoted").orElse("false").strip();
     if (!length.matches("[0-9]{2,3}")
         || Integer.parseInt(length) < ProviderKeys.LEAST
         || Integer.parseInt(length) > ProviderKeys.MOST) {
@@ -177,10 +193,7 @@ record ProviderSettings(
               + " to "
               + ProviderKeys.MOST);
     }
-    if (!quoted.equals("true") && !quoted.equals("false")) {
-      throw new IllegalArgumentException(prefix + ".key-quoted must be true or false");
-    }
-    return new ProviderKeys(Integer.parseInt(length), quoted.equals("true"));
+    return new ProviderKeys(Integer.parseInt(length), truth(prefix + ".key-quoted", settings));
   }
 
   private static Duration duration(

@@ -16,7 +16,6 @@ import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.justonce.order.RefundAnswers;
 import org.justonce.order.RefundAsked;
@@ -24,8 +23,6 @@ import org.justonce.order.RefundRequest;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
 import org.justonce.platform.PeriodicWork;
-import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 import org.justonce.platform.WakeUp;
 
 /**
@@ -48,11 +45,8 @@ public class RefundWork {
   /** How many are asked for at once. */
   private static final int BATCH = 8;
 
-  private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
-
   @EJB private PeriodicWork work;
-  @EJB private PaymentProviders providers;
+  @Inject private RefundSender sender;
   @Resource private ManagedExecutorService threads;
   @Inject private RefundAnswers answers;
 
@@ -88,41 +82,11 @@ public class RefundWork {
   }
 
   private void askFor(RefundRequest refund) {
-    Optional<PaymentProvider> provider = providers.find(refund.provider());
     try {
-      Optional<ProviderRefund> made = provider.flatMap(found -> found.refund(refund));
-      if (made.isPresent()) {
-        answers.take(refund, made.get().id(), made.get().status());
-      } else {
-        leaveToOperator(refund);
-      }
-    } catch (RefusedByProviderException e) {
-      answers.refuse(refund, e.reason());
-    } catch (SpentKeyException e) {
-      answers.postpone(refund, pause(refund), true);
-    } catch (ProblemException e) {
-      if (provider.orElseThrow().mayHaveForgotten(refund)) {
-        leaveToOperator(refund);
-      } else {
-        answers.postpone(refund, pause(refund), false);
-      }
+      sender.send(refund);
     } catch (RuntimeException e) {
       // nobody waits for the result; after the claim it is asked for again
       LOG.warn("Refund " + refund.id() + " could not be asked for", e);
     }
-  }
-
-  private void leaveToOperator(RefundRequest refund) {
-    LOG.warn("Refund " + refund.id() + " needs an operator");
-    answers.leaveToOperator(refund);
-  }
-
-  /** As long as it has been tried already. */
-  private static Duration pause(RefundRequest refund) {
-    Duration age = Duration.between(refund.firstTriedAt(), StoredInstant.now());
-    if (age.compareTo(SHORTEST_PAUSE) < 0) {
-      return SHORTEST_PAUSE;
-    }
-    return age.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : Duration.ofSeconds(age.toSeconds());
   }
 }

@@ -1,8 +1,10 @@
 package org.justonce.provider;
 
 import java.util.Set;
+import org.justonce.platform.KeyAction;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.ProblemType;
 
 /** The provider has said no, and does nothing for this key, however often it is asked. */
 final class RefusedByProviderException extends ProblemException {
@@ -16,6 +18,19 @@ final class RefusedByProviderException extends ProblemException {
   private static final Set<Integer> UNDECIDED = Set.of(401, 403, 404, 407, 408, 409, 425, 429);
 
   private final String reason;
+
+  /** The problem that clients know, but a retry would not help. */
+  private record ForGood(Description description) implements ProblemType {
+    @Override
+    public boolean retryable() {
+      return false;
+    }
+
+    @Override
+    public KeyAction keyAction() {
+      return KeyAction.FIX;
+    }
+  }
 
   /**
    * @param status of the provider's answer, 4xx
@@ -31,7 +46,7 @@ final class RefusedByProviderException extends ProblemException {
    * @param detail for people
    */
   RefusedByProviderException(String reason, String detail) {
-    super(Problem.of(ProviderProblem.FAILED, detail));
+    super(Problem.of(new ForGood(ProviderProblem.FAILED.description()), detail));
     this.reason = reason;
   }
 

@@ -7,8 +7,11 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.justonce.messaging.Delivery;
 import org.justonce.order.MoneyBackFact;
@@ -21,19 +24,36 @@ import org.justonce.platform.StrictJson;
  */
 final class StripeEvent {
 
+  static final String COMPLETED = "checkout.session.completed";
+  static final String EXPIRED = "checkout.session.expired";
+  static final String FAILED = "checkout.session.async_payment_failed";
+
+  /** The types that reconciliation reads; together they tell everything. */
+  static final List<String> POLLED =
+      List.of(
+          "payment_intent.succeeded",
+          COMPLETED,
+          EXPIRED,
+          FAILED,
+          "refund.created",
+          "refund.updated",
+          "refund.failed",
+          "charge.dispute.created",
+          "charge.dispute.updated",
+          "charge.dispute.closed",
+          "charge.dispute.funds_withdrawn",
+          "charge.dispute.funds_reinstated");
+
   /** What these tell, one of the events that are translated tells too. */
   private static final Set<String> NOTHING_NEW =
       Set.of(
           "charge.captured",
-          "charge.dispute.funds_reinstated",
           "charge.expired",
           "charge.failed",
           "charge.pending",
           "charge.refunded",
           "charge.succeeded",
           "charge.updated",
-          "checkout.session.async_payment_succeeded",
-          "checkout.session.completed",
           "payment_intent.canceled",
           "payment_intent.created",
           "payment_intent.payment_failed",
@@ -49,29 +69,83 @@ final class StripeEvent {
   }
 
   /** Reads an event that Stripe has signed. */
-  static Callback read(String text) {
+  static Callback read(String text, ProviderSettings provider) {
     try {
-      return new StripeEvent(StrictJson.object(text)).read();
+      return read(StrictJson.object(text), provider);
     } catch (StrictJson.Malformed e) {
       return new Callback.Genuine(Sha256.hex(text), text, true);
     }
   }
 
+  /** One of another mode or account than the provider's is handed on untranslated. */
+  static Callback read(JsonObject event, ProviderSettings provider) {
+    StripeEvent read = new StripeEvent(event);
+    Callback translated = read.read();
+    return translated instanceof Callback.Genuine && !read.isOf(provider)
+        ? read.genuine(
+            JSON.createObjectBuilder()
+                .add("type", PaymentEventReader.OF_OTHER_ACCOUNT)
+                .add("event", read.lasting())
+                .build())
+        : translated;
+  }
+
+  /** What an event of this type would say about an object that was looked up. */
+  static Callback.Genuine found(String type, JsonObject subject) {
+    JsonObject event =
+        JSON.createObjectBuilder()
+            .add("type", type)
+            .add("data", JSON.createObjectBuilder().add("object", subject))
+            .build();
+    if (new StripeEvent(event).read() instanceof Callback.Genuine translated) {
+      return Callback.Genuine.found(translated.event());
+    }
+    throw new IllegalArgumentException("The session names no order.");
+  }
+
+  private boolean isOf(ProviderSettings provider) {
+    String account = text(event, "account");
+    boolean isOfMode =
+        StripeProtocol.modeOfKey(provider)
+            .map("live"::equals)
+            .map(isLive -> event.getBoolean("livemode", isLive) == isLive)
+            .orElse(true);
+    return isOfMode && (account == null || provider.account().equals(Optional.of(account)));
+  }
+
   private Callback read() {
     String type = Objects.requireNonNullElse(text(event, "type"), "");
     return switch (type) {
-      case "payment_intent.succeeded" ->
-          tell("payment.settled", money(text(subject, "id"), "amount_received"));
-      case "checkout.session.expired" -> end("payment.expired");
-      case "checkout.session.async_payment_failed" -> end("payment.failed");
+      case "payment_intent.succeeded" -> settled(text(subject, "id"), "amount_received");
+      case COMPLETED, "checkout.session.async_payment_succeeded" -> completed();
+      case EXPIRED -> end("payment.expired");
+      case FAILED -> end("payment.failed");
       case "refund.created", "refund.updated", "refund.failed", "charge.refund.updated" -> refund();
       case "charge.dispute.created",
           "charge.dispute.updated",
           "charge.dispute.funds_withdrawn",
+          "charge.dispute.funds_reinstated",
           "charge.dispute.closed" ->
           dispute();
       default -> NOTHING_NEW.contains(type) ? new Callback.NothingNew() : unknown();
     };
+  }
+
+  private Callback completed() {
+    if (orderId() == null) {
+      return new Callback.NothingNew();
+    }
+    return "paid".equals(text(subject, "payment_status"))
+        ? settled(payment(), "amount_total")
+        : end("payment.processing");
+  }
+
+  /** A payment without an order was opened by no installation. */
+  private Callback settled(String intent, String amountName) {
+    JsonObjectBuilder data = money(intent, subject.get(amountName));
+    return tell(
+        "payment.settled",
+        orderId() == null ? data.add(StripeProtocol.INSTALLATION, "none") : data);
   }
 
   /** A session of somebody else has no order, and has brought no money. */
@@ -82,38 +156,36 @@ final class StripeEvent {
   }
 
   private Callback refund() {
-    String status = text(subject, "status");
-    return switch (StripeProtocol.refundStatus(status)) {
-      case PENDING -> new Callback.NothingNew();
-      case DONE -> refund(MoneyBackFact.Change.REFUNDED);
-      case FAILED -> refund(MoneyBackFact.Change.REFUND_FAILED);
-    };
-  }
-
-  private Callback refund(MoneyBackFact.Change change) {
-    JsonObjectBuilder data = money(payment(), "amount");
+    JsonObjectBuilder data = money(payment(), subject.get("amount"));
     add(data, "refundRef", text(subject, "id"));
     add(data, StripeProtocol.REFUND_ID, metadata(StripeProtocol.REFUND_ID));
-    return tell(change.type(), data);
+    add(data, "reason", text(subject, "failure_reason"));
+    return tell(
+        MoneyBackFact.Change.to(StripeProtocol.refundStatus(text(subject, "status"))).type(), data);
   }
 
   private Callback dispute() {
-    return switch (Objects.requireNonNullElse(text(subject, "status"), "")) {
-      // a bank that only asks has taken nothing, and a refund would settle it
-      case "warning_needs_response", "warning_under_review", "warning_closed" ->
-          new Callback.NothingNew();
-      case "needs_response", "under_review" -> dispute(MoneyBackFact.Change.DISPUTED);
-      case "lost" -> dispute(MoneyBackFact.Change.DISPUTE_LOST);
-      // prevented: the customer got the money by a refund
-      case "won", "prevented" -> dispute(MoneyBackFact.Change.DISPUTE_WON);
-      default -> unknown();
-    };
+    return StripeDispute.read(subject).map(this::dispute).orElseGet(this::unknown);
   }
 
-  private Callback dispute(MoneyBackFact.Change change) {
-    JsonObjectBuilder data = money(payment(), "amount");
+  private Callback dispute(StripeDispute dispute) {
+    JsonObjectBuilder data = money(payment(), JSON.createValue(dispute.amount()));
     add(data, "disputeRef", text(subject, "id"));
-    return tell(change.type(), data);
+    add(data, "reason", text(subject, "reason"));
+    add(data, "dueBy", time(object(subject, "evidence_details"), "due_by"));
+    add(data, StripeProtocol.ORDER_ID, orderId());
+    JsonObjectBuilder told = JSON.createObjectBuilder().add("type", dispute.change().type());
+    add(told, "timestamp", time(event, "created"));
+    return genuine(told.add("data", data).build());
+  }
+
+  /** Stripe writes 0 for a time that there is not. */
+  private static String time(JsonObject parent, String name) {
+    return parent.get(name) instanceof JsonNumber second
+            && second.longValue() > 0
+            && second.longValue() < Instant.MAX.getEpochSecond()
+        ? Instant.ofEpochSecond(second.longValue()).toString()
+        : null;
   }
 
   /** The payment that a refund or dispute is about; old ones have a charge only. */
@@ -122,14 +194,14 @@ final class StripeEvent {
     return intent == null ? text(subject, "charge") : intent;
   }
 
-  private JsonObjectBuilder money(String providerRef, String amountName) {
+  private JsonObjectBuilder money(String providerRef, JsonValue value) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
     add(data, "providerRef", providerRef);
     String currency = text(subject, "currency");
     if (currency != null) {
       String code = currency.toUpperCase(Locale.ROOT);
       data.add("currency", code);
-      if (subject.get(amountName) instanceof JsonNumber amount) {
+      if (value instanceof JsonNumber amount) {
         data.add("amountMinor", StripeAmount.toMinor(amount.longValue(), code));
       }
     }
@@ -138,11 +210,16 @@ final class StripeEvent {
 
   private Callback tell(String type, JsonObjectBuilder data) {
     add(data, StripeProtocol.ORDER_ID, orderId());
+    add(data, StripeProtocol.INSTALLATION, metadata(StripeProtocol.INSTALLATION));
     return genuine(JSON.createObjectBuilder().add("type", type).add("data", data).build());
   }
 
   private Callback unknown() {
-    return genuine(JSON.createObjectBuilder(event).remove("pending_webhooks").build());
+    return genuine(lasting());
+  }
+
+  private JsonObject lasting() {
+    return JSON.createObjectBuilder(event).remove("pending_webhooks").build();
   }
 
   private Callback genuine(JsonObject told) {

@@ -1,6 +1,8 @@
 package org.justonce.provider;
 
 import com.stripe.exception.ApiConnectionException;
+import com.stripe.exception.IdempotencyException;
+import com.stripe.exception.StripeException;
 import com.stripe.net.HttpClient;
 import com.stripe.net.HttpHeaders;
 import com.stripe.net.StripeRequest;
@@ -11,19 +13,17 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import org.justonce.platform.StrictJson;
 
 /** Sends the requests of Stripe's library as those to other providers are sent. */
 final class StripeHttp extends HttpClient {
 
-  /** In place of the code of a failure that Stripe repeats for the same key. */
-  static final String REPEATED = "repeated-failure";
+  private static final int LONGEST_REASON = 300;
 
-  private static final String IS_REPEATED = "Idempotent-Replayed";
-
-  /** A page of refunds is the longest. */
-  private static final int MAX_BODY_BYTES = 1024 * 1024;
+  /** A page of events is the longest. */
+  private static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
   private final ProviderHttp http;
   private final ProviderSettings provider;
@@ -61,9 +61,7 @@ final class StripeHttp extends HttpClient {
 
   /** The library fails on an error that is not in Stripe's form, as when a proxy has answered. */
   private static String body(HttpResponse<byte[]> answer) {
-    if (answer.statusCode() >= 500 && answer.headers().firstValue(IS_REPEATED).isPresent()) {
-      return "{\"error\":{\"code\":\"" + REPEATED + "\"}}";
-    }
+
     if (answer.statusCode() >= 300 && !isStripes(answer.body())) {
       return "{\"error\":{}}";
     }
@@ -76,5 +74,51 @@ final class StripeHttp extends HttpClient {
     } catch (StrictJson.Malformed e) {
       return false;
     }
+  }
+
+  /** A call of Stripe's library. */
+  interface Question<T> {
+    T ask() throws StripeException;
+  }
+
+  /** Its result; its failure is thrown as {@link ProviderProtocol} says. */
+  static <T> T answer(Question<T> question)
+      throws IOException, TimeoutException, InterruptedException {
+    try {
+      return question.ask();
+    } catch (ApiConnectionException e) {
+      if (e.getCause() instanceof TimeoutException timeout) {
+        throw timeout;
+      }
+      if (e.getCause() instanceof InterruptedException interruption) {
+        throw interruption;
+      }
+      throw e.getCause() instanceof IOException lost ? lost : new IOException(e);
+    } catch (StripeException e) {
+      throw judge(e);
+    }
+  }
+
+  /** What an answer means that is no success. */
+  private static IOException judge(StripeException answer) {
+    int status = answer.getStatusCode() == null ? 0 : answer.getStatusCode();
+    String code = answer.getCode();
+    if (status >= 500 || answer instanceof IdempotencyException) {
+      return new ProviderStatusException(status, true);
+    }
+    // a wrong address says 404 too, but not this
+    if (RefusedByProviderException.isMeantBy(status) || "resource_missing".equals(code)) {
+      throw new RefusedByProviderException(
+          code == null ? "http-" + status : code, "Stripe refused: " + words(answer));
+    }
+    return new ProviderStatusException(status, false);
+  }
+
+  /** Its sentence, as far as a line of a log goes. */
+  private static String words(StripeException answer) {
+    String said = answer.getStripeError() == null ? null : answer.getStripeError().getMessage();
+    String text = Objects.requireNonNullElse(said, "HTTP status " + answer.getStatusCode());
+    return (text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON))
+        .replaceAll("\\p{Cntrl}", " ");
   }
 }

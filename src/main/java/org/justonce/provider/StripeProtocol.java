@@ -4,16 +4,12 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import com.stripe.Stripe;
 import com.stripe.StripeClient;
-import com.stripe.exception.ApiConnectionException;
-import com.stripe.exception.IdempotencyException;
 import com.stripe.exception.SignatureVerificationException;
-import com.stripe.exception.StripeException;
 import com.stripe.model.Refund;
 import com.stripe.model.checkout.Session;
 import com.stripe.net.RequestOptions;
 import com.stripe.net.Webhook;
 import com.stripe.param.RefundCreateParams;
-import com.stripe.param.RefundListParams;
 import com.stripe.param.checkout.SessionCreateParams;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -34,10 +30,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.justonce.order.DueResult;
 import org.justonce.order.RefundRequest;
 import org.justonce.order.RefundStatus;
-import org.justonce.platform.StoredInstant;
 
 /**
  * Stripe. A payment request opens a Checkout Session, a page at Stripe where the customer pays. The
@@ -54,38 +50,29 @@ class StripeProtocol implements ProviderProtocol {
 
   static final String REFUND_ID = "refundId";
 
+  static final String INSTALLATION = "justonceInstallation";
+
   private static final String SIGNATURE = "Stripe-Signature";
   private static final String SECRET_PREFIX = "whsec_";
   private static final String PUBLIC_KEY_PREFIX = "pk_";
-
-  /** Stripe knows a key again for 24 hours at least. */
-  private static final Duration SURELY_KNOWN = Duration.ofHours(1);
 
   /** Stripe takes 30 minutes to 24 hours from the moment in which it gets the request. */
   private static final Duration SHORTEST_SESSION = Duration.ofMinutes(35);
 
   private static final Duration LONGEST_SESSION = Duration.ofHours(23);
 
-  private static final int LONGEST_REASON = 300;
-  private static final long LONGEST_PAGE = 100;
-
-  @Inject private ProviderHttp http;
-
   private final Map<String, StripeClient> clients = new TreeMap<>();
-  private final Map<String, List<String>> secrets = new TreeMap<>();
+  private final Map<String, ProviderSettings> accounts = new TreeMap<>();
   private long toleranceSeconds;
 
-  /** A 5xx: what was asked for may be done, or under way still. */
-  private static final class FailureException extends IOException {
-    private static final long serialVersionUID = 1L;
+  private ProviderHttp http;
 
-    FailureException(int status) {
-      super("HTTP status " + status + ".");
-    }
-  }
+  /** For the container. */
+  StripeProtocol() {}
 
-  private interface Question<T> {
-    T ask() throws StripeException;
+  @Inject
+  StripeProtocol(ProviderHttp http) {
+    this.http = http;
   }
 
   @Override
@@ -98,7 +85,7 @@ class StripeProtocol implements ProviderProtocol {
     toleranceSeconds = tolerance.toSeconds();
     for (ProviderSettings provider : providers) {
       check(provider);
-      secrets.put(provider.name(), provider.webhookSecrets());
+      accounts.put(provider.name(), provider);
       provider.apiKey().ifPresent(key -> clients.put(provider.name(), client(provider, key)));
     }
   }
@@ -143,22 +130,19 @@ class StripeProtocol implements ProviderProtocol {
   }
 
   @Override
-  public ProviderPayment open(ProviderSettings provider, PaymentAttempt attempt, DueResult.Due due)
+  public ProviderPayment open(
+      ProviderSettings provider, PaymentAttempt attempt, DueResult.Due due, String installation)
       throws IOException, TimeoutException, InterruptedException {
-    SessionCreateParams wish = session(attempt, due);
+    SessionCreateParams wish = session(attempt, due, installation);
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(attempt.key()).build();
     StripeClient client = clients.get(provider.name());
-    try {
-      Session session = answer(() -> client.v1().checkout().sessions().create(wish, options));
-      return ProviderPayment.read(
-          session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
-    } catch (FailureException e) {
-      // nobody has the link of a session that it may have opened
-      throw new SpentKeyException();
-    }
+    Session session =
+        StripeHttp.answer(() -> client.v1().checkout().sessions().create(wish, options));
+    return ProviderPayment.read(session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
   }
 
-  private static SessionCreateParams session(PaymentAttempt attempt, DueResult.Due due) {
+  private static SessionCreateParams session(
+      PaymentAttempt attempt, DueResult.Due due, String installation) {
     JsonObject wish;
     try (JsonReader reader = JSON.createReader(new StringReader(attempt.body()))) {
       wish = reader.readObject();
@@ -167,6 +151,7 @@ class StripeProtocol implements ProviderProtocol {
     String number = Objects.requireNonNullElse(due.reference(), orderId);
     String currency = wish.getString("currency");
     long amount = StripeAmount.of(wish.getJsonNumber("amountMinor").longValueExact(), currency);
+    Map<String, String> metadata = Map.of(ORDER_ID, orderId, INSTALLATION, installation);
     return SessionCreateParams.builder()
         .setMode(SessionCreateParams.Mode.PAYMENT)
         .addLineItem(line("Order " + number, amount, currency))
@@ -174,9 +159,9 @@ class StripeProtocol implements ProviderProtocol {
         // the order takes its own currency only
         .setAdaptivePricing(SessionCreateParams.AdaptivePricing.builder().setEnabled(false).build())
         .setClientReferenceId(orderId)
-        .putMetadata(ORDER_ID, orderId)
+        .putAllMetadata(metadata)
         .setPaymentIntentData(
-            SessionCreateParams.PaymentIntentData.builder().putMetadata(ORDER_ID, orderId).build())
+            SessionCreateParams.PaymentIntentData.builder().putAllMetadata(metadata).build())
         .setSuccessUrl(wish.getString("returnUrl", null))
         .setCancelUrl(wish.getString("cancelUrl", null))
         .setLocale(locale(wish.getString("locale", null)))
@@ -220,53 +205,49 @@ class StripeProtocol implements ProviderProtocol {
   }
 
   @Override
-  public Optional<ProviderRefund> refund(ProviderSettings provider, RefundRequest refund)
+  public Optional<ProviderLookups> lookups(ProviderSettings provider) {
+    return Optional.ofNullable(clients.get(provider.name()))
+        .map(client -> new StripeLookups(client, provider));
+  }
+
+  @Override
+  public Optional<String> mode(ProviderSettings provider) {
+    return modeOfKey(provider);
+  }
+
+  static Optional<String> modeOfKey(ProviderSettings provider) {
+    return Stream.of("live", "test")
+        .filter(mode -> provider.apiKey().orElse("").startsWith("k_" + mode + "_", 1))
+        .findFirst();
+  }
+
+  @Override
+  public Optional<String> faultOfReference(String providerRef) {
+    return providerRef.startsWith("pi_")
+        ? Optional.empty()
+        : Optional.of(
+            "must be the id of the payment intent, which begins with pi_: Stripe reports the money under that");
+  }
+
+  @Override
+  public ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException {
     StripeClient client = clients.get(provider.name());
-    RefundCreateParams wish =
+    RefundCreateParams.Builder wish =
         RefundCreateParams.builder()
             .setPaymentIntent(refund.providerRef())
             .setAmount(StripeAmount.of(refund.amountMinor(), refund.currency()))
-            .putMetadata(REFUND_ID, refund.id())
-            .putMetadata(ORDER_ID, refund.orderId())
-            .build();
-    String key = provider.keys().ofRefund(refund.id(), refund.keyNumber());
+            .putMetadata(REFUND_ID, refund.id());
+    if (refund.orderId() != null) {
+      wish.putMetadata(ORDER_ID, refund.orderId());
+    }
+    String key = provider.keys().ofRefund(refund.id());
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(key).build();
-    Optional<Refund> known = mayBeMade(refund) ? find(client, refund) : Optional.empty();
-    Refund made = known.isPresent() ? known.get() : make(client, refund, wish, options);
-    return Optional.of(new ProviderRefund(made.getId(), refundStatus(made.getStatus())));
-  }
-
-  /** A refusal does not count when a request before has made it. */
-  private static Refund make(
-      StripeClient client, RefundRequest refund, RefundCreateParams wish, RequestOptions options)
-      throws IOException, TimeoutException, InterruptedException {
-    try {
-      return answer(() -> client.v1().refunds().create(wish, options));
-    } catch (RefusedByProviderException e) {
-      return find(client, refund).orElseThrow(() -> e);
-    }
-  }
-
-  /** Whether a request before may have made it, and the key does not protect from another one. */
-  private static boolean mayBeMade(RefundRequest refund) {
-    return refund.keyNumber() > 0
-        || refund.firstTriedAt().plus(SURELY_KNOWN).isBefore(StoredInstant.now());
-  }
-
-  private static Optional<Refund> find(StripeClient client, RefundRequest refund)
-      throws IOException, TimeoutException, InterruptedException {
-    RefundListParams ofPayment =
-        RefundListParams.builder()
-            .setPaymentIntent(refund.providerRef())
-            .setLimit(LONGEST_PAGE)
-            .build();
-    for (Refund one : answer(() -> client.v1().refunds().list(ofPayment)).autoPagingIterable()) {
-      if (one.getMetadata() != null && refund.id().equals(one.getMetadata().get(REFUND_ID))) {
-        return Optional.of(one);
-      }
-    }
-    return Optional.empty();
+    Refund made = StripeHttp.answer(() -> client.v1().refunds().create(wish.build(), options));
+    return new ProviderRefund(
+        Objects.requireNonNull(made.getId(), "the refund has no id"),
+        refundStatus(made.getStatus()),
+        made.getFailureReason());
   }
 
   /** How a refund stands, by Stripe's word for it. */
@@ -276,49 +257,6 @@ class StripeProtocol implements ProviderProtocol {
       case "failed", "canceled" -> RefundStatus.FAILED;
       default -> RefundStatus.PENDING;
     };
-  }
-
-  private static <T> T answer(Question<T> question)
-      throws IOException, TimeoutException, InterruptedException {
-    try {
-      return question.ask();
-    } catch (ApiConnectionException e) {
-      if (e.getCause() instanceof TimeoutException timeout) {
-        throw timeout;
-      }
-      if (e.getCause() instanceof InterruptedException interruption) {
-        throw interruption;
-      }
-      throw e.getCause() instanceof IOException lost ? lost : new IOException(e);
-    } catch (StripeException e) {
-      throw judge(e);
-    }
-  }
-
-  /** What an answer means that is no success. */
-  private static IOException judge(StripeException answer) {
-    int status = answer.getStatusCode() == null ? 0 : answer.getStatusCode();
-    String code = answer.getCode();
-    if (StripeHttp.REPEATED.equals(code) || answer instanceof IdempotencyException) {
-      throw new SpentKeyException();
-    }
-    if (status >= 500) {
-      return new FailureException(status);
-    }
-    // a wrong address says 404 too, but not this
-    if (RefusedByProviderException.isMeantBy(status) || "resource_missing".equals(code)) {
-      throw new RefusedByProviderException(
-          code == null ? "http-" + status : code, "Stripe refused: " + words(answer));
-    }
-    return new IOException("HTTP status " + status + ".");
-  }
-
-  /** Its sentence, as far as a line of a log goes. */
-  private static String words(StripeException answer) {
-    String said = answer.getStripeError() == null ? null : answer.getStripeError().getMessage();
-    String text = Objects.requireNonNullElse(said, "HTTP status " + answer.getStatusCode());
-    return (text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON))
-        .replaceAll("\\p{Cntrl}", " ");
   }
 
   @Override
@@ -335,7 +273,7 @@ class StripeProtocol implements ProviderProtocol {
     if (!isSigned(provider, event, signed, toleranceSeconds)) {
       return new Callback.Refused(ProviderEvents.Reason.WRONG_TIME);
     }
-    return StripeEvent.read(event);
+    return StripeEvent.read(event, accounts.get(provider));
   }
 
   /**
@@ -345,7 +283,7 @@ class StripeProtocol implements ProviderProtocol {
    */
   private boolean isSigned(String provider, String event, String signature, long seconds) {
     boolean signed = false;
-    for (String secret : secrets.get(provider)) {
+    for (String secret : accounts.get(provider).webhookSecrets()) {
       try {
         signed |= Webhook.Signature.verifyHeader(event, signature, secret, seconds);
       } catch (SignatureVerificationException | RuntimeException e) {

@@ -63,7 +63,7 @@ class WebhookService {
       }
       throw WebhookProblem.notSigned();
     }
-    Delivery delivery = new Delivery("webhook:" + provider, callback.id(), callback.event());
+    Delivery delivery = callback.from(provider);
     CallContext.current().message(delivery.messageId());
     if (!callback.isText()) {
       events.keepAnyway(provider, delivery, ProviderEvents.Reason.UNREADABLE);
@@ -76,6 +76,10 @@ class WebhookService {
       events.keepAnyway(provider, delivery, ProviderEvents.Reason.UNREADABLE);
       throw new ProblemException(CommonProblem.MALFORMED_REQUEST, e.getMessage());
     } catch (MessageIdReusedException e) {
+      if (providers.find(provider).filter(PaymentProvider::listsEvents).isPresent()) {
+        // the id identifies the event: another release or API version may have worded it otherwise
+        return DeliveryOutcome.DUPLICATE;
+      }
       failures.note(delivery, 1, e.getMessage());
       throw WebhookProblem.MESSAGE_ID_REUSED.thrown();
     } finally {

@@ -163,6 +163,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         """
         ALTER TABLE customer_order DROP reference, DROP metadata, DROP adjustments,
           DROP partial_payments, DROP paid_minor, DROP refunded_minor, DROP disputed_minor,
+          DROP provider_wait, DROP held_until,
           DROP CONSTRAINT customer_order_total_not_negative,
           ADD CONSTRAINT customer_order_total_positive CHECK (total_minor > 0)""");
     statement.execute(
@@ -170,7 +171,8 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
     statement.execute("DROP TABLE order_reference, idempotency_tombstone, event_resend");
     statement.execute(
         "DROP TABLE webhook_attempt, webhook_delivery, webhook_endpoint, webhook_subscription");
-    statement.execute("DROP TABLE hourly_figure, key_refusal, closed_message");
+    statement.execute(
+        "DROP TABLE hourly_figure, key_refusal, closed_message, provider_account, pending_refund");
     statement.execute(
         """
         ALTER TABLE idempotency_record DROP first_request,

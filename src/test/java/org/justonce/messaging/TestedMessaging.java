@@ -16,4 +16,9 @@ public final class TestedMessaging {
         fresh,
         transactions.database);
   }
+
+  /** It joins its caller's transaction. */
+  public static Inbox inbox(Transactions transactions) {
+    return new Inbox(transactions.entityManager);
+  }
 }

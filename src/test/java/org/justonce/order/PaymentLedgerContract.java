@@ -142,7 +142,7 @@ abstract class PaymentLedgerContract {
     keep(new PaymentFact("demo", reference + "-2", otherOrderId, 1, "EUR"));
     database.run(
         em -> {
-          Map<String, Payment> applied = ledger(em).applied(List.of(orderId, otherOrderId));
+          Map<String, List<Payment>> applied = ledger(em).applied(List.of(orderId, otherOrderId));
           assertThat(applied).containsOnlyKeys(orderId);
           assertThat(ledger(em).applied(List.of())).isEmpty();
         });

@@ -23,12 +23,13 @@ public class RefundKillPoints extends RefundAnswers {
   @Inject
   RefundKillPoints(
       OrderStore orders,
+      PaymentLedger payments,
       MoneyBackLedger ledger,
       MoneyBackService moneyBack,
       RefundStore refunds,
       OrderHistory history,
       Database database) {
-    super(orders, ledger, moneyBack, refunds, history, database);
+    super(orders, payments, ledger, moneyBack, refunds, history, database);
   }
 
   @Override
@@ -42,9 +43,9 @@ public class RefundKillPoints extends RefundAnswers {
 
   @Override
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void take(RefundRequest request, String reference, RefundStatus status) {
+  public void take(RefundRequest request, String reference, RefundStatus status, String failure) {
     KillPoint.REFUND_MADE.pass();
-    super.take(request, reference, status);
+    super.take(request, reference, status, failure);
     KillPoint.REFUND_RECORDING.pass();
   }
 }

@@ -5,6 +5,7 @@ import static org.justonce.order.TestedOrders.TENANT;
 
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ abstract class RefundServiceContract {
   }
 
   private RefundRequest asked(long amountMinor) {
-    return ((RefundResult.Asked) ask(amountMinor, null)).refund().request();
+    return ((RefundResult.Asked) ask(amountMinor, null)).parts().get(0).request();
   }
 
   private static String outcome(RefundResult result) {
@@ -118,7 +119,7 @@ abstract class RefundServiceContract {
     if (isWebhookFirst) {
       report(Change.REFUNDED, "re", 30);
     }
-    shop.answers.take(refund, "re" + order, RefundStatus.DONE);
+    shop.answers.take(refund, "re" + order, RefundStatus.DONE, null);
     report(Change.REFUNDED, "re", 30);
 
     assertThat(stored(refund).getString("status")).isEqualTo("DONE");
@@ -140,7 +141,7 @@ abstract class RefundServiceContract {
   @CsvSource({"REFUNDED, DONE, 30", "REFUND_FAILED, FAILED, 0"})
   void aPendingRefundEndsByAWebhookWithItsAmount(Change change, String status, int refundedMinor) {
     RefundRequest refund = asked(30);
-    shop.answers.take(refund, "re" + order, RefundStatus.PENDING);
+    shop.answers.take(refund, "re" + order, RefundStatus.PENDING, null);
 
     assertThat(report(change, "re", 20)).isEqualTo(MoneyBackResult.OTHER_AMOUNT);
     assertThat(outcome(ask(171, null))).isEqualTo("refund-too-high");
@@ -151,9 +152,9 @@ abstract class RefundServiceContract {
 
   @Test
   void aRefundThatGetsTheProvidersIdOfAnotherWaitsForAnOperator() {
-    shop.answers.take(asked(30), "re" + order, RefundStatus.DONE);
+    shop.answers.take(asked(30), "re" + order, RefundStatus.DONE, null);
     RefundRequest second = asked(30);
-    shop.answers.take(second, "re" + order, RefundStatus.DONE);
+    shop.answers.take(second, "re" + order, RefundStatus.DONE, null);
 
     assertThat(stored(second).getBoolean("needsOperator")).isTrue();
     assertThat(refunded()).isEqualTo(30);
@@ -192,5 +193,106 @@ abstract class RefundServiceContract {
     report(verdict, "dp", 200);
     report(Change.DISPUTED, "dp", 200);
     assertThat(outcome(ask(200, null))).isEqualTo(outcome);
+  }
+
+  private void sellForGiftCardAndCard() {
+    order = shop.place(sku, 2, true);
+    shop.orders.markPaid(TENANT, new PaymentFact("gift", order, order, 50, "EUR"), Arrival.byApi());
+    shop.orders.markPaid(TENANT, payment(150), Arrival.byApi());
+  }
+
+  private List<String> parts() {
+    return shop.refunds.ofOrder(TENANT, order).orElseThrow().stream()
+        .map(part -> part.provider() + " " + part.amountMinor())
+        .toList();
+  }
+
+  private String payload(String type) {
+    return shop.strings("SELECT payload FROM outbox WHERE stream = ? AND type = ?", order, type)
+        .get(0);
+  }
+
+  @Test
+  void aRefundIsSplitOverThePaymentsOnce() {
+    sellForGiftCardAndCard();
+
+    assertThat(outcome(ask(201, "R-1"))).isEqualTo("refund-too-high");
+    assertThat(outcome(ask(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("Asked");
+    assertThat(outcome(ask(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("DoneBefore");
+    assertThat(parts()).containsExactlyInAnyOrder("gift 50", "demo 130");
+    assertThat(shop.available(sku)).isEqualTo(7);
+  }
+
+  @Test
+  void aRefundTakesOnlyFromThePaymentThatItNames() {
+    sellForGiftCardAndCard();
+    String card = shop.order(order).getJsonArray("payments").getJsonObject(1).getString("id");
+    BiFunction<Integer, String, String> refund =
+        (amount, payment) ->
+            outcome(
+                shop.refunds.ask(
+                    TENANT,
+                    order,
+                    new AskRefund(amount, null, null, List.of(), payment, null),
+                    Arrival.byApi()));
+
+    assertThat(refund.apply(151, card)).isEqualTo("refund-too-high");
+    assertThat(refund.apply(30, order)).isEqualTo("payment-not-found");
+    assertThat(refund.apply(30, card)).isEqualTo("Asked");
+    assertThat(parts()).containsExactly("demo 30");
+  }
+
+  @Test
+  void aParcelThatReturnsAfterTheMoneyIsRestockedWithoutAProvider() {
+    report(Change.REFUNDED, "re", 200);
+    Refund returned =
+        ((RefundResult.Asked) ask(0, null, new PlaceOrder.Line(sku, 2))).parts().get(0);
+
+    assertThat(shop.available(sku)).isEqualTo(10);
+    assertThat(returned.isPending() || returned.isToBeTried()).isFalse();
+  }
+
+  @Test
+  void eventsNameTheirRefundAndAPaidOrderSaysWhatIsRefundedAlready() {
+    RefundRequest refund = asked(30);
+    shop.answers.take(refund, "re" + order, RefundStatus.DONE, null);
+    assertThat(payload("order.refunded"))
+        .contains("\"amountMinor\":30", "\"refundId\":\"" + refund.id());
+
+    order = shop.place(sku, 2, false);
+    report(Change.REFUNDED, new PaymentFact("demo", "pay-" + order, null, 20, "EUR"));
+    shop.orders.markPaid(null, payment(200), new Arrival(Door.QUEUE, "m", "{}"));
+    assertThat(payload("order.paid")).contains("\"paidMinor\":200", "\"refundedMinor\":20");
+  }
+
+  private MoneyBackResult report(Change change, PaymentFact money) {
+    return shop.transactions.commit(
+        () ->
+            shop.moneyBack.take(new MoneyBackFact(change, money, order, null), Arrival.byNobody()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DISPUTED, 10, EUR, refund-too-high",
+    "DISPUTED, 900, EUR, refund-too-high",
+    "DISPUTE_LOST, 10, USD, refund-too-high",
+    "INQUIRY, 200, EUR, Asked"
+  })
+  void aDisputeOfAnyAmountOrCurrencyIsNotedAndHoldsRefundsButAnInquiryDoesNot(
+      Change change, long amountMinor, String currency, String outcome) {
+    assertThat(report(change, new PaymentFact("demo", "pay-" + order, null, amountMinor, currency)))
+        .isEqualTo(MoneyBackResult.TAKEN);
+
+    assertThat(shop.strings("SELECT type FROM order_note WHERE order_id = ?", order))
+        .containsExactly(change.code());
+    assertThat(outcome(ask(1, null))).isEqualTo(outcome);
+  }
+
+  @Test
+  void aDisputeThatIsLostInPartCostsThatPart() {
+    report(Change.DISPUTED, "dp", 200);
+    report(Change.DISPUTE_LOST, "dp", 50);
+
+    assertThat(shop.order(order).getInt("disputedMinor")).isEqualTo(50);
   }
 }

@@ -25,6 +25,8 @@ public final class TestedOrders {
   public final OrderQueries queries;
   public final RefundService refunds;
   public final RefundAnswers answers;
+  public final UnappliedPayments unapplied;
+  public final PaymentResolutionService resolutions;
   public final MoneyBackService moneyBack;
 
   private final TestDatabase rows;
@@ -50,6 +52,7 @@ public final class TestedOrders {
     ReservedPieces reserved = new ReservedPieces(stock.inventory(), store, database);
     RefundStore refundStore =
         transactions.managed(RefundStore.class, new RefundStore(entities, database));
+    Refundables refundables = new Refundables(payments, ledger, refundStore);
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),
@@ -79,18 +82,34 @@ public final class TestedOrders {
             RefundService.class,
             new RefundService(
                 store,
-                new Refundables(payments, ledger),
+                refundables,
                 refundStore,
                 history,
                 stock.catalogue(),
                 reserved,
                 database,
                 Transactions.unobserved()));
+    unapplied =
+        transactions.managed(
+            UnappliedPayments.class,
+            new UnappliedPayments(
+                store,
+                payments,
+                ledger,
+                refundables,
+                refundStore,
+                database,
+                Transactions.unobserved()));
+    resolutions =
+        transactions.managed(
+            PaymentResolutionService.class,
+            new PaymentResolutionService(
+                store, orders, payments, ledger, refundables, history, database));
     moneyBack = new MoneyBackService(store, payments, ledger, refundStore, history, database);
     answers =
         transactions.managed(
             RefundAnswers.class,
-            new RefundAnswers(store, ledger, moneyBack, refundStore, history, database));
+            new RefundAnswers(store, payments, ledger, moneyBack, refundStore, history, database));
   }
 
   /** The sku of a new product that costs 100 minor units of EUR. */

@@ -57,7 +57,7 @@ class PaymentEventReaderTest {
     assertThat(PaymentEventReader.ofMessage(event)).isEqualTo(refunded);
     assertThat(PaymentEventReader.ofCallback("demo", event)).isEqualTo(refunded);
     assertThat(PaymentEventReader.ofMessage(event.replace("refundRef", "ref")))
-        .isEqualTo(new PaymentEvent.Unknown("payment.refunded"));
+        .isEqualTo(new PaymentEvent.Unknown("payment.refunded", "data.refundRef is required."));
   }
 
   @Test

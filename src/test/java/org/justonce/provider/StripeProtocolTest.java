@@ -101,12 +101,16 @@ class StripeProtocolTest {
           """
           payment_intent.succeeded | {"id":"pi_1","amount":9,"amount_received":5,"currency":"isk","metadata":{"orderId":"o-1"}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"ISK","amountMinor":0.05,"orderId":"o-1"}}
           payment_intent.succeeded | {"id":"pi_1","amount_received":500,"currency":"isk","metadata":{"orderId":"o-1"}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"ISK","amountMinor":5,"orderId":"o-1"}}
-          payment_intent.succeeded | {"id":"pi_1","amount_received":500,"currency":"eur","metadata":{}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":500}}
+          payment_intent.succeeded | {"id":"pi_1","amount_received":500,"currency":"eur","metadata":{}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":500,"justonceInstallation":"none"}}
           checkout.session.expired | {"id":"cs_1","metadata":{"orderId":"o-1"}} | {"type":"payment.expired","data":{"providerRef":"cs_1","orderId":"o-1"}}
           checkout.session.async_payment_failed | {"id":"cs_1","metadata":{"orderId":"o-1"}} | {"type":"payment.failed","data":{"providerRef":"cs_1","orderId":"o-1"}}
           refund.created | {"id":"re_1","status":"succeeded","payment_intent":"pi_1","amount":5,"currency":"eur","metadata":{"orderId":"o-1","refundId":"r-1"}} | {"type":"payment.refunded","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"refundRef":"re_1","refundId":"r-1","orderId":"o-1"}}
           charge.refund.updated | {"id":"re_1","status":"failed","payment_intent":"pi_1","amount":5,"currency":"eur","metadata":{}} | {"type":"payment.refund-failed","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"refundRef":"re_1"}}
           refund.failed | {"id":"re_1","status":"canceled","payment_intent":null,"charge":"ch_1","amount":5,"currency":"eur"} | {"type":"payment.refund-failed","data":{"providerRef":"ch_1","currency":"EUR","amountMinor":5,"refundRef":"re_1"}}
+          refund.created | {"id":"re_1","status":"pending"} | {"type":"payment.refund-pending","data":{"refundRef":"re_1"}}
+          refund.updated | {"id":"re_1","status":"requires_action"} | {"type":"payment.refund-pending","data":{"refundRef":"re_1"}}
+          charge.dispute.created | {"id":"dp_1","status":"warning_needs_response","amount":5,"currency":"eur"} | {"type":"payment.inquiry","data":{"currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
+          charge.dispute.closed | {"id":"dp_1","status":"lost","amount":2000,"currency":"eur","balance_transactions":[{"amount":-2400,"currency":"usd"},{"amount":1800,"currency":"usd"}]} | {"type":"payment.dispute-lost","data":{"currency":"EUR","amountMinor":500,"disputeRef":"dp_1"}}
           charge.dispute.created | {"id":"dp_1","status":"needs_response","payment_intent":"pi_1","amount":5,"currency":"eur","metadata":{}} | {"type":"payment.disputed","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
           charge.dispute.closed | {"id":"dp_1","status":"won","payment_intent":"pi_1","amount":5,"currency":"eur"} | {"type":"payment.dispute-won","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
           charge.dispute.closed | {"id":"dp_1","status":"lost","payment_intent":"pi_1","amount":5,"currency":"eur"} | {"type":"payment.dispute-lost","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
@@ -123,8 +127,6 @@ class StripeProtocolTest {
           """
           checkout.session.completed | {"id":"cs_1"}
           charge.succeeded | {"id":"ch_1"}
-          refund.created | {"id":"re_1","status":"pending"}
-          refund.updated | {"id":"re_1","status":"requires_action"}
           checkout.session.expired | {"id":"cs_1","metadata":{}}
           """)
   void whatTellsNothingNewIsIgnored(String type, String object) {

@@ -72,7 +72,7 @@ class ConsolePaymentsIT {
     fields.put("refund:refundReason", "too small");
     fields.put("returned:" + sku, "2");
     assertThat(operator.submit(page, "refund", "do", fields).text())
-        .contains("At most €2.00 can be given back. Nothing was changed.")
+        .contains("At most €2.00 can be given back.", "Nothing was changed.")
         .contains("value=\"9,50\"", "value=\"too small\"")
         .containsPattern("name=\"returned:" + sku + "\"[^>]* value=\"2\"");
     fields.put("returned:" + sku, "two");
@@ -173,5 +173,39 @@ class ConsolePaymentsIT {
         .contains("<dt>Paid</dt><dd>€6.90</dd>", "<dt>Refunded</dt><dd>€0.90</dd>")
         .contains("No refunds were asked for here. €0.90 were refunded elsewhere.")
         .doesNotContain("minor units");
+  }
+
+  @Test
+  void responseAndPageNameTheUnreadableFieldOfAWebhook() {
+    String order = order("");
+
+    Answer response =
+        site.webhooks()
+            .deliver(id, Settlement.of(order).asCallback().replace("\"EUR\"", "978"))
+            .send();
+
+    assertThat(response.json().getString("detail")).contains("currency");
+    String payment =
+        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+    assertThat(operator.read("payment.xhtml?id=" + payment))
+        .containsPattern("Unreadable: .{0,40}currency");
+  }
+
+  @Test
+  void theAmountZeroOnlyRestocks() {
+    String order = paidOrder();
+    String refunds = Api.ORDERS + "/" + order + "/refunds";
+
+    operator.submit(
+        "order.xhtml?id=" + order,
+        "refund",
+        "do",
+        Map.of(
+            "refund:refundAmount", "0", "refund:refundReason", "parcel", "returned:" + sku, "2"));
+
+    assertThat(site.acme().get(refunds).send().text())
+        .contains("\"status\":\"DONE\",\"amountMinor\":0", "\"quantity\":2");
+    assertThat(site.acme().post(refunds, "{\"amountMinor\":0}").send().summary())
+        .isEqualTo("422 validation-failed");
   }
 }

@@ -20,7 +20,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 class ClientGenerationIT {
 
-  private static final int MAX_LENGTH = 215_000;
+  private static final int MAX_LENGTH = 220_000;
   private static final String NAMED_SCHEMA = "/components/schemas/[^/]+";
 
   private final OpenApiDocument document;

@@ -62,7 +62,9 @@ class OrdersIT {
             "paidMinor",
             "dueMinor",
             "refundedMinor",
-            "disputedMinor");
+            "disputedMinor",
+            "payments",
+            "paymentProcessing");
     assertThat(order.getString("status")).isEqualTo("INVENTORY_RESERVED");
     assertThat(order.getInt("totalMinor")).isEqualTo(300);
     assertThat(order.get("payment")).isEqualTo(JsonValue.NULL);

@@ -332,8 +332,8 @@ abstract class MoneyBackContract {
   @Test
   void moreThanWasPaidIsCountedAndLookedAt() {
     assertThat(tell("payment.refunded", "re-1", payment().withAmount(50))).isEqualTo(NOTED);
-    assertThat(tell("payment.dispute-lost", "dp-1", payment())).isEqualTo("IGNORED");
-    assertThat(balance()).isEqualTo("PAID refunded 50 disputed " + Api.PRICE);
+    assertThat(tell("payment.refunded", "re-2", payment())).isEqualTo("IGNORED");
+    assertThat(balance()).isEqualTo("PAID refunded " + (50 + Api.PRICE) + " disputed 0");
     assertThat(
             site.rows().run("SELECT reason FROM provider_event WHERE delivery_id = ?", id + "-2"))
         .containsExactly("other-amount");

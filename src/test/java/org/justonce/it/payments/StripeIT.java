@@ -11,6 +11,8 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -22,15 +24,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
+import org.justonce.it.rig.StripeServer;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
+import org.justonce.stripe.StripeApi;
 
 /** Orders that are paid and refunded at Stripe. */
 @OwnServers
@@ -39,8 +44,6 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("proof")
 class StripeIT {
 
-  private static final String SECRET = "whsec_of-the-tests";
-  private static final String SETTINGS = "justonce.payment.providers.stripe.";
   private static final String APPLIED = "{\"outcome\":\"APPLIED\",\"reason\":null}";
   private static final String NOTED = "{\"outcome\":\"NOTED\",\"reason\":null}";
 
@@ -51,12 +54,7 @@ class StripeIT {
   StripeIT(TestBed bed) {
     site =
         Site.onDerby(
-            bed.start(
-                ServerSetup.derby("stripe", bed.testArchive())
-                    .with(SETTINGS + "api-key", StripeServer.API_KEY)
-                    .with(SETTINGS + "webhook-secrets", SECRET)
-                    .with(SETTINGS + "type", "stripe")
-                    .with(SETTINGS + "url", stripe.url())));
+            bed.start(stripe.providerOf(ServerSetup.derby("stripe", bed.testArchive()), "PT24H")));
     shop = site.acme();
   }
 
@@ -104,7 +102,8 @@ class StripeIT {
   private static String sign(String text) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+      mac.init(
+          new SecretKeySpec(StripeServer.SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
       return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
@@ -156,14 +155,14 @@ class StripeIT {
   void anOrderIsPaidOnceThoughItsEventComesInSeveralVersions() {
     String order = shop.newOrder();
     String session = open(order);
-    assertThat(stripe.lastAsked())
+    assertThat(stripe.api.lastForm())
         .containsEntry("client_reference_id", order)
         .containsEntry("success_url", "https://shop.example/thanks?session={CHECKOUT_SESSION_ID}")
         .containsEntry("locale", "de")
         .containsEntry("line_items[0][price_data][product_data][name]", "Order " + order);
     JsonObject intent = stripe.pay(session);
     String event = event("payment_intent.succeeded", intent);
-    assertThat(deliver(event("checkout.session.completed", stripe.session(session))))
+    assertThat(deliver(event("charge.succeeded", intent)))
         .isEqualTo("{\"outcome\":\"IGNORED\",\"reason\":\"nothing-new\"}");
     assertThat(deliver(event)).isEqualTo(APPLIED);
     assertThat(deliver(event.replace("\"pending_webhooks\":2", "\"pending_webhooks\":1")))
@@ -172,7 +171,7 @@ class StripeIT {
     assertThat(site.rows().run("SELECT provider_ref FROM payment WHERE order_id = ?", order))
         .containsExactly(intent.getString("id"));
     assertThat(site.rows().run("SELECT type FROM provider_event WHERE provider = ?", "stripe"))
-        .doesNotContain("checkout.session.completed");
+        .doesNotContain("charge.succeeded");
   }
 
   /** A customer should not pay what has expired. */
@@ -186,15 +185,15 @@ class StripeIT {
         "%s,\"reference\":\"%s\",\"expiresAt\":\"%s\"}"
             .formatted(body.substring(0, body.length() - 1), reference, now.plus(order));
     open(shop.post(Api.ORDERS, numbered).send().orderId());
-    assertThat(stripe.lastAsked())
+    assertThat(stripe.api.lastForm())
         .containsEntry("line_items[0][price_data][product_data][name]", "Order " + reference);
-    assertThat(Instant.ofEpochSecond(Long.parseLong(stripe.lastAsked().get("expires_at"))))
+    assertThat(Instant.ofEpochSecond(Long.parseLong(stripe.api.lastForm().get("expires_at"))))
         .isBetween(now.plus(session).minusSeconds(1), now.plus(session).plusSeconds(60));
   }
 
   /** Somebody has paid an invoice of the same account. */
   @Test
-  void moneyForNoOrderWaitsForAnOperator() {
+  void moneyForNoOrderIsKeptApart() {
     JsonObject intent =
         Json.createObjectBuilder()
             .add("id", "pi_" + UUID.randomUUID())
@@ -203,7 +202,7 @@ class StripeIT {
             .add("metadata", JsonValue.EMPTY_JSON_OBJECT)
             .build();
     assertThat(deliver(event("payment_intent.succeeded", intent)))
-        .isEqualTo("{\"outcome\":\"UNAPPLIED\",\"reason\":\"order-not-found\"}");
+        .isEqualTo("{\"outcome\":\"UNAPPLIED\",\"reason\":\"other-application\"}");
     assertThat(
             site.rows()
                 .run(
@@ -216,7 +215,7 @@ class StripeIT {
   void anExpiredSessionMakesRoomForAnother() {
     String order = shop.newOrder();
     String session = open(order);
-    assertThat(deliver(event("checkout.session.expired", stripe.session(session))))
+    assertThat(deliver(event("checkout.session.expired", stripe.ledger.get(session))))
         .isEqualTo(NOTED);
     assertThat(open(order)).isNotEqualTo(session);
   }
@@ -231,19 +230,19 @@ class StripeIT {
   @Test
   void aLostAnswerIsAskedForAgainAndOpensNothingTwice() {
     String order = shop.newOrder();
-    stripe.end(StripeServer.Ending.LOST);
+    stripe.api.failNext(StripeApi.Fault.LOST);
     open(order);
-    assertThat(stripe.sessions(order)).isOne();
+    assertThat(stripe.sessions(order)).hasSize(1);
   }
 
   /** Stripe would repeat it for a day. */
   @ParameterizedTest
   @EnumSource(
-      value = StripeServer.Ending.class,
+      value = StripeApi.Fault.class,
       names = {"FAILED_BEFORE", "FAILED_AFTER"})
-  void aFailureDoesNotKeepAnOrderFromBeingPaid(StripeServer.Ending ending) {
+  void aFailureDoesNotKeepAnOrderFromBeingPaid(StripeApi.Fault ending) {
     String order = shop.newOrder();
-    stripe.end(ending);
+    stripe.api.failNext(ending);
     assertThat(request(order).summary()).isEqualTo("502 provider-failed");
     JsonObject intent = stripe.pay(open(order));
     assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(APPLIED);
@@ -253,11 +252,10 @@ class StripeIT {
   @Test
   void theSessionOfAFailureExpiresWithoutAWord() {
     String order = shop.newOrder();
-    stripe.end(StripeServer.Ending.FAILED_AFTER);
+    stripe.api.failNext(StripeApi.Fault.FAILED_AFTER);
     request(order);
     String second = open(order);
-    int number = Integer.parseInt(second.substring("cs_test_".length()));
-    JsonObject lost = stripe.session("cs_test_" + (number - 1));
+    JsonObject lost = stripe.sessions(order).get(0);
     assertThat(deliver(event("checkout.session.expired", lost))).isEqualTo(NOTED);
     assertThat(open(order)).as("the second one stays").isEqualTo(second);
   }
@@ -268,8 +266,8 @@ class StripeIT {
     String intent = paid(order).getString("id");
     String id = refund(order, 30).getString("id");
     awaitRefund(order, "DONE");
-    assertThat(stripe.refunds(intent)).hasSize(1);
-    JsonObject made = stripe.refunds(intent).get(0);
+    assertThat(stripe.ledger.refunds(intent)).hasSize(1);
+    JsonObject made = stripe.ledger.refunds(intent).get(0);
     assertThat(made.getJsonObject("metadata").getString("refundId")).isEqualTo(id);
     assertThat(deliver(event("refund.created", made))).isEqualTo(NOTED);
     assertThat(deliver(event("charge.refund.updated", made))).isEqualTo(NOTED);
@@ -277,14 +275,14 @@ class StripeIT {
   }
 
   @ParameterizedTest
-  @EnumSource(StripeServer.Ending.class)
-  void aRefundWhoseAnswerIsNotKnownIsMadeOnce(StripeServer.Ending ending) {
+  @EnumSource(names = {"LOST", "FAILED_AFTER", "RATE_LIMITED"})
+  void aRefundWhoseAnswerIsNotKnownIsMadeOnce(StripeApi.Fault ending) {
     String order = shop.newOrder();
     String intent = paid(order).getString("id");
-    stripe.end(ending);
+    stripe.api.failNext(ending);
     refund(order, 30);
     awaitRefund(order, "DONE");
-    assertThat(stripe.refunds(intent)).hasSize(1);
+    assertThat(stripe.ledger.refunds(intent)).hasSize(1);
     assertThat(balance(order)).isEqualTo("PAID refunded 30 disputed 0");
   }
 
@@ -355,6 +353,44 @@ class StripeIT {
   void anAmountThatStripeDoesNotTakeIsRefusedWithTheReason() {
     Answer answer = request(orderIn("KWD", 5124));
     assertThat(answer.summary()).isEqualTo("502 provider-failed");
+    assertThat(answer.json().getBoolean("retryable")).isFalse();
     assertThat(answer.text()).contains("Stripe takes KWD with at most 2 decimal places, not 5.124");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cs_test_1", "ch_1"})
+  void anOperatorMustNameThePaymentIntent(String reference) {
+    String order = shop.newOrder();
+    String body =
+        """
+      {"provider":"stripe","providerRef":"%s","amountMinor":%d,"currency":"EUR","reason":"seen there"}"""
+            .formatted(reference, Api.PRICE);
+
+    Answer answer =
+        site.as(Api.OPERATOR).post("/api/v1/admin/orders/" + order + "/payments", body).send();
+
+    assertThat(answer.summary()).isEqualTo("422 validation-failed");
+    assertThat(answer.text()).contains("begins with pi_");
+    assertThat(balance(order)).startsWith("INVENTORY_RESERVED");
+  }
+
+  @Test
+  void anUnappliedPaymentIsRefundedOnce() {
+    String order = shop.newOrder();
+    String intent = stripe.ledger.payElsewhere(70, Map.of("orderId", order));
+    deliver(event("payment_intent.succeeded", stripe.ledger.get(intent)));
+    String payment =
+        "/api/v1/admin/payments/"
+            + site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", intent).get(0);
+    Api operator = site.as(Api.OPERATOR);
+
+    for (int status : List.of(201, 200)) {
+      assertThat(operator.post(payment + "/refunds", "{\"reason\":\"too little\"}").send().status())
+          .isEqualTo(status);
+    }
+
+    await().until(() -> operator.get(payment).send().json().getString("status").equals("REFUNDED"));
+    assertThat(stripe.ledger.refunded(intent, "succeeded")).isEqualTo(70);
+    assertThat(operator.get("/api/v1/admin/refunds").send().text()).contains(intent);
   }
 }

@@ -3,6 +3,7 @@ package org.justonce.it.payments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import jakarta.json.Json;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,10 @@ abstract class WebhooksContract {
   private static void assertOutcome(Answer answer, String outcome, String reason) {
     assertThat(answer.status()).as(answer.text()).isEqualTo(200);
     assertThat(answer.header("Content-Type")).contains("application/json");
-    assertThat(answer.text())
+    if ("unreadable-data".equals(reason)) {
+      assertThat(answer.json().getString("detail")).startsWith("data");
+    }
+    assertThat(Json.createObjectBuilder(answer.json()).remove("detail").build().toString())
         .isEqualTo(
             "{\"outcome\":\"%s\",\"reason\":%s}"
                 .formatted(outcome, reason == null ? null : "\"" + reason + "\""));

@@ -1,0 +1,61 @@
+package org.justonce.order;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.UUID;
+import org.justonce.platform.Identifiers;
+
+/**
+ * The ids of refunds follow from their requests. A request that is repeated after a restore of the
+ * database so gets its old id, and the provider its old idempotency key. The rules must never
+ * change.
+ */
+final class RefundIds {
+
+  private static final int VERSION_DIGIT = 14;
+
+  private RefundIds() {}
+
+  /**
+   * By the reference, else by the idempotency key, else random.
+   *
+   * @param before the order's refunds: a key that has expired may ask for another one
+   */
+  static String of(String orderId, AskRefund command, List<Refund> before) {
+    if (command.reference() != null) {
+      return derived(orderId, "reference", command.reference());
+    }
+    return command.key() == null
+        ? Identifiers.next()
+        : unused(
+            derived(orderId, "key", command.key(), String.valueOf(command.amountMinor())), before);
+  }
+
+  /** Of the next refund of an unapplied payment. */
+  static String of(Refundable payment, List<Refund> before) {
+    return unused(
+        derived(payment.provider(), payment.providerRef(), String.valueOf(payment.leftMinor())),
+        before);
+  }
+
+  /** Of a part of a request, from 0. */
+  static String ofPart(String requestId, int part) {
+    return part == 0 ? requestId : derived(requestId, String.valueOf(part));
+  }
+
+  /** Whether the same request always gets this id. */
+  static boolean isDerived(String id) {
+    return Identifiers.isWellFormed(id) && id.charAt(VERSION_DIGIT) == '3';
+  }
+
+  private static String unused(String id, List<Refund> before) {
+    return before.stream().anyMatch(one -> one.id().equals(id))
+        ? unused(derived(id, "again"), before)
+        : id;
+  }
+
+  private static String derived(String... names) {
+    return UUID.nameUUIDFromBytes(String.join("\n", names).getBytes(UTF_8)).toString();
+  }
+}

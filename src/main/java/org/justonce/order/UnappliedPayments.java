@@ -1,0 +1,129 @@
+package org.justonce.order;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.StoredInstant;
+
+/** Money at a provider that no order has: ours, to be refunded, or another application's. */
+@ApplicationScoped
+@Transactional
+public class UnappliedPayments {
+
+  private OrderStore orders;
+  private PaymentLedger payments;
+  private MoneyBackLedger ledger;
+  private Refundables refundables;
+  private RefundStore refunds;
+  private Database database;
+  private Event<RefundAsked> asked;
+
+  /** For the container. */
+  public UnappliedPayments() {}
+
+  @Inject
+  UnappliedPayments(
+      OrderStore orders,
+      PaymentLedger payments,
+      MoneyBackLedger ledger,
+      Refundables refundables,
+      RefundStore refunds,
+      Database database,
+      Event<RefundAsked> asked) {
+    this.orders = orders;
+    this.payments = payments;
+    this.ledger = ledger;
+    this.refundables = refundables;
+    this.refunds = refunds;
+    this.database = database;
+    this.asked = asked;
+  }
+
+  /**
+   * Records a payment that lacks this installation's mark as another application's, for which no
+   * operator is called.
+   *
+   * <p>Transaction: required.
+   *
+   * @return false when its order or the payment itself is known here, and nothing was recorded
+   */
+  public boolean keepApart(PaymentFact fact, Arrival arrival) {
+    Instant now = StoredInstant.now();
+    if (orders.lockCopy(null, fact.orderId()).isPresent()) {
+      return false;
+    }
+    if (payments.recordUnapplied(fact, arrival, now, Payment.OTHER_APPLICATION)) {
+      ledger.leave(null, payments.find(fact).orElseThrow(), now);
+    }
+    return payments.find(fact).orElseThrow().isOfOtherApplication();
+  }
+
+  /**
+   * Has its provider refund what is left of an unapplied payment. Whoever asks again gets that
+   * refund, unless it has failed.
+   *
+   * <p>Rejected: 404 {@code payment-not-found}; 409 {@code payment-state-conflict}.
+   *
+   * <p>Transaction: required. Locks the order that it names, then the payment.
+   */
+  public RefundResult refund(String paymentId, Decision decision) {
+    if (!Identifiers.isWellFormed(paymentId)) {
+      return new RefundResult.Refused(Refusal.paymentNotFound(paymentId));
+    }
+    database.connect();
+    orders.lock(null, payments.claimedOrderId(paymentId).orElse(null));
+    Optional<Payment> found = payments.lock(paymentId);
+    if (found.isEmpty()) {
+      return new RefundResult.Refused(Refusal.paymentNotFound(paymentId));
+    }
+    Payment payment = found.get();
+    if (!payment.isReadable() || payment.isOfOtherApplication()) {
+      return conflict(
+          payment.isReadable()
+              ? "The payment belongs to another application."
+              : "The payment's data is unreadable.");
+    }
+    Refundable left = refundables.of(payment);
+    List<Refund> before = refunds.ofPayment(left.provider(), left.providerRef());
+    Optional<Refund> known =
+        before.stream()
+            .filter(one -> one.orderId() == null && !one.is(RefundStatus.FAILED))
+            .reduce((first, later) -> later);
+    if (known.isPresent() && left.leftMinor() == 0) {
+      return new RefundResult.DoneBefore(known.get());
+    }
+    return payment
+        .refusalTo(ResolutionAction.REFUND)
+        .<RefundResult>map(RefundResult.Refused::new)
+        .orElseGet(() -> ask(payment, left, before, decision));
+  }
+
+  private RefundResult ask(
+      Payment payment, Refundable left, List<Refund> before, Decision decision) {
+    if (left.leftMinor() == 0) {
+      return conflict("All of the payment is disputed, refunded or being refunded.");
+    }
+    String id = RefundIds.of(left, before);
+    Refund refund =
+        new Refund(
+            id,
+            new RefundPart(id, left, left.leftMinor(), Optional.empty()),
+            null,
+            payment.currency(),
+            new AskRefund(left.leftMinor(), decision.note(), null, List.of()),
+            decision.operator());
+    refunds.add(refund);
+    asked.fire(new RefundAsked());
+    return new RefundResult.Asked(refund);
+  }
+
+  private static RefundResult conflict(String detail) {
+    return new RefundResult.Refused(new Refusal(OrderProblem.PAYMENT_STATE_CONFLICT, detail));
+  }
+}

@@ -1,0 +1,68 @@
+package org.justonce.provider;
+
+import jakarta.json.JsonArray;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.Objects;
+import java.util.Optional;
+import org.justonce.order.MoneyBackFact;
+
+/**
+ * A dispute at Stripe, by the money that it has moved. That differs from its amount when a part was
+ * refunded before, or is won back.
+ *
+ * <p>Source: Stripe, API reference, the dispute's {@code balance_transactions}.
+ *
+ * @param amount in Stripe's units of the dispute's currency, without fees
+ */
+record StripeDispute(MoneyBackFact.Change change, long amount) {
+
+  /** Empty when it has no amount, or a status that is not known here. */
+  static Optional<StripeDispute> read(JsonObject dispute) {
+    MoneyBackFact.Change change =
+        switch (dispute.getString("status", "")) {
+          case "warning_needs_response", "warning_under_review", "warning_closed" ->
+              MoneyBackFact.Change.INQUIRY;
+          case "needs_response", "under_review" -> MoneyBackFact.Change.DISPUTED;
+          case "lost" -> MoneyBackFact.Change.DISPUTE_LOST;
+          // prevented: the customer got the money by a refund
+          case "won", "prevented" -> MoneyBackFact.Change.DISPUTE_WON;
+          default -> null;
+        };
+    return change != null && dispute.get("amount") instanceof JsonNumber amount
+        ? Optional.of(new StripeDispute(change, amount.longValue()).asMoved(dispute))
+        : Optional.empty();
+  }
+
+  private StripeDispute asMoved(JsonObject dispute) {
+    long withdrawn = 0;
+    long reinstated = 0;
+    boolean isConverted = false;
+    for (JsonValue item :
+        dispute.get("balance_transactions") instanceof JsonArray all
+            ? all
+            : JsonValue.EMPTY_JSON_ARRAY) {
+      if (item instanceof JsonObject moved && moved.get("amount") instanceof JsonNumber sum) {
+        withdrawn += Math.max(0, -sum.longValue());
+        reinstated += Math.max(0, sum.longValue());
+        isConverted |= !Objects.equals(moved.get("currency"), dispute.get("currency"));
+      }
+    }
+    boolean isWon = change == MoneyBackFact.Change.DISPUTE_WON;
+    // the money of a won dispute may return after the verdict, and at another exchange rate
+    if (withdrawn == 0 || (isWon && (reinstated == 0 || isConverted))) {
+      return this;
+    }
+    long gone =
+        isConverted
+            ? Math.round((double) amount * (withdrawn - reinstated) / withdrawn)
+            : withdrawn - reinstated;
+    if (gone > 0) {
+      return new StripeDispute(isWon ? MoneyBackFact.Change.DISPUTE_LOST : change, gone);
+    }
+    return change == MoneyBackFact.Change.DISPUTE_LOST
+        ? new StripeDispute(MoneyBackFact.Change.DISPUTE_WON, amount)
+        : this;
+  }
+}

@@ -1,0 +1,125 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.StripeServer;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** An operator works with a Stripe whose webhooks never arrive. */
+@Tag("proof")
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ConsoleProvidersIT {
+  private final StripeServer stripe = new StripeServer();
+  private final Site site;
+  private final Browser browser;
+
+  ConsoleProvidersIT(TestBed bed) {
+    site =
+        Site.onDerby(
+            bed.start(stripe.providerOf(ServerSetup.derby("polling", bed.testArchive()), "PT1S")));
+    browser = new Browser(site.server().uri("/admin/"));
+    browser.open("login.xhtml");
+    browser.type("API key", Api.OPERATOR);
+    browser.press("Log in");
+    browser.awaitText("Needs attention");
+  }
+
+  @AfterAll
+  void end() {
+    browser.close();
+    site.server().close();
+    stripe.close();
+  }
+
+  private String open(String order) {
+    return site.acme()
+        .post(
+            Api.ORDERS + "/" + order + "/payment-requests",
+            "{\"provider\":\"stripe\",\"returnUrl\":\"https://shop.example/\"}")
+        .send()
+        .json()
+        .getString("providerPaymentId");
+  }
+
+  private void awaitOn(String page, String text) {
+    await(text)
+        .until(
+            () -> {
+              browser.open(page);
+              return browser.text().contains(text);
+            });
+  }
+
+  @Test
+  void pollingFindsAPaymentItsRefundAndItsDispute() {
+    String order = site.acme().newOrder();
+    String intent = stripe.ledger.pay(open(order));
+    stripe.ledger.refund(intent, 30, "succeeded", Map.of());
+    String dispute = stripe.ledger.dispute(intent);
+
+    awaitOn("disputes.xhtml", dispute);
+    browser.assertServesEverybody("open-disputes");
+    browser.open("order.xhtml?id=" + order);
+    List.of("Paid", "Partly refunded", "Disputed").forEach(browser::awaitState);
+    browser.assertServesEverybody("disputed-order");
+    awaitOn("", "open dispute");
+    assertThat(browser.text()).contains("missed webhook");
+    browser.follow("Payment providers");
+    browser.follow("stripe");
+    browser.press("Check now");
+    browser.awaitText("will be asked within seconds");
+    assertThat(browser.text()).contains("Test mode", "payment.settled");
+    browser.assertServesEverybody("polled-provider");
+  }
+
+  @Test
+  void askingTheProviderPaysAnOrderAtOnce() {
+    String order = site.acme().newOrder();
+    String session = open(order);
+    browser.open("order.xhtml?id=" + order);
+    browser.screenshot("askable-order");
+    stripe.ledger.pay(session);
+
+    browser.press("Ask the provider");
+
+    browser.awaitText("The provider was asked.");
+    browser.awaitState("Paid");
+  }
+
+  @Test
+  void anUnappliedPaymentIsRefundedThroughTheProvider() {
+    String intent = stripe.ledger.payElsewhere(70, Map.of("orderId", site.acme().newOrder()));
+    String page =
+        "payment.xhtml?id="
+            + await()
+                .until(
+                    () -> site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", intent),
+                    ids -> !ids.isEmpty())
+                .get(0);
+    browser.open(page);
+    browser.type("Reason for the refund", "too little");
+    browser.screenshot("refundable-payment");
+
+    browser.pressAndConfirm("Refund");
+
+    browser.awaitText("The provider is asked to refund");
+    await().until(() -> stripe.ledger.refunded(intent, "succeeded") == 70);
+    String refund = site.rows().run("SELECT id FROM refund WHERE provider_ref = ?", intent).get(0);
+    awaitOn("refund.xhtml?id=" + refund, "too little");
+  }
+}

@@ -1,0 +1,80 @@
+package org.justonce.it.rig;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.List;
+import org.justonce.stripe.StripeApi;
+import org.justonce.stripe.StripeLedger;
+
+/** The stand-in for Stripe on a port of loopback, in real time. */
+public final class StripeServer implements AutoCloseable {
+
+  public static final String SECRET = "whsec_of-the-tests";
+  private static final String SETTINGS = "justonce.payment.providers.stripe.";
+
+  public final StripeLedger ledger = new StripeLedger(Instant::now);
+  public final StripeApi api = new StripeApi(ledger);
+
+  private final HttpServer server;
+
+  public StripeServer() {
+    try {
+      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    server.createContext("/", this::serve);
+    server.start();
+  }
+
+  /** The setup with this as its provider {@code stripe}. */
+  public ServerSetup providerOf(ServerSetup setup, String pollInterval) {
+    return setup
+        .with(SETTINGS + "api-key", StripeApi.API_KEY)
+        .with(SETTINGS + "webhook-secrets", SECRET)
+        .with(SETTINGS + "type", "stripe")
+        .with(SETTINGS + "poll-interval", pollInterval)
+        .with(SETTINGS + "url", "http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  /** The customer pays: the payment intent. */
+  public JsonObject pay(String session) {
+    return ledger.get(ledger.pay(session));
+  }
+
+  /** Those of an order, the first ones first. */
+  public List<JsonObject> sessions(String orderId) {
+    return ledger.all("checkout.session", "client_reference_id", orderId);
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      StripeApi.Response response =
+          api.serve(
+              exchange.getRequestMethod(),
+              exchange.getRequestURI(),
+              exchange.getRequestHeaders()::getFirst,
+              new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+      if (response.isReplay()) {
+        exchange.getResponseHeaders().set("Idempotent-Replayed", "true");
+      }
+      if (response.status() != 0) {
+        exchange.sendResponseHeaders(response.status(), 0);
+        exchange.getResponseBody().write(response.body().getBytes(UTF_8));
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

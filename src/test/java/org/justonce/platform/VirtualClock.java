@@ -1,0 +1,71 @@
+package org.justonce.platform;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+
+/**
+ * Moves the application's clock and the database's forward together. Closing it sets them right.
+ */
+public final class VirtualClock implements AutoCloseable {
+
+  private static final Pattern CLOCK = Pattern.compile("CURRENT_TIMESTAMP|clock_timestamp\\(\\)");
+
+  /** Migrated; its prepared statements read this clock. */
+  public final TestDatabase database;
+
+  private final AtomicLong aheadSeconds = new AtomicLong();
+
+  public VirtualClock(DataSource empty) {
+    database = new TestDatabase(shifted(DataSource.class, empty), "VALUES (0)");
+  }
+
+  /** By two seconds or more: the application ignores a smaller difference. */
+  public void advance(Duration time) {
+    set(aheadSeconds.get() + time.toSeconds());
+  }
+
+  public void reset() {
+    set(0);
+  }
+
+  private void set(long seconds) {
+    aheadSeconds.set(seconds);
+    Instant now = Instant.now();
+    StoredInstant.correct(now, now.plusSeconds(seconds), now);
+  }
+
+  private <T> T shifted(Class<T> type, T real) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("prepareStatement")) {
+                arguments[0] =
+                    CLOCK
+                        .matcher((String) arguments[0])
+                        .replaceAll("{fn TIMESTAMPADD(SQL_TSI_SECOND, " + aheadSeconds + ", $0)}");
+              }
+              try {
+                Object result = method.invoke(real, arguments);
+                return method.getName().equals("getConnection")
+                    ? shifted(Connection.class, (Connection) result)
+                    : result;
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            }));
+  }
+
+  @Override
+  public void close() {
+    reset();
+    database.close();
+  }
+}

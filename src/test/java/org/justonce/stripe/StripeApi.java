@@ -1,0 +1,287 @@
+package org.justonce.stripe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Stripe's API on a {@link StripeLedger}, at its worst. Paths in the comments are pages of
+ * docs.stripe.com.
+ */
+public final class StripeApi {
+
+  public static final String API_KEY = "sk_test_of-the-tests";
+
+  private static final String SESSIONS = "/v1/checkout/sessions";
+  private static final String PRICE = "line_items[0][price_data]";
+  private static final long DAY = Duration.ofDays(1).toSeconds();
+  private static final long LATE = Duration.ofMinutes(10).toSeconds();
+
+  /** Far fewer than asked for, so that every list has pages. /api/pagination */
+  private static final int PAGE = 7;
+
+  /** What befalls a request. /error-low-level */
+  public enum Fault {
+    NONE,
+    /** It is done, and the connection breaks before the response. */
+    LOST,
+    /** It is not done, and its key keeps the 500. */
+    FAILED_BEFORE,
+    /** It is done, and its key keeps the 500. */
+    FAILED_AFTER,
+    /** Its key keeps the 500, and it is done ten minutes later. */
+    FINISHED_LATE,
+    /** 429, before the key is looked at. */
+    RATE_LIMITED,
+    /** 403, for a restricted key. */
+    FORBIDDEN,
+    /** A refund is accepted and stays pending. /refunds */
+    SLOW
+  }
+
+  /** Status 0 is a connection that breaks. */
+  public record Response(int status, String body, boolean isReplay) {}
+
+  private record Kept(String request, Response response, long at) {}
+
+  private record Late(long at, Supplier<Response> work) {}
+
+  private final StripeLedger ledger;
+  private final Map<String, Kept> keys = new HashMap<>();
+  private final Queue<Late> late = new ArrayDeque<>();
+  private final Queue<Fault> next = new ArrayDeque<>();
+  private final List<String> calls = new ArrayList<>();
+  private Function<String, Fault> faults = call -> Fault.NONE;
+  private Map<String, String> lastForm = Map.of();
+
+  public StripeApi(StripeLedger ledger) {
+    this.ledger = ledger;
+  }
+
+  /** Chooses the fault of each call, such as {@code GET /v1/events}. */
+  public synchronized void behave(Function<String, Fault> chosen) {
+    faults = chosen;
+  }
+
+  /** Of the next request that creates a session or a refund. */
+  public synchronized void failNext(Fault fault) {
+    next.add(fault);
+  }
+
+  /** All so far, as method and path. */
+  public synchronized List<String> calls() {
+    return List.copyOf(calls);
+  }
+
+  /** Of the last request that creates something. */
+  public synchronized Map<String, String> lastForm() {
+    return lastForm;
+  }
+
+  /** Does what time has made due. Keys are forgotten after 24 hours. /api/idempotent_requests */
+  public synchronized void catchUp() {
+    while (!late.isEmpty() && late.element().at() <= ledger.now()) {
+      Response unused = late.remove().work().get();
+    }
+    keys.values().removeIf(kept -> kept.at() + DAY <= ledger.now());
+    ledger.expireOverdue();
+  }
+
+  public synchronized Response serve(
+      String method, URI uri, UnaryOperator<String> header, String body) {
+    catchUp();
+    String path = uri.getPath();
+    calls.add(method + " " + path);
+    if (!("Bearer " + API_KEY).equals(header.apply("Authorization"))) {
+      return error(401, "api_key_invalid");
+    }
+    boolean creates = method.equals("POST") && !path.endsWith("/expire");
+    Fault fault = creates && !next.isEmpty() ? next.remove() : faults.apply(method + " " + path);
+    if (fault == Fault.RATE_LIMITED || fault == Fault.FORBIDDEN) {
+      return fault == Fault.FORBIDDEN
+          ? error(403, "more_permissions_required")
+          : error(429, "rate_limit");
+    }
+    Map<String, String> form = form(Objects.requireNonNullElse(uri.getRawQuery(), body));
+    lastForm = creates ? form : lastForm;
+    Response response =
+        method.equals("GET")
+            ? suffer(fault, () -> read(path, form))
+            : once(header.apply("Idempotency-Key"), path, form, fault);
+    return fault == Fault.LOST ? new Response(0, "", false) : response;
+  }
+
+  /** A key repeats its first result, a 500 too, and only for the same request. /error-low-level */
+  private Response once(String key, String path, Map<String, String> form, Fault fault) {
+    Kept kept = keys.get(key);
+    if (kept != null) {
+      return kept.request().equals(path + form)
+          ? new Response(kept.response().status(), kept.response().body(), true)
+          : new Response(400, "{\"error\":{\"type\":\"idempotency_error\"}}", false);
+    }
+    Response response =
+        suffer(
+            fault,
+            () ->
+                switch (path) {
+                  case SESSIONS -> open(form);
+                  case "/v1/refunds" -> refund(form, fault == Fault.SLOW ? "pending" : "succeeded");
+                  default -> expire(path.split("/", -1)[4]);
+                });
+    if (key != null && response.status() / 100 != 4) {
+      keys.put(key, new Kept(path + form, response, ledger.now()));
+    }
+    return response;
+  }
+
+  private Response suffer(Fault fault, Supplier<Response> work) {
+    if (fault == Fault.FINISHED_LATE) {
+      late.add(new Late(ledger.now() + LATE, work));
+    } else if (fault != Fault.FAILED_BEFORE) {
+      Response done = work.get();
+      if (fault != Fault.FAILED_AFTER) {
+        return done;
+      }
+    }
+    return new Response(500, "", false);
+  }
+
+  /** It ends 30 minutes to 24 hours from now. /api/checkout/sessions/create, /currencies */
+  private Response open(Map<String, String> form) {
+    long end = Long.parseLong(form.get("expires_at"));
+    int amount = Integer.parseInt(form.get(PRICE + "[unit_amount]"));
+    String currency = form.get(PRICE + "[currency]");
+    if (!form.containsKey("success_url")) {
+      return error(400, "parameter_missing");
+    }
+    if (end < ledger.now() + 30 * 60 || end > ledger.now() + DAY) {
+      return error(400, "invalid_expires_at");
+    }
+    if (!Set.of("eur", "jpy", "kwd").contains(currency)
+        || (currency.equals("kwd") && amount % 10 != 0)) {
+      return error(400, "invalid_currency");
+    }
+    if (amount < 50) {
+      return error(400, "amount_too_small");
+    }
+    return ok(
+        ledger.open(
+            Map.of(
+                "client_reference_id",
+                form.get("client_reference_id"),
+                "amount_total",
+                amount,
+                "currency",
+                currency,
+                "expires_at",
+                end,
+                "metadata",
+                below(form, "metadata[")),
+            Json.createObjectBuilder(below(form, "payment_intent_data[metadata][")).build()));
+  }
+
+  private Response expire(String session) {
+    return ledger.isOpen(session) ? ok(ledger.expire(session)) : error(400, "session_not_open");
+  }
+
+  private Response refund(Map<String, String> form, String status) {
+    String intent = form.get("payment_intent");
+    int amount = Integer.parseInt(form.get("amount"));
+    if (ledger.get(intent) == null) {
+      return error(404, "resource_missing");
+    }
+    return amount > ledger.refundable(intent)
+        ? error(400, "amount_too_large")
+        : ok(ledger.get(ledger.refund(intent, amount, status, below(form, "metadata["))));
+  }
+
+  private Response read(String path, Map<String, String> query) {
+    if (path.equals("/v1/events")) {
+      return page(events(query), query);
+    }
+    boolean isList = path.equals("/v1/refunds");
+    JsonObject found =
+        ledger.get(
+            isList ? query.get("payment_intent") : path.substring(path.lastIndexOf('/') + 1));
+    if (found == null) {
+      return error(404, "resource_missing");
+    }
+    return isList ? page(ledger.refunds(found.getString("id")), query) : ok(found);
+  }
+
+  /** Only those of the last 30 days. /webhooks/process-undelivered-events */
+  private List<JsonObject> events(Map<String, String> query) {
+    long from = Math.max(Long.parseLong(query.get("created[gte]")), ledger.now() - 30 * DAY);
+    long to = Long.parseLong(query.get("created[lte]"));
+    List<String> types = List.of(query.get("types[]").split(",", -1));
+    return ledger.all("event").stream()
+        .filter(event -> types.contains(event.getString("type")))
+        .filter(event -> event.getJsonNumber("created").longValue() >= from)
+        .filter(event -> event.getJsonNumber("created").longValue() <= to)
+        .toList();
+  }
+
+  /** The newest first. /api/pagination */
+  private Response page(List<JsonObject> all, Map<String, String> query) {
+    String after = query.get("starting_after");
+    int end = after == null ? all.size() : all.indexOf(ledger.get(after));
+    if (end < 0) {
+      return error(400, "resource_missing");
+    }
+    List<JsonObject> page = new ArrayList<>(all.subList(Math.max(0, end - PAGE), end));
+    Collections.reverse(page);
+    return ok(
+        Json.createObjectBuilder(Map.of("object", "list", "has_more", end > PAGE, "data", page))
+            .build());
+  }
+
+  private static Response ok(JsonObject body) {
+    return new Response(200, body.toString(), false);
+  }
+
+  private static Response error(int status, String code) {
+    return new Response(
+        status,
+        "{\"error\":{\"type\":\"invalid_request_error\",\"code\":\"%s\",\"message\":\"%s\"}}"
+            .formatted(code, code.replace('_', ' ')),
+        false);
+  }
+
+  private static Map<String, String> form(String text) {
+    Map<String, String> form = new TreeMap<>();
+    for (String pair : text.split("&", -1)) {
+      String[] both = pair.split("=", 2);
+      form.merge(
+          URLDecoder.decode(both[0], UTF_8),
+          both.length == 1 ? "" : URLDecoder.decode(both[1], UTF_8),
+          (one, other) -> one + "," + other);
+    }
+    return form;
+  }
+
+  private static Map<String, String> below(Map<String, String> form, String prefix) {
+    return form.keySet().stream()
+        .filter(name -> name.startsWith(prefix))
+        .collect(
+            Collectors.toMap(
+                name -> name.substring(prefix.length(), name.length() - 1), form::get));
+  }
+}
