@@ -56,6 +56,7 @@ class DocumentedCommandsIT {
     this.server =
         bed.start(
             ServerSetup.derby("documented", TestArchive.product())
+                .with("justonce.payment.providers.demo.lookups", "true")
                 .with("justonce.payment.providers.demo.url", "http://127.0.0.1:9090")
                 .with(
                     "justonce.payment.providers.demo.webhook-secrets",
@@ -75,6 +76,7 @@ class DocumentedCommandsIT {
         "src/docs/messaging.md",
         "src/docs/monitoring.md",
         "src/docs/operating.md",
+        "src/docs/providers.md",
         "src/docs/webhooks.md"
       })
   void eachCommandDoesWhatStandsBelowIt(String page) throws Exception {
