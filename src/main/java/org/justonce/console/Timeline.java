@@ -11,7 +11,8 @@ import org.justonce.order.AttemptOutcome;
 public final class Timeline {
 
   private static final Map<String, String> DOORS =
-      Map.of("API", " by the shop's call", "CALLBACK", " by callback", "QUEUE", " by message");
+      Map.of(
+          "API", " by the shop's call", "CALLBACK", " from the provider", "QUEUE", " by message");
 
   /** By the type of the entry; {@code %s} stands for its amount. */
   private static final Map<String, String> NOTES =

@@ -6,6 +6,7 @@ import static org.justonce.launcher.Rule.matching;
 import static org.justonce.launcher.Rule.number;
 import static org.justonce.launcher.Rule.oneOf;
 
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,23 +40,18 @@ final class SettingRules {
 
   /** By the end of the variable; the provider's name stands before it. */
   private static final Map<String, Rule> OF_PROVIDERS =
-      Map.of(
-          "TYPE",
-          TEXT,
-          "URL",
-          URL,
-          "API_KEY",
-          TOKEN,
-          "TIMEOUT",
-          duration(MILLISECOND, "PT20S"),
-          "KEY_LENGTH",
-          number(16, 250),
-          "KEY_QUOTED",
-          TRUTH,
-          "KEY_LIFETIME",
-          duration(MILLISECOND, "P365D"),
-          "WEBHOOK_SECRETS",
-          TEXT);
+      Map.ofEntries(
+          Map.entry("TYPE", TEXT),
+          Map.entry("URL", URL),
+          Map.entry("API_KEY", TOKEN),
+          Map.entry("TIMEOUT", duration(MILLISECOND, "PT20S")),
+          Map.entry("KEY_LENGTH", number(16, 250)),
+          Map.entry("KEY_QUOTED", TRUTH),
+          Map.entry("KEY_LIFETIME", duration(MILLISECOND, "P365D")),
+          Map.entry("WEBHOOK_SECRETS", TEXT),
+          Map.entry("LOOKUPS", TRUTH),
+          Map.entry("POLL_INTERVAL", duration(MILLISECOND, "P1D")),
+          Map.entry("ACCOUNT", TEXT));
 
   private static final Pattern OF_A_PROVIDER =
       Pattern.compile(

@@ -32,7 +32,7 @@ class TimelineTest {
 
     assertThat(Timeline.entry(entry).sentence())
         .isEqualTo(
-            "A payment of €25.80 (demo, 100%s) came by callback and was not applied: another amount or currency is due.");
+            "A payment of €25.80 (demo, 100%s) came from the provider and was not applied: another amount or currency is due.");
   }
 
   @Test

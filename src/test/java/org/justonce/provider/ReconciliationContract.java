@@ -252,4 +252,14 @@ abstract class ReconciliationContract extends StripeShopContract {
       assertThat(log.all()).anyMatch(line -> line.contains("stripe is in test mode"));
     }
   }
+
+  @Test
+  void anOperatorWhoAsksGetsPaymentAndRefundsWithoutAPoll() {
+    stripe.refund(stripe.pay(session), 400, "succeeded", Map.of());
+
+    assertThat(shop.operator.askAbout(order)).isEmpty();
+
+    assertThat(status()).isEqualTo("PAID");
+    assertThat(order().getInt("refundedMinor")).isEqualTo(400);
+  }
 }

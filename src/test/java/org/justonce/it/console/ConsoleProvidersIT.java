@@ -83,7 +83,7 @@ class ConsoleProvidersIT {
     browser.follow("stripe");
     browser.press("Check now");
     browser.awaitText("will be asked within seconds");
-    assertThat(browser.text()).contains("Test mode", "payment.settled");
+    assertThat(browser.text()).contains("Test mode", "None yet", "payment.settled");
     browser.assertServesEverybody("polled-provider");
   }
 
