@@ -245,12 +245,13 @@ public class Refund {
     }
   }
 
-  /** Whether it could repeat this refund, whose request is lost, without the ids showing it. */
+  /**
+   * Whether it could repeat this refund, whose request is lost. A client may have changed its key.
+   */
   boolean mayRepeat(ReportedRefund lost) {
     return askedBy == null
         && lost.amountMinor() == amountMinor
-        && lost.status() != RefundStatus.FAILED
-        && !(RefundIds.isDerived(id) && RefundIds.isDerived(lost.refundId()));
+        && lost.status() != RefundStatus.FAILED;
   }
 
   /** What the provider is asked. */

@@ -86,8 +86,7 @@ public class RefundAnswers {
   }
 
   /**
-   * Whether its provider has an equal refund of ours that this database has lost by a restore, and
-   * the ids cannot tell whether the two are one.
+   * Whether its provider has an equal refund of ours that this database has lost by a restore.
    *
    * <p>Transaction: a new one.
    */

@@ -13,8 +13,6 @@ import org.justonce.platform.Identifiers;
  */
 final class RefundIds {
 
-  private static final int VERSION_DIGIT = 14;
-
   private RefundIds() {}
 
   /**
@@ -42,11 +40,6 @@ final class RefundIds {
   /** Of a part of a request, from 0. */
   static String ofPart(String requestId, int part) {
     return part == 0 ? requestId : derived(requestId, String.valueOf(part));
-  }
-
-  /** Whether the same request always gets this id. */
-  static boolean isDerived(String id) {
-    return Identifiers.isWellFormed(id) && id.charAt(VERSION_DIGIT) == '3';
   }
 
   private static String unused(String id, List<Refund> before) {

@@ -189,7 +189,13 @@ class RefundStore {
   /** The refunds that its provider has reported of a payment. */
   List<ReportedRefund> reported(String provider, String providerRef) {
     String payment = ComposedText.of(providerRef);
-    return database.read(REPORTED, provider, payment, provider, payment);
+    // Derby may scan the rows of other payments, whose writers must not be waited for
+    return database.read(
+        new SqlQuery<>(REPORTED.sql() + database.withoutWaiting(), REPORTED.reader()),
+        provider,
+        payment,
+        provider,
+        payment);
   }
 
   /** Records that a provider is working on a refund; false when that was known. */

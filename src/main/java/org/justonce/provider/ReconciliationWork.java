@@ -45,13 +45,16 @@ public class ReconciliationWork {
   void begin() {
     List<PaymentProvider> all = providers.all();
     all.forEach(provider -> counts.begin(provider.name()));
-    all.stream().filter(PaymentProvider::canBeAsked).forEach(this::reconcile);
+    all.forEach(this::reconcile);
     work.every(INTERVAL, "Notes of the last webhooks", () -> all.forEach(this::noteLastWebhook));
   }
 
   private void reconcile(PaymentProvider provider) {
     AtomicLong failingSeconds = new AtomicLong();
     metrics.gauge(FAILING, failingSeconds::doubleValue, new Tag("provider", provider.name()));
+    if (!provider.canBeAsked()) {
+      return;
+    }
     work.every(
         INTERVAL,
         "Reconciliation with " + provider.name(),

@@ -86,7 +86,8 @@ public class RefundWork {
       sender.send(refund);
     } catch (RuntimeException e) {
       // nobody waits for the result; after the claim it is asked for again
-      LOG.warn("Refund " + refund.id() + " could not be asked for", e);
+      LOG.warn(
+          "Refund " + refund.id() + " has no recorded outcome yet; retrying with the same key", e);
     }
   }
 }

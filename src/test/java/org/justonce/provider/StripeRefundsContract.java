@@ -9,12 +9,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.justonce.order.Decision;
+import org.justonce.order.RefundRequest;
 import org.justonce.order.RefundResult;
+import org.justonce.order.RefundStatus;
 import org.justonce.order.ResolutionResult;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.Rivals;
@@ -101,14 +106,17 @@ abstract class StripeRefundsContract extends StripeShopContract {
     assertThat(order().getInt("refundedMinor")).isEqualTo(amount);
   }
 
-  @Test
-  void withoutReferenceAndKeyAnEqualRefundAfterARestoreWaitsForAnOperator() {
+  @ParameterizedTest
+  @CsvSource({", ,", "key-1, key-2,", "key-1, key-2, R-2"})
+  void anEqualRefundOfAnotherIdentityAfterARestoreWaitsForAnOperator(
+      String key, String newKey, String newReference) {
     String intent = pay();
     shop.dump();
-    shop.refund(order, 400, null, null);
+    shop.refund(order, 400, null, key);
     shop.work();
     shop.restore();
-    shop.refund(order, 400, null, null);
+
+    shop.refund(order, 400, newReference, newKey);
     shop.work();
 
     assertThat(stripe.refunds(intent)).hasSize(1);
@@ -193,5 +201,29 @@ abstract class StripeRefundsContract extends StripeShopContract {
     assertThat(shop.books.strings("SELECT status FROM payment")).containsExactly("REFUNDED");
     assertThat(shop.books.unapplied.refund(payment, DECISION))
         .isInstanceOf(RefundResult.DoneBefore.class);
+  }
+
+  @Test
+  void refundsOfDifferentOrdersAreBookedAtOnceWithoutADeadlock() {
+    List<String> orders = Stream.generate(shop::place).limit(8).toList();
+    orders.forEach(one -> stripe.pay(shop.open(one).orElseThrow()));
+    shop.deliverAll();
+
+    try (Rivals threads = new Rivals()) {
+      for (int round = 0; round < 5; round++) {
+        orders.forEach(one -> shop.refund(one, 100, null, null));
+        Queue<RefundRequest> claimed =
+            new ConcurrentLinkedQueue<>(shop.books.answers.claim(Duration.ofMinutes(1), 8));
+        threads.race(
+            8,
+            () -> {
+              RefundRequest own = claimed.remove();
+              shop.books.answers.take(own, "re_" + own.id(), RefundStatus.DONE, null);
+              return own;
+            });
+      }
+    }
+
+    assertThat(shop.books.strings("SELECT status FROM refund")).hasSize(40).containsOnly("DONE");
   }
 }
