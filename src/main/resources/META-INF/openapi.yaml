@@ -1991,7 +1991,7 @@ components:
     consumedQueue:
       name: queue
       in: query
-      description: the queue that the messages came from
+      description: the queue that the messages came from, by its default name
       schema:
         type: string
         enum: [justonce.payment-results, justonce.orders, justonce.stock-movements]
@@ -2267,6 +2267,9 @@ components:
         events:
           type: array
           items: {type: string}
+        headerNames:
+          type: array
+          items: {type: string}
         state:
           type: string
           enum: [ENABLED, DISABLED, GONE, GIVEN_UP]
@@ -2360,10 +2363,19 @@ components:
           minItems: 1
           items: {type: string}
           description: "types such as `order.paid`; default all"
+        headers:
+          $ref: "#/components/schemas/EndpointHeaders"
+    EndpointHeaders:
+      type: object
+      description: sent with each event, and never shown. Replaces all; give them again with a new `url`
+      maxProperties: 10
+      additionalProperties: {type: string}
     EndpointChange:
       type: object
       additionalProperties: false
       properties:
+        headers:
+          $ref: "#/components/schemas/EndpointHeaders"
         url: {type: string, maxLength: 1024, description: "https, with a public address"}
         events:
           type: array

@@ -4,6 +4,7 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import org.justonce.application.NullableText;
@@ -13,9 +14,21 @@ import org.justonce.application.NullableText;
  *
  * @param status of the answer; null when there was none
  * @param answer the first kilobyte of its body, as text; without a status, why there was none
+ * @param retryAfter how long the endpoint has asked to be left alone; it is not stored
  */
 public record Attempt(
-    String id, String eventId, Instant triedAt, int durationMs, Integer status, String answer) {
+    String id,
+    String eventId,
+    Instant triedAt,
+    int durationMs,
+    Integer status,
+    String answer,
+    Duration retryAfter) {
+
+  Attempt(
+      String id, String eventId, Instant triedAt, int durationMs, Integer status, String answer) {
+    this(id, eventId, triedAt, durationMs, status, answer, Duration.ZERO);
+  }
 
   public boolean isTaken() {
     return status != null && status / 100 == 2;

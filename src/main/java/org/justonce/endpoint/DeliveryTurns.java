@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.Database;
@@ -118,7 +119,10 @@ class DeliveryTurns {
       return List.of();
     }
     return claim(rows, room, health.isDown(), rules).stream()
-        .map(delivery -> new Sending(endpoint.id(), endpoint.url(), locked.secrets(), delivery))
+        .map(
+            delivery ->
+                new Sending(
+                    endpoint.id(), endpoint.url(), locked.secrets(), locked.headers(), delivery))
         .toList();
   }
 
@@ -139,7 +143,10 @@ class DeliveryTurns {
       return false;
     }
     int number = delivery.tries() + 1;
-    return rows.pause(delivery.eventId(), number, rules.pauseOfEvent(number));
+    return rows.pause(
+        delivery.eventId(),
+        number,
+        Collections.max(List.of(rules.pauseOfEvent(number), done.attempt().retryAfter())));
   }
 
   private static Endpoint.Health after(

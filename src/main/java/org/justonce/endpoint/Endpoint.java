@@ -5,6 +5,7 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -19,6 +20,7 @@ public record Endpoint(
     String tenant,
     String url,
     List<String> events,
+    List<String> headerNames,
     State state,
     Instant createdAt,
     Instant offSince,
@@ -54,7 +56,12 @@ public record Endpoint(
     }
 
     Health afterFailure(Attempt attempt, Instant now, DeliveryRules rules) {
-      Duration pause = rules.pauseOfEndpoint(failures + 1, attempt);
+      Duration pause =
+          Collections.max(
+              List.of(
+                  rules.pauseOfEndpoint(failures + 1, attempt),
+                  attempt.retryAfter(),
+                  isPausedAt(now) ? Duration.between(now, pausedUntil) : Duration.ZERO));
       return new Health(
           failures + 1,
           failingSince == null ? now : failingSince,
@@ -92,6 +99,7 @@ public record Endpoint(
         .add("tenant", tenant)
         .add("url", url)
         .add("events", JSON.createArrayBuilder(events))
+        .add("headerNames", JSON.createArrayBuilder(headerNames))
         .add("state", state.name())
         .add("createdAt", createdAt.toString())
         .add("offSince", Columns.json(offSince))

@@ -10,7 +10,12 @@ import org.justonce.platform.ProblemException;
  *
  * @param events types, each once
  */
-public record EndpointChange(String url, List<String> events, Boolean enabled) {
+public record EndpointChange(
+    String url, List<String> events, Boolean enabled, EndpointHeaders headers) {
+
+  EndpointChange(String url, List<String> events, Boolean enabled) {
+    this(url, events, enabled, null);
+  }
 
   /** Only switches it on or off. */
   public static EndpointChange switching(boolean enabled) {
@@ -25,7 +30,7 @@ public record EndpointChange(String url, List<String> events, Boolean enabled) {
   static EndpointChange readNew(RequestDocument document, Targets targets) {
     String url = url(document, targets);
     List<String> events = document.has("events") ? events(document) : EventAudience.TYPES;
-    return checked(document, new EndpointChange(url, events, true));
+    return checked(document, new EndpointChange(url, events, true, headers(document)));
   }
 
   /**
@@ -39,7 +44,8 @@ public record EndpointChange(String url, List<String> events, Boolean enabled) {
         new EndpointChange(
             document.has("url") ? url(document, targets) : null,
             document.has("events") ? events(document) : null,
-            document.has("enabled") ? document.truth("enabled") : null));
+            document.has("enabled") ? document.truth("enabled") : null,
+            headers(document)));
   }
 
   private static EndpointChange checked(RequestDocument document, EndpointChange change) {
@@ -72,5 +78,9 @@ public record EndpointChange(String url, List<String> events, Boolean enabled) {
       }
     }
     return events.stream().distinct().toList();
+  }
+
+  private static EndpointHeaders headers(RequestDocument document) {
+    return document.has("headers") ? EndpointHeaders.read(document) : null;
   }
 }

@@ -172,19 +172,26 @@ final class EndpointClient implements AutoCloseable {
     try {
       answer = exchange(request(sending, now), sending.url().startsWith("https:") ? secure : plain);
     } catch (RuntimeException e) {
-      answer = new Answer(null, reason(e));
+      answer = new Answer(null, reason(e), Duration.ZERO);
     }
     int millis = (int) Duration.ofNanos(System.nanoTime() - begin).toMillis();
     return new Attempt(
-        id, sending.delivery().eventId(), now, millis, answer.status(), answer.text());
+        id,
+        sending.delivery().eventId(),
+        now,
+        millis,
+        answer.status(),
+        answer.text(),
+        answer.retryAfter());
   }
 
-  private record Answer(Integer status, String text) {}
+  private record Answer(Integer status, String text, Duration retryAfter) {}
 
   private static HttpPost request(Sending sending, Instant now) {
     String id = sending.delivery().eventId();
     byte[] body = sending.delivery().payload().getBytes(StandardCharsets.UTF_8);
     HttpPost post = new HttpPost(sending.url());
+    sending.headers().forEach(post::addHeader);
     post.addHeader("Content-Type", "application/json");
     post.addHeader("webhook-id", id);
     post.addHeader("webhook-timestamp", now.getEpochSecond());
@@ -198,10 +205,15 @@ final class EndpointClient implements AutoCloseable {
     Future<?> deadline =
         deadlines.schedule(post::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
     Integer status = null;
+    Duration retryAfter = Duration.ZERO;
     byte[] body = new byte[0];
     try (ClassicHttpResponse response =
         http.executeOpen(new HttpHost(post.getScheme(), post.getAuthority()), post, null)) {
       status = response.getCode();
+      if (response.containsHeader("Retry-After")) {
+        retryAfter =
+            RetryAfter.of(response.getFirstHeader("Retry-After").getValue(), StoredInstant.now());
+      }
       if (response.getEntity() != null) {
         body = response.getEntity().getContent().readNBytes(KEPT_BYTES);
       }
@@ -213,12 +225,13 @@ final class EndpointClient implements AutoCloseable {
       if (status == null) {
         return new Answer(
             null,
-            post.isCancelled() ? "No answer within " + timeout.toMillis() + " ms." : reason(e));
+            post.isCancelled() ? "No answer within " + timeout.toMillis() + " ms." : reason(e),
+            Duration.ZERO);
       }
     } finally {
       deadline.cancel(false);
     }
-    return new Answer(status, storable(new String(body, StandardCharsets.UTF_8)));
+    return new Answer(status, storable(new String(body, StandardCharsets.UTF_8)), retryAfter);
   }
 
   /** Names no address: the tenant reads it, and must not learn of the operator's network. */

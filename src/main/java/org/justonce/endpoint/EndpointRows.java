@@ -16,7 +16,7 @@ final class EndpointRows {
   private static final String COLUMNS =
       """
       SELECT e.id, e.tenant, e.url, e.events, e.state, e.created_at, e.off_since, e.failures,
-        e.failing_since, e.paused_until, e.last_taken_at""";
+        e.failing_since, e.paused_until, e.last_taken_at, e.headers""";
 
   private static final String WITH_OLDEST =
       COLUMNS
@@ -31,7 +31,7 @@ final class EndpointRows {
   }
 
   /** An endpoint that this transaction has locked. It does not tell of its oldest event. */
-  record Locked(Endpoint endpoint, Secrets secrets) {}
+  record Locked(Endpoint endpoint, Secrets secrets, EndpointHeaders headers) {}
 
   /** Locks an endpoint, also a deleted one; a rival that holds it is waited for. */
   Optional<Locked> lock(String id) {
@@ -47,7 +47,11 @@ final class EndpointRows {
     SqlQuery<Locked> query =
         new SqlQuery<>(
             COLUMNS + ", e.secrets FROM webhook_endpoint e WHERE " + condition,
-            row -> new Locked(of(row, null), new Secrets(row.getString("secrets"))));
+            row ->
+                new Locked(
+                    of(row, null),
+                    new Secrets(row.getString("secrets")),
+                    new EndpointHeaders(row.getString("headers"))));
     return database.lock(query, id).stream().findFirst();
   }
 
@@ -66,6 +70,7 @@ final class EndpointRows {
         row.getString("tenant"),
         row.getString("url"),
         List.of(row.getString("events").split(" ")),
+        new EndpointHeaders(row.getString("headers")).names(),
         Endpoint.State.valueOf(row.getString("state")),
         Columns.instant(row, "created_at"),
         Columns.instant(row, "off_since"),
@@ -163,5 +168,13 @@ final class EndpointRows {
 
   void setSecrets(String id, Secrets secrets) {
     database.execute("UPDATE webhook_endpoint SET secrets = ? WHERE id = ?", secrets.stored(), id);
+  }
+
+  /** Null leaves them as they are. */
+  void setHeaders(String id, EndpointHeaders headers) {
+    if (headers != null) {
+      database.execute(
+          "UPDATE webhook_endpoint SET headers = ? WHERE id = ?", headers.stored(), id);
+    }
   }
 }

@@ -13,7 +13,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
+import org.justonce.platform.FieldError;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
 /**
@@ -53,8 +55,9 @@ public class EndpointService {
           "You have " + MOST_OF_A_TENANT + " endpoints already.");
     }
     Secrets secrets = Secrets.first();
-    return new WithSecret(
-        asItIs(rows.add(tenant, wanted.url(), wanted.events(), secrets)), secrets);
+    String id = rows.add(tenant, wanted.url(), wanted.events(), secrets);
+    rows.setHeaders(id, wanted.headers());
+    return new WithSecret(asItIs(id), secrets);
   }
 
   /**
@@ -68,6 +71,17 @@ public class EndpointService {
     String url = Objects.requireNonNullElse(change.url(), before.url());
     List<String> events = Objects.requireNonNullElse(change.events(), before.events());
     boolean isEnabled = Objects.requireNonNullElse(change.enabled(), before.isEnabled());
+    if (!url.equals(before.url()) && change.headers() == null && !before.headerNames().isEmpty()) {
+      // or whoever may change the URL could read them there
+      throw new ProblemException(
+          Problem.validation(
+              List.of(
+                  new FieldError(
+                      "headers",
+                      "required",
+                      "must be given again with a new url; {} removes them"))));
+    }
+    rows.setHeaders(before.id(), change.headers());
     rows.setTarget(before.id(), url, events);
     rows.subscribe(before.tenant(), before.id(), events);
     if (change.enabled() != null && (isEnabled || before.state() != Endpoint.State.DISABLED)) {
@@ -89,6 +103,7 @@ public class EndpointService {
     Endpoint endpoint = lock(database, tenant, id).endpoint();
     rows.subscribe(endpoint.tenant(), endpoint.id(), List.of());
     rows.setSecrets(endpoint.id(), new Secrets(""));
+    rows.setHeaders(endpoint.id(), EndpointHeaders.NONE);
     rows.setState(endpoint.id(), Endpoint.State.DELETED, Columns.now(database));
   }
 

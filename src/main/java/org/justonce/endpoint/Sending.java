@@ -5,7 +5,8 @@ package org.justonce.endpoint;
  *
  * @param delivery as it was before the claim
  */
-record Sending(String endpointId, String url, Secrets secrets, Delivery delivery) {
+record Sending(
+    String endpointId, String url, Secrets secrets, EndpointHeaders headers, Delivery delivery) {
 
   /** A try that is over. */
   record Done(Sending sending, Attempt attempt) {}

@@ -1,6 +1,7 @@
 package org.justonce.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.justonce.endpoint.Line.answered;
 import static org.justonce.endpoint.Line.bodies;
 
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ProblemException;
 import org.justonce.platform.Rivals;
 
 /** What endpoints are promised, on any database. Time passes by moving the rows' times back. */
@@ -237,5 +240,47 @@ abstract class DeliveriesContract extends ResendsContract {
         database.number(
             "SELECT COUNT(*) FROM webhook_delivery WHERE endpoint_id = '" + line.id + "'"),
         database.number("SELECT COUNT(*) FROM webhook_endpoint WHERE id = '" + line.id + "'"));
+  }
+
+  @Test
+  void anEndpointThatAsksForAMinuteGetsNothingForAMinute() {
+    line.tell("a", 1);
+    line.tell("b", 1);
+    List<Sending> sent = line.claim();
+    Attempt limited =
+        new Attempt(
+            Identifiers.next(),
+            sent.get(0).delivery().eventId(),
+            Instant.now(),
+            5,
+            429,
+            "",
+            Duration.ofSeconds(60));
+    line.turn(List.of(new Sending.Done(sent.get(0), limited)));
+    line.turn(answered(sent.subList(1, 2), 500));
+    line.tell("c", 1);
+
+    line.pass(Duration.ofSeconds(40));
+    assertThat(line.claim()).isEmpty();
+    line.pass(Duration.ofSeconds(21));
+    assertThat(line.claim()).isNotEmpty();
+  }
+
+  @Test
+  void headersAreSentButNotShownAndFollowNoNewUrl() {
+    EndpointHeaders headers = new EndpointHeaders("Authorization:hidden");
+    assertThat(line.change(new EndpointChange(null, null, null, headers)).json().toString())
+        .contains("Authorization")
+        .doesNotContain("hidden");
+    line.change(EndpointChange.switching(true));
+    line.tell("a", 1);
+
+    assertThat(line.claim().get(0).headers()).isEqualTo(headers);
+    assertThatThrownBy(() -> line.change(new EndpointChange(Line.URL + "/new", null, null)))
+        .isInstanceOf(ProblemException.class);
+    assertThat(
+            line.change(new EndpointChange(Line.URL + "/new", null, null, EndpointHeaders.NONE))
+                .headerNames())
+        .isEmpty();
   }
 }

@@ -52,7 +52,9 @@ class DispatcherTest {
                         null,
                         null))
             .limit(room.inAll(false))
-            .map(delivery -> new Sending(endpoint, "", new Secrets(""), delivery))
+            .map(
+                delivery ->
+                    new Sending(endpoint, "", new Secrets(""), EndpointHeaders.NONE, delivery))
             .toList());
   }
 

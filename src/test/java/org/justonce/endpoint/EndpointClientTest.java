@@ -65,6 +65,7 @@ class EndpointClientTest {
         "e",
         url,
         secrets,
+        new EndpointHeaders("Authorization:Basic a:b"),
         new Delivery(
             "event-1", "order", 1, "order.paid", BODY, Delivery.Step.NEW, 0, null, null, null));
   }
@@ -82,6 +83,7 @@ class EndpointClientTest {
     assertThat(request.path()).isEqualTo("/events?a=b%2Fc");
     assertThat(request.body()).isEqualTo(BODY);
     assertThat(request.header("Content-Type")).isEqualTo("application/json");
+    assertThat(request.header("Authorization")).isEqualTo("Basic a:b");
     assertThat(request.id()).isEqualTo("event-1");
     Instant sent = Instant.ofEpochSecond(Long.parseLong(request.header("webhook-timestamp")));
     assertThat(request.header("webhook-signature"))
@@ -101,6 +103,7 @@ class EndpointClientTest {
     assertThat(attempt.status()).isEqualTo(status);
     assertThat(attempt.isTaken()).isFalse();
     assertThat(attempt.answer()).isEqualTo("no t");
+    assertThat(attempt.retryAfter()).hasSeconds(1);
     assertThat(receiver.requests()).hasSize(1);
   }
 

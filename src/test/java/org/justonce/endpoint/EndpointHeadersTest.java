@@ -1,0 +1,36 @@
+package org.justonce.endpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.RequestDocument;
+import org.justonce.platform.StrictJson;
+
+class EndpointHeadersTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[]",
+        "{'Host':'secret'}",
+        "{'Webhook-Id':'secret'}",
+        "{'a:b':'secret'}",
+        "{'a':'secret\\nb:c'}",
+        "{'a':1}",
+        "{'a':''}",
+        "{'a':'secret','A':'secret'}"
+      })
+  void whatCouldChangeTheRequestIsRejectedWithoutItsValue(String headers)
+      throws StrictJson.Malformed {
+    RequestDocument endpoint =
+        new RequestDocument(StrictJson.object("{\"headers\":" + headers.replace('\'', '"') + "}"));
+
+    EndpointHeaders.read(endpoint);
+
+    assertThat(endpoint.errors())
+        .singleElement()
+        .asString()
+        .contains("headers")
+        .doesNotContain("secret");
+  }
+}
