@@ -40,6 +40,9 @@
     <!-- files that stood before Error Prone came, and are not clean yet -->
     <error-prone.exempt>.*/(AnsweredKeys|ApiKeyProblem|ApiOutcome|ArchitectureTest|BrokerConsole|CallContext|CallerTenant|CampaignBooks|CampaignSchedule|Chart|ClaimCosts|Client|CommandConstraints|CommonProblem|ConcurrentOrdersIT|ConsoleIT|DocumentationIT|FailureAnswerTest|FailuresResource|FormRequest|Http2Wire|HttpAnswer|IdempotencyProblem|IdempotencyRecord|IdempotencyStoreContract|IdempotentReceiver|InboxContract|KnownVulnerabilitiesIT|Log|LogLines|LostNodesIT|MessagesIT|MessagingProblem|Metrics|OpenApiProblems|OrderProblem|OrderTest|OrderTraffic|OrdersIT|OutboxEvent|PaymentRequest|PeriodicWork|PgBench|PostgresErrorContext|ProtectedOperation|Protection|ProviderProblem|PurgeWatch|RecentAnswersTest|RecentFigures|RecordProblem|RelayTest|Release|RequestBodiesIT|RequestDocument|RequestHeadersFuzz|RotateApiKey|Rounds|SchemaMigrationContract|SdkDocumentationTest|SdkSchemaContract|SenderTest|ServerConfigurationTest|ServerJvm|SettingsCheck|Slice|StandingRecord|StoredAnswer|StoredHeadersTest|TestBed|Ticket|TraceContext|WaitingIT|WebhookProblem|WebhookVerifier).java</error-prone.exempt>
 
+    <!-- liberty/ with the resource adapter's class -->
+    <liberty-config>${project.build.directory}/liberty-config</liberty-config>
+
     <!-- when target/justonce-server.jar is made -->
     <server.phase>none</server.phase>
 
@@ -71,6 +74,7 @@
     <liberty.bootstrap.justonce.db.kind>derby</liberty.bootstrap.justonce.db.kind>
     <liberty.bootstrap.justonce.broker.kind>embedded</liberty.bootstrap.justonce.broker.kind>
     <liberty.bootstrap.justonce.data.dir>${project.basedir}/.data</liberty.bootstrap.justonce.data.dir>
+    <liberty.bootstrap.adapter.classes>${project.build.outputDirectory}</liberty.bootstrap.adapter.classes>
     <liberty.bootstrap.justonce.dev-data>true</liberty.bootstrap.justonce.dev-data>
     <liberty.bootstrap.justonce.broker.user>justonce</liberty.bootstrap.justonce.broker.user>
     <liberty.bootstrap.justonce.broker.password>development-only</liberty.bootstrap.justonce.broker.password>
@@ -230,6 +234,26 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version><scope>test</scope></dependency>
+    <!-- real clients of the broker, their protocols, and the validator of their messages. They must not bring
+         what the broker brings: it would then not be copied to the server -->
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><version>7.0.11</version><scope>test</scope>
+      <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>commons-logging</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>org.jspecify</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.apache.qpid</groupId><artifactId>protonj2-client</artifactId><version>1.1.0</version><scope>test</scope>
+      <exclusions><exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-stomp</artifactId><version>4.5.36</version><scope>test</scope>
+      <exclusions><exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-dns</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-resolver-dns</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-amqp-protocol</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.apache.qpid</groupId><artifactId>proton-j</artifactId><version>0.35.0</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-stomp-protocol</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version><scope>test</scope>
+      <exclusions><exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <!-- gives services their transactions without a server -->
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.3</version><scope>test</scope></dependency>
     <!-- makes up input for parsers, led by the code that it reaches -->
@@ -286,6 +310,10 @@
       <resource>
         <directory>sql/sdk</directory>
         <targetPath>META-INF/justonce</targetPath>
+      </resource>
+      <resource>
+        <directory>liberty</directory>
+        <targetPath>${liberty-config}</targetPath>
       </resource>
     </resources>
     <plugins>
@@ -396,7 +424,7 @@
           <failOnMissingWebXml>true</failOnMissingWebXml>
           <!-- what an earlier build left and this one lacks is no part of the archive -->
           <outdatedCheckPath>/</outdatedCheckPath>
-          <packagingExcludes>WEB-INF/classes/org/justonce/launcher/**,WEB-INF/classes/org/justonce/library/**,WEB-INF/classes/org/justonce/client/**</packagingExcludes>
+          <packagingExcludes>WEB-INF/classes/org/justonce/adapter/**,WEB-INF/classes/org/justonce/launcher/**,WEB-INF/classes/org/justonce/library/**,WEB-INF/classes/org/justonce/client/**</packagingExcludes>
         </configuration>
       </plugin>
       <plugin>
@@ -436,7 +464,7 @@
             <type>zip</type>
           </runtimeArtifact>
           <serverName>justonce</serverName>
-          <configDirectory>${project.basedir}/liberty</configDirectory>
+          <configDirectory>${liberty-config}</configDirectory>
           <stripVersion>true</stripVersion>
           <copyDependencies>
             <!-- so that another version replaces the one before: with jars of both a broker does not work -->
@@ -510,6 +538,20 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
+          <execution>
+            <id>adapter</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${liberty-config}/lib/adapter">
+                  <fileset dir="${project.build.outputDirectory}" includes="org/justonce/adapter/**"/>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
           <!-- the jars for other applications -->
           <execution>
             <id>libraries</id>
@@ -551,6 +593,7 @@
                 <copy file="${org.eclipse.persistence:eclipselink:jar}" tofile="${project.build.directory}/servers/eclipselink.jar" overwrite="true"/>
                 <zip destfile="${project.build.directory}/servers/artemis.rar" compress="false">
                   <fileset dir="liberty/artemis-rar"/>
+                  <fileset dir="${liberty-config}/lib/adapter"/>
                   <fileset dir="${project.build.directory}/liberty/wlp/usr/servers/justonce-package/lib/broker" excludes="artemis*server*,artemis-j*store*,artemis-journal*,micrometer*"/>
                 </zip>
               </target>

@@ -9,7 +9,7 @@
   <logging traceSpecification="*=info:org.apache.activemq.audit.*=off"/>
 
   <resourceAdapter id="artemis" location="${server.config.dir}/artemis-rar">
-    <classloader commonLibraryRef="global"/>
+    <classloader commonLibraryRef="global" privateLibraryRef="adapter"/>
     <properties.artemis ConnectorClassName="org.apache.activemq.artemis.core.remoting.impl.invm.InVMConnectorFactory"
                         ConnectionParameters="server-id=0"
                         UserName="${justonce.broker.user}" Password="${justonce.broker.password}"/>

@@ -2,13 +2,13 @@
 <server>
   <include location="artemis.xml"/>
 
-  <!-- a stand-alone Artemis -->
+  <!-- a stand-alone Artemis, or a primary and its backup as mq1,mq2 -->
   <variable name="justonce.broker.host" defaultValue="127.0.0.1"/>
   <variable name="justonce.broker.port" defaultValue="61616"/>
   <variable name="justonce.broker.connection-parameters" defaultValue="sslEnabled=false"/>
 
   <resourceAdapter id="artemis" location="${server.config.dir}/artemis-rar">
-    <classloader commonLibraryRef="global"/>
+    <classloader commonLibraryRef="global" privateLibraryRef="adapter"/>
     <properties.artemis ConnectorClassName="org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnectorFactory"
                         ConnectionParameters="host=${justonce.broker.host};port=${justonce.broker.port};${justonce.broker.connection-parameters}"
                         UserName="${justonce.broker.user}" Password="${justonce.broker.password}"/>

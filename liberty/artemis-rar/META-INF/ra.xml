@@ -6,7 +6,7 @@
   <eis-type>JMS</eis-type>
   <resourceadapter-version>1.0</resourceadapter-version>
   <resourceadapter>
-    <resourceadapter-class>org.apache.activemq.artemis.ra.ActiveMQResourceAdapter</resourceadapter-class>
+    <resourceadapter-class>org.justonce.adapter.PairAdapter</resourceadapter-class>
     <config-property>
       <config-property-name>ConnectorClassName</config-property-name>
       <config-property-type>java.lang.String</config-property-type>

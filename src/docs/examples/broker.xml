@@ -17,13 +17,14 @@
     <id-cache-size>20000</id-cache-size>
     <persist-id-cache>true</persist-id-cache>
 
-    <!-- both from -D options of the broker's JVM (JAVA_ARGS_APPEND); STOMP only for producers that speak no JMS -->
+    <!-- both from -D options of the broker's JVM (JAVA_ARGS_APPEND); AMQP and STOMP only for producers that speak no JMS -->
     <acceptors>
-      <acceptor name="clients">tcp://${justonce.broker.host:127.0.0.1}:${justonce.broker.port:61616}?protocols=CORE,STOMP;sslEnabled=${justonce.broker.ssl:false};keyStorePath=${justonce.broker.keystore:none};keyStorePassword=${justonce.broker.keystore.password:none}</acceptor>
+      <acceptor name="clients">tcp://${justonce.broker.host:127.0.0.1}:${justonce.broker.port:61616}?protocols=CORE,AMQP,STOMP;sslEnabled=${justonce.broker.ssl:false};keyStorePath=${justonce.broker.keystore:none};keyStorePassword=${justonce.broker.keystore.password:none}</acceptor>
     </acceptors>
 
     <!-- users and their roles stand in artemis-users.properties and artemis-roles.properties -->
     <security-enabled>true</security-enabled>
+    <management-message-rbac>true</management-message-rbac>
     <security-settings>
       <!-- administrators, who also own what is not named below -->
       <security-setting match="#">
@@ -37,6 +38,33 @@
         <permission type="browse" roles="amq"/>
         <permission type="send" roles="amq"/>
         <permission type="manage" roles="amq"/>
+        <permission type="view" roles="amq"/>
+        <permission type="edit" roles="amq"/>
+      </security-setting>
+      <!-- temporary queues for replies, whose names are random and have no dot -->
+      <security-setting match="*">
+        <permission type="createAddress" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="deleteAddress" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="createNonDurableQueue" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="deleteNonDurableQueue" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="consume" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="send" roles="justonce,amq"/>
+        <permission type="createDurableQueue" roles="amq"/>
+        <permission type="deleteDurableQueue" roles="amq"/>
+        <permission type="browse" roles="amq"/>
+      </security-setting>
+      <!-- the application may ask whether messages can be dropped, and which dead letters there are -->
+      <security-setting match="activemq.management">
+        <permission type="manage" roles="justonce,amq"/>
+        <permission type="createAddress" roles="justonce,amq"/>
+        <permission type="createDurableQueue" roles="justonce,amq"/>
+      </security-setting>
+      <security-setting match="mops.broker.getAddressSettingsAsJSON">
+        <permission type="view" roles="justonce,amq"/>
+      </security-setting>
+      <security-setting match="mops.queue.DLQ.#">
+        <permission type="view" roles="justonce,amq"/>
+        <permission type="edit" roles="amq"/>
       </security-setting>
       <!-- justonce: the application; it sends here what an operator takes back from the dead letters -->
       <security-setting match="justonce.payment-results">
@@ -64,6 +92,31 @@
         <permission type="deleteDurableQueue" roles="amq"/>
         <permission type="deleteAddress" roles="amq"/>
       </security-setting>
+      <!-- partners that are kept apart: each has its own role, address, divert and reply queues -->
+      <security-setting match="orders.acme">
+        <permission type="send" roles="acme"/>
+      </security-setting>
+      <security-setting match="answers.acme.#">
+        <permission type="send" roles="justonce"/>
+        <permission type="createAddress" roles="acme,amq"/>
+        <permission type="createDurableQueue" roles="acme,amq"/>
+        <permission type="consume" roles="acme,amq"/>
+        <permission type="browse" roles="acme,amq"/>
+        <permission type="deleteDurableQueue" roles="amq"/>
+        <permission type="deleteAddress" roles="amq"/>
+      </security-setting>
+      <security-setting match="orders.globex">
+        <permission type="send" roles="globex"/>
+      </security-setting>
+      <security-setting match="answers.globex.#">
+        <permission type="send" roles="justonce"/>
+        <permission type="createAddress" roles="globex,amq"/>
+        <permission type="createDurableQueue" roles="globex,amq"/>
+        <permission type="consume" roles="globex,amq"/>
+        <permission type="browse" roles="globex,amq"/>
+        <permission type="deleteDurableQueue" roles="amq"/>
+        <permission type="deleteAddress" roles="amq"/>
+      </security-setting>
       <security-setting match="DLQ">
         <permission type="consume" roles="justonce,amq"/>
         <permission type="browse" roles="justonce,amq"/>
@@ -82,6 +135,10 @@
       <address-setting match="#">
         <dead-letter-address>DLQ</dead-letter-address>
         <expiry-address>DLQ</expiry-address>
+        <!-- for STOMP and AMQP clients that do not say that they mean a queue -->
+        <default-address-routing-type>ANYCAST</default-address-routing-type>
+        <!-- never DROP: the broker would confirm messages that it throws away -->
+        <address-full-policy>PAGE</address-full-policy>
         <!-- a crash counts as an attempt, so ten or more -->
         <max-delivery-attempts>10</max-delivery-attempts>
         <redelivery-delay>1000</redelivery-delay>
@@ -112,7 +169,41 @@
       </address-setting>
     </address-settings>
 
+    <!-- they overwrite whatever a partner says about itself -->
+    <diverts>
+      <divert name="from-acme">
+        <address>orders.acme</address>
+        <forwarding-address>justonce.orders</forwarding-address>
+        <exclusive>true</exclusive>
+        <transformer>
+          <class-name>org.apache.activemq.artemis.core.server.transformer.AddHeadersTransformer</class-name>
+          <property key="justonceSender" value="acme"/>
+          <property key="justonceTenants" value="acme"/>
+        </transformer>
+      </divert>
+      <divert name="from-globex">
+        <address>orders.globex</address>
+        <forwarding-address>justonce.orders</forwarding-address>
+        <exclusive>true</exclusive>
+        <transformer>
+          <class-name>org.apache.activemq.artemis.core.server.transformer.AddHeadersTransformer</class-name>
+          <property key="justonceSender" value="globex"/>
+          <property key="justonceTenants" value="globex"/>
+        </transformer>
+      </divert>
+    </diverts>
+
     <addresses>
+      <address name="orders.acme">
+        <anycast>
+          <queue name="orders.acme"/>
+        </anycast>
+      </address>
+      <address name="orders.globex">
+        <anycast>
+          <queue name="orders.globex"/>
+        </anycast>
+      </address>
       <address name="justonce.payment-results">
         <anycast>
           <queue name="justonce.payment-results"/>

@@ -100,6 +100,24 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A payment arrived that fits no order. Apply or refund it in the console."
+      - alert: JustonceQueueNotConsumed
+        expr: justonce_queue_consumers == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not consume {{ $labels.queue }}. Queues in its console says why."
+      - alert: JustonceBrokerDrops
+        expr: max(justonce_destinations_dropping) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The broker drops messages when a destination is full. Replace its policy DROP."
+      - alert: JustonceRepliesUndeliverable
+        expr: max(justonce_replies_undeliverable) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A reply queue is missing or full. Queues in the console names it."
       - alert: JustonceWebhooksMissed
         expr: sum by (provider) (increase(justonce_provider_events_total{reason="webhook-missed"}[15m])) > 0
         labels: {severity: warning}

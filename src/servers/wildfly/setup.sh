@@ -28,4 +28,5 @@ if ! said=$(JAVA_OPTS=-XX:TieredStopAtLevel=1 sh "$home/bin/jboss-cli.sh" --echo
   echo "$said" >&2
   exit 1
 fi
+grep -q broker_connector "$home/bin/standalone.conf" || cat "$here/broker-pair.conf" >>"$home/bin/standalone.conf"
 echo "WildFly is set up. Start it with bin/standalone.sh -c justonce.xml"

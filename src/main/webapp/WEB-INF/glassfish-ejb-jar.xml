@@ -7,7 +7,7 @@
       <mdb-resource-adapter>
         <resource-adapter-mid>artemis</resource-adapter-mid>
         <activation-config>
-          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.payment-results</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_PREFIX:}${ENV=JUSTONCE_MESSAGES_PAYMENT_RESULTS_QUEUE:justonce.payment-results}</activation-config-property-value></activation-config-property>
           <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
           <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
           <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
@@ -22,7 +22,7 @@
       <mdb-resource-adapter>
         <resource-adapter-mid>artemis</resource-adapter-mid>
         <activation-config>
-          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.orders</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_PREFIX:}${ENV=JUSTONCE_MESSAGES_ORDERS_QUEUE:justonce.orders}</activation-config-property-value></activation-config-property>
           <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
           <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
           <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
@@ -37,7 +37,7 @@
       <mdb-resource-adapter>
         <resource-adapter-mid>artemis</resource-adapter-mid>
         <activation-config>
-          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.stock-movements</activation-config-property-value></activation-config-property>
+          <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_PREFIX:}${ENV=JUSTONCE_MESSAGES_STOCK_MOVEMENTS_QUEUE:justonce.stock-movements}</activation-config-property-value></activation-config-property>
           <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
           <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
           <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${ENV=JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>

@@ -4,7 +4,7 @@
     <message-driven>
       <ejb-name>PaymentResultsListener</ejb-name>
       <activation-config>
-        <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.payment-results</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_PREFIX:}${env.JUSTONCE_MESSAGES_PAYMENT_RESULTS_QUEUE:justonce.payment-results}</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
@@ -14,7 +14,7 @@
     <message-driven>
       <ejb-name>OrdersListener</ejb-name>
       <activation-config>
-        <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.orders</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_PREFIX:}${env.JUSTONCE_MESSAGES_ORDERS_QUEUE:justonce.orders}</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>
@@ -24,7 +24,7 @@
     <message-driven>
       <ejb-name>StockMovementsListener</ejb-name>
       <activation-config>
-        <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>justonce.stock-movements</activation-config-property-value></activation-config-property>
+        <activation-config-property><activation-config-property-name>destination</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_PREFIX:}${env.JUSTONCE_MESSAGES_STOCK_MOVEMENTS_QUEUE:justonce.stock-movements}</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>destinationType</activation-config-property-name><activation-config-property-value>jakarta.jms.Queue</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>useJNDI</activation-config-property-name><activation-config-property-value>false</activation-config-property-value></activation-config-property>
         <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name><activation-config-property-value>${env.JUSTONCE_MESSAGES_SESSIONS:5}</activation-config-property-value></activation-config-property>

@@ -43,6 +43,7 @@ class ArchitectureTest {
       Map.ofEntries(
           entry("platform", Set.of()),
           entry("launcher", Set.of()),
+          entry("adapter", Set.of()),
           entry("client", Set.of()),
           entry("application", Set.of("platform")),
           entry("security", Set.of("application", "platform")),
@@ -92,6 +93,7 @@ class ArchitectureTest {
           entry(
               "admin",
               Set.of(
+                  "broker",
                   "endpoint",
                   "spreadsheet",
                   "provider",
@@ -106,6 +108,8 @@ class ArchitectureTest {
           entry(
               "console",
               Set.of(
+                  "broker",
+                  "reply",
                   "inquiry",
                   "spreadsheet",
                   "productfiles",
@@ -259,7 +263,7 @@ class ArchitectureTest {
     ArchRule rule =
         noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + "broker")
+            .resideOutsideOfPackages(ROOT + "broker", ROOT + "adapter")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.activemq..", "org.apache.artemis..");
@@ -317,7 +321,7 @@ class ArchitectureTest {
   private static ArchRule onlyKnownLibraries() {
     return classes()
         .that()
-        .resideOutsideOfPackage(ROOT + "broker")
+        .resideOutsideOfPackages(ROOT + "broker", ROOT + "adapter")
         .should()
         .onlyDependOnClassesThat(
             describe(

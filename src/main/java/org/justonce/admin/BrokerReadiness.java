@@ -6,22 +6,31 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
+import org.justonce.broker.DestinationWatch;
+import org.justonce.broker.QueueState;
 import org.justonce.messaging.OutboxRelay;
 
 /**
- * Tells whether the broker can be reached. A node is ready without it: orders and payments are
- * taken, their events wait in the outbox, and messages wait at the broker.
+ * Tells whether the broker can be reached, and its queues are consumed. A node is ready without it:
+ * orders and payments are taken, their events wait in the outbox, and messages wait at the broker.
  */
 @Readiness
 @ApplicationScoped
 public class BrokerReadiness implements HealthCheck {
 
   @EJB private OutboxRelay relay;
+  @EJB private DestinationWatch destinations;
 
   @Override
   public HealthCheckResponse call() {
     HealthCheckResponseBuilder response = HealthCheckResponse.named("broker").up();
-    relay.reachesBroker().ifPresent(reached -> response.withData("degraded", !reached));
-    return response.build();
+    boolean isDegraded = !relay.reachesBroker().orElse(true) || !destinations.dropping().isEmpty();
+    for (QueueState state : destinations.queues()) {
+      isDegraded |= state.fault() != null;
+      if (state.consumers() != null) {
+        response.withData(state.queue().consumer() + "-consumers", state.consumers());
+      }
+    }
+    return response.withData("degraded", isDegraded).build();
   }
 }

@@ -2,8 +2,10 @@ package org.justonce.admin;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.justonce.catalogue.StockMovementsListener;
 import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.Destinations;
 import org.justonce.order.OrdersListener;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
@@ -12,31 +14,37 @@ import org.justonce.provider.PaymentResultsListener;
 /** The queues that this application takes its messages from. */
 public final class ConsumedQueues {
 
-  /** All of them; payment results first. */
-  public static final List<ConsumedQueue> ALL =
-      List.of(PaymentResultsListener.QUEUE, OrdersListener.QUEUE, StockMovementsListener.QUEUE);
-
   private ConsumedQueues() {}
 
+  /** All of them; payment results first. */
+  public static List<ConsumedQueue> all() {
+    return Stream.of(
+            PaymentResultsListener.CONSUMER,
+            OrdersListener.CONSUMER,
+            StockMovementsListener.CONSUMER)
+        .map(Destinations.configured()::queue)
+        .toList();
+  }
+
   /**
-   * The queue with this name at the broker.
+   * The queue with this name at the broker, or with this default name.
    *
    * @param name null or empty for payment results
    * @throws ProblemException 400 {@code invalid-parameter} when there is none
    */
   public static ConsumedQueue named(String name) {
     if (name == null || name.isEmpty()) {
-      return ALL.get(0);
+      return all().get(0);
     }
-    return ALL.stream()
-        .filter(queue -> queue.queue().equals(name))
+    return all().stream()
+        .filter(queue -> queue.queue().equals(name) || name.equals("justonce." + queue.consumer()))
         .findFirst()
         .orElseThrow(
             () ->
                 new ProblemException(
                     CommonProblem.INVALID_PARAMETER,
                     "'queue' must be one of "
-                        + ALL.stream().map(ConsumedQueue::queue).collect(Collectors.joining(", "))
+                        + all().stream().map(ConsumedQueue::queue).collect(Collectors.joining(", "))
                         + "."));
   }
 }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import org.justonce.broker.UnreadableDeadLetters;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.platform.Figures;
@@ -42,6 +43,7 @@ public class DeadLetterFigures {
 
   @Inject private Figures figures;
   @Inject private DeadLetters letters;
+  @Inject private UnreadableDeadLetters unreadable;
 
   private volatile double dead = Double.NaN;
   private volatile boolean isAway;
@@ -77,9 +79,9 @@ public class DeadLetterFigures {
   public synchronized void count() {
     double sum = 0;
     List<Dead> found = new ArrayList<>();
-    for (ConsumedQueue queue : ConsumedQueues.ALL) {
+    for (ConsumedQueue queue : ConsumedQueues.all()) {
       OptionalInt counted = letters.count(queue, MOST);
-      sum += counted.isPresent() ? counted.getAsInt() : Double.NaN;
+      sum += counted.isPresent() ? counted.getAsInt() + unreadable.of(queue).size() : Double.NaN;
       if (counted.orElse(0) > 0) {
         found.add(new Dead(queue, counted.getAsInt(), firstSentAt(queue)));
       }

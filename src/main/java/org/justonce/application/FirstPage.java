@@ -22,6 +22,7 @@ public class FirstPage extends HttpServlet {
       <li><a href="%1$s/admin/">Console</a>: orders, payments and messages, for operators</li>
       <li><a href="/openapi/ui/">API description</a>: all operations; the <a href="/openapi">OpenAPI document</a> is for \
       client generators</li>
+      <li><a href="%1$s/asyncapi">AsyncAPI document</a>: all messages and events</li>
       <li><a href="%1$s/problems/">Problems</a>: what each error means and what to do</li>
       <li><a href="%1$s/policy/idempotency">Idempotency policy</a>: how idempotency keys work on this server</li>
       </ul>""";

@@ -1,6 +1,7 @@
 package org.justonce.broker;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -20,17 +21,16 @@ import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.spi.core.security.ActiveMQJAASSecurityManager;
 import org.apache.activemq.artemis.spi.core.security.jaas.InVMLoginModule;
+import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.Destinations;
 
 /** A persistent Artemis in this JVM, reached at {@code vm://0}, with security on. */
 final class ArtemisBroker {
 
   private static final String ROLE = "justonce";
-  private static final String PAYMENT_RESULTS = "justonce.payment-results";
-  private static final String ORDERS = "justonce.orders";
-  private static final String STOCK_MOVEMENTS = "justonce.stock-movements";
-  private static final String ORDER_EVENTS = "justonce.order-events";
+  private static final List<String> CONSUMERS =
+      List.of("payment-results", "orders", "stock-movements");
   private static final String ANSWERS = "answers.#";
-  private static final String DEAD_LETTERS = "DLQ";
 
   /** In percent of the disk; beyond it the broker blocks its producers. */
   private static final int MAX_DISK_USAGE = 98;
@@ -39,7 +39,6 @@ final class ArtemisBroker {
 
   private final EmbeddedActiveMQ server = new EmbeddedActiveMQ();
   private final CountDownLatch hasStopped = new CountDownLatch(1);
-  private final EventIntake intake;
 
   /** Not yet started. */
   ArtemisBroker(EmbeddedBroker.Settings settings) {
@@ -48,7 +47,7 @@ final class ArtemisBroker {
       server.setSecurityManager(users(settings));
       server.createActiveMQServer();
       server.getActiveMQServer().registerActivateCallback(end());
-      intake = EventIntake.of(server.getActiveMQServer());
+
     } catch (Exception e) {
       throw new IllegalStateException("Cannot configure the embedded broker", e);
     }
@@ -65,14 +64,9 @@ final class ArtemisBroker {
     }
   }
 
-  /** Where it takes the events of this server. */
-  EventIntake intake() {
-    return intake;
-  }
-
   /** Whether it serves its clients. */
   boolean isRunning() {
-    return intake.isRunning();
+    return state() == SERVER_STATE.STARTED && server.getActiveMQServer().isActive();
   }
 
   private SERVER_STATE state() {
@@ -136,22 +130,35 @@ final class ArtemisBroker {
     Role role =
         new Role(ROLE, true, true, true, true, true, true, false, true, true, true, false, false);
     configuration.putSecurityRoles("#", Set.of(role));
-    configuration.addAddressSetting("#", addressSettings(settings));
-    configuration.addAddressSetting(DEAD_LETTERS, settingsOfDeadLetters());
-    configuration.addAddressSetting(ANSWERS, settingsOfAnswers());
-    addQueue(configuration, PAYMENT_RESULTS);
-    addQueue(configuration, ORDERS);
-    addQueue(configuration, STOCK_MOVEMENTS);
-    addQueue(configuration, DEAD_LETTERS);
-    addTopic(configuration, ORDER_EVENTS);
+    addDestinations(configuration, settings);
     configuration.registerBrokerPlugin(new ReadableMessages());
     return configuration;
   }
 
-  private static AddressSettings addressSettings(EmbeddedBroker.Settings settings) {
+  private static void addDestinations(
+      Configuration configuration, EmbeddedBroker.Settings settings) {
+    Destinations names = settings.destinations();
+    List<ConsumedQueue> queues = CONSUMERS.stream().map(names::queue).toList();
+    configuration.addAddressSetting(
+        "#", addressSettings(settings, names.deadLetters(queues.get(0))));
+    configuration.addAddressSetting(ANSWERS, settingsOfAnswers());
+    for (ConsumedQueue queue : queues) {
+      addQueue(configuration, queue.queue());
+      configuration.addAddressSetting(
+          queue.queue(), addressSettings(settings, names.deadLetters(queue)));
+    }
+    for (String deadLetters : queues.stream().map(names::deadLetters).distinct().toList()) {
+      addQueue(configuration, deadLetters);
+      configuration.addAddressSetting(deadLetters, settingsOfDeadLetters());
+    }
+    addTopic(configuration, names.topic().orElse("justonce.order-events"));
+  }
+
+  private static AddressSettings addressSettings(
+      EmbeddedBroker.Settings settings, String deadLetters) {
     return new AddressSettings()
-        .setDeadLetterAddress(SimpleString.of(DEAD_LETTERS))
-        .setExpiryAddress(SimpleString.of(DEAD_LETTERS))
+        .setDeadLetterAddress(SimpleString.of(deadLetters))
+        .setExpiryAddress(SimpleString.of(deadLetters))
         .setMaxDeliveryAttempts(settings.maxDeliveryAttempts())
         .setRedeliveryDelay(settings.redeliveryDelay().toMillis())
         .setRedeliveryMultiplier(settings.redeliveryMultiplier())

@@ -5,8 +5,6 @@ import jakarta.annotation.PreDestroy;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
 import jakarta.ejb.DependsOn;
-import jakarta.ejb.Local;
-import jakarta.ejb.LocalBean;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
@@ -15,9 +13,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.messaging.EventTopic;
-import org.justonce.messaging.EventWire;
-import org.justonce.messaging.LocalBroker;
+import org.justonce.messaging.Destinations;
 
 /**
  * Starts the embedded broker with the application, once the database has been accepted, and stops
@@ -26,12 +22,10 @@ import org.justonce.messaging.LocalBroker;
  */
 @Singleton
 @Startup
-@LocalBean
-@Local(LocalBroker.class)
 @DependsOn("SchemaMigration")
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
-public class EmbeddedBroker implements LocalBroker {
+public class EmbeddedBroker {
 
   /**
    * What the broker is started with.
@@ -49,7 +43,8 @@ public class EmbeddedBroker implements LocalBroker {
       int maxDeliveryAttempts,
       Duration redeliveryDelay,
       double redeliveryMultiplier,
-      Duration maxRedeliveryDelay) {
+      Duration maxRedeliveryDelay,
+      Destinations destinations) {
 
     Settings {
       require(idCacheSize >= 1, "id-cache-size must be 1 or more");
@@ -126,7 +121,8 @@ public class EmbeddedBroker implements LocalBroker {
                 maxDeliveryAttempts,
                 redeliveryDelay,
                 redeliveryMultiplier,
-                maxRedeliveryDelay));
+                maxRedeliveryDelay,
+                Destinations.configured()));
   }
 
   /**
@@ -135,11 +131,6 @@ public class EmbeddedBroker implements LocalBroker {
    */
   public Optional<Runnable> restart() {
     return Optional.ofNullable(broker).map(running -> running::keepRunning);
-  }
-
-  @Override
-  public Optional<EventWire> wireTo(EventTopic topic) {
-    return Optional.ofNullable(broker).map(running -> running.wireTo(topic));
   }
 
   private static IllegalStateException missing(String name) {

@@ -5,8 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.justonce.messaging.EventTopic;
-import org.justonce.messaging.EventWire;
 import org.justonce.platform.Log;
 
 /**
@@ -37,11 +35,6 @@ final class LastingBroker {
     this.settings = settings;
     this.broker = new ArtemisBroker(settings);
     broker.start();
-  }
-
-  /** The way to a topic of whichever broker runs. */
-  EventWire wireTo(EventTopic topic) {
-    return (events, deadline) -> broker.intake().send(topic, events, deadline);
   }
 
   /**

@@ -20,12 +20,16 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.BrokerSession;
+import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.QueueReader;
 import org.justonce.platform.PeriodicWork;
@@ -58,6 +62,7 @@ public class PulledQueues {
   @ConfigProperty(name = "justonce.messages.sessions", defaultValue = "5")
   private int sessions;
 
+  private final Map<ConsumedQueue, Integer> open = new ConcurrentHashMap<>();
   private volatile boolean isStopping;
 
   @PostConstruct
@@ -77,6 +82,11 @@ public class PulledQueues {
             () -> pull(reader, hasFailed));
       }
     }
+  }
+
+  /** How many fetch from the queue now; empty where the listeners consume it. */
+  public OptionalInt consumers(ConsumedQueue queue) {
+    return factory.isEmpty() ? OptionalInt.empty() : OptionalInt.of(open.getOrDefault(queue, 0));
   }
 
   @PreDestroy
@@ -102,11 +112,16 @@ public class PulledQueues {
         return;
       }
       connection.start();
-      while (!isStopping && !Thread.currentThread().isInterrupted()) {
-        Message message = consumer.receive(LONGEST_RECEIVE_MS);
-        if (message != null) {
-          deliver(message, reader, session);
+      open.merge(reader.queue(), 1, Integer::sum);
+      try {
+        while (!isStopping && !Thread.currentThread().isInterrupted()) {
+          Message message = consumer.receive(LONGEST_RECEIVE_MS);
+          if (message != null) {
+            deliver(message, reader, session);
+          }
         }
+      } finally {
+        open.merge(reader.queue(), -1, Integer::sum);
       }
     } catch (JMSException | NamingException | RuntimeException e) {
       hasFailed.set(true);

@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.Destinations;
 import org.justonce.messaging.QueueReader;
 import org.justonce.reply.Answer;
 import org.justonce.reply.MessageRequests;
@@ -20,17 +21,20 @@ class StockMovementsReader implements QueueReader {
 
   @Override
   public ConsumedQueue queue() {
-    return StockMovementsListener.QUEUE;
+    return Destinations.configured().queue(StockMovementsListener.CONSUMER);
   }
 
   @Override
   public void take(Message message) {
     requests.receive(
-        queue(), message, document -> MoveStock.read(document.text("sku"), document), this::move);
+        StockMovementsListener.CONSUMER,
+        message,
+        document -> MoveStock.read(document.text("sku"), document),
+        this::move);
   }
 
   private Answer move(MoveStock command) {
-    MovementResult result = catalogue.move(command, queue().queue());
+    MovementResult result = catalogue.move(command, "justonce.stock-movements");
     if (result instanceof MovementResult.Moved moved) {
       return new Answer.Done(CREATED, moved.movement().json());
     }

@@ -40,6 +40,7 @@ class Concerns {
   @Inject private Figures figures;
   @Inject private OpenMoney money;
   @Inject private Backlogs backlogs;
+  @Inject private QueuesPage queues;
   @Inject private Database database;
 
   /**
@@ -49,6 +50,7 @@ class Concerns {
     List<Concern> found = new ArrayList<>();
     stop().ifPresent(found::add);
     heldUpEvents().ifPresent(found::add);
+    found.addAll(queues.concerns());
     deadLetters.queues().stream().map(Concerns::dead).forEach(found::add);
     slowRequests().ifPresent(found::add);
     try {

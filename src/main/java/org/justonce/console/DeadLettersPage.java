@@ -172,7 +172,7 @@ public class DeadLettersPage {
       ConsumedQueue shown = ConsolePage.orTell(() -> ConsumedQueues.named(queue), null);
       boolean answers = true;
       queues = new ArrayList<>();
-      for (ConsumedQueue one : ConsumedQueues.ALL) {
+      for (ConsumedQueue one : ConsumedQueues.all()) {
         OptionalInt dead = answers ? letters.count(one, MOST_COUNTED + 1) : OptionalInt.empty();
         answers = dead.isPresent();
         queues.add(new Choice(one.queue(), text(dead), one.equals(shown)));

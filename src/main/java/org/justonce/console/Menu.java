@@ -27,6 +27,7 @@ public class Menu {
               "Coming in",
               List.of(
                   entry("Idempotency keys", "records", "record"),
+                  entry("Queues", "queues"),
                   entry("Messages", "inbox"),
                   entry("Failed messages", "message-failures", "closed-message"),
                   entry("Dead letters", "dead-letters", "dead-letter"),

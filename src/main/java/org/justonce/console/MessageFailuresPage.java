@@ -47,7 +47,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
 
   /** Where it is among the dead letters, if it has died; null for a callback. */
   public String amongDeadLetters(FailedMessage row) {
-    return ConsumedQueues.ALL.stream()
+    return ConsumedQueues.all().stream()
         .filter(queue -> queue.consumer().equals(row.consumer()))
         .map(
             queue ->

@@ -132,10 +132,19 @@ final class SettingRules {
     add(duration("PT0S"), "messages.store-wait");
     add(duration("PT1S", TEN_YEARS), "messages.inbox-retention", "messages.failure-retention");
     add(duration(MILLISECOND), "messages.purge-interval", "outbox.poll-interval");
-    add(TEXT, "outbox.topic", "outbox.duplicate-id-property", "outbox.async-factory");
+    add(TEXT, "outbox.topic", "outbox.duplicate-id-property");
+    add(matching("[A-Za-z0-9._-]+", "letters, digits and ._-"), "messages.prefix");
+    add(
+        TEXT,
+        "messages.payment-results-queue",
+        "messages.orders-queue",
+        "messages.stock-movements-queue");
+    add(duration("PT1S"), "messages.reply-give-up-after");
+    // accepted, without an effect
+    add(TEXT, "outbox.async-factory", "outbox.senders");
     add(TEXT, "outbox.transacted-factory");
     add(duration("PT1S"), "outbox.claim");
-    add(atLeast(1), "outbox.batch", "outbox.senders");
+    add(atLeast(1), "outbox.batch");
     add(duration("PT1S", TEN_YEARS), "outbox.retention");
   }
 

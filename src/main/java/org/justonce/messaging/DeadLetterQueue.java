@@ -17,10 +17,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
@@ -46,11 +49,17 @@ class DeadLetterQueue {
   /** A message that was there a moment ago comes at once, or is a rival's. */
   private static final long TAKE_MS = 2_000;
 
-  @Inject
-  @ConfigProperty(name = "justonce.messages.dead-letter-queue", defaultValue = "DLQ")
-  private String deadLetterQueue;
-
   @Inject private DeadLetterSender sender;
+
+  private final Map<ConsumedQueue, String> exclusions = new ConcurrentHashMap<>();
+
+  void stepOver(ConsumedQueue from, Set<Long> numbers) {
+    exclusions.put(
+        from,
+        numbers.stream()
+            .map(number -> " AND (%1$s IS NULL OR %1$s <> %2$d)".formatted(ORIGINAL_NUMBER, number))
+            .collect(Collectors.joining()));
+  }
 
   /**
    * The dead messages behind one of them, or from the first one if that is no longer there: then
@@ -87,7 +96,8 @@ class DeadLetterQueue {
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   int count(ConsumedQueue from, int most) throws JMSException {
     try (BrokerSession jms = BrokerSession.open(broker());
-        QueueBrowser browser = jms.browse(from.deadLetters(deadLetterQueue), selector(from))) {
+        QueueBrowser browser =
+            jms.browse(Destinations.configured().deadLetters(from), selector(from))) {
       Enumeration<?> messages = browser.getEnumeration();
       int dead = 0;
       while (dead < most && messages.hasMoreElements()) {
@@ -112,7 +122,7 @@ class DeadLetterQueue {
     List<DeadLetter.DeadMessage> behind = new ArrayList<>();
     boolean passed = false;
     try (BrokerSession jms = BrokerSession.open(broker());
-        QueueBrowser browser = jms.browse(from.deadLetters(deadLetterQueue), selector)) {
+        QueueBrowser browser = jms.browse(Destinations.configured().deadLetters(from), selector)) {
       Enumeration<?> messages = browser.getEnumeration();
       boolean wantsMore = true;
       while (wantsMore && messages.hasMoreElements()) {
@@ -157,7 +167,7 @@ class DeadLetterQueue {
   /** To a browser a broker that is gone looks like the end of the queue. */
   private void requireAnswer(BrokerSession jms, ConsumedQueue from, String selector)
       throws JMSException {
-    try (QueueBrowser another = jms.browse(from.deadLetters(deadLetterQueue), selector)) {
+    try (QueueBrowser another = jms.browse(Destinations.configured().deadLetters(from), selector)) {
       another.getEnumeration();
     }
   }
@@ -175,7 +185,7 @@ class DeadLetterQueue {
   boolean redrive(ConsumedQueue from, DeadLetterId id) {
     try (BrokerSession jms = BrokerSession.open(broker());
         MessageConsumer consumer =
-            jms.consume(from.deadLetters(deadLetterQueue), selector(from, id))) {
+            jms.consume(Destinations.configured().deadLetters(from), selector(from, id))) {
       Message message = consumer.receive(TAKE_MS);
       if (message == null) {
         return false;
@@ -198,19 +208,20 @@ class DeadLetterQueue {
   boolean discard(ConsumedQueue from, DeadLetterId id) {
     try (BrokerSession jms = BrokerSession.open(broker());
         MessageConsumer consumer =
-            jms.consume(from.deadLetters(deadLetterQueue), selector(from, id))) {
+            jms.consume(Destinations.configured().deadLetters(from), selector(from, id))) {
       return consumer.receive(TAKE_MS) != null;
     } catch (JMSException | JMSRuntimeException e) {
       throw unavailable(e);
     }
   }
 
-  private static String selector(ConsumedQueue from) {
+  private String selector(ConsumedQueue from) {
     return "(%1$s = %3$s OR %1$s IS NULL AND (%2$s = %3$s OR %2$s IS NULL))"
-        .formatted(ORIGINAL_QUEUE, PROBLEM_DESTINATION, literal(from.queue()));
+            .formatted(ORIGINAL_QUEUE, PROBLEM_DESTINATION, literal(from.queue()))
+        + exclusions.getOrDefault(from, "");
   }
 
-  private static String selector(ConsumedQueue from, DeadLetterId id) {
+  private String selector(ConsumedQueue from, DeadLetterId id) {
     StringBuilder selector = new StringBuilder(selector(from));
     if (id.brokersId() != null) {
       selector.append(" AND JMSMessageID = ").append(literal(id.brokersId()));
@@ -227,8 +238,12 @@ class DeadLetterQueue {
 
   /** Empty for a message that nothing tells from others: one that was sent here, and never died. */
   private static Optional<DeadLetterId> id(Message message) throws JMSException {
-    String brokersId = message.getJMSMessageID();
     Long number = message.getObjectProperty(ORIGINAL_NUMBER) instanceof Long given ? given : null;
+    // Artemis gives an AMQP message another JMSMessageID at each look
+    String brokersId =
+        number != null && message.propertyExists(MessageOrigin.AMQP_ID)
+            ? null
+            : message.getJMSMessageID();
     return brokersId == null && number == null
         ? Optional.empty()
         : Optional.of(new DeadLetterId(brokersId, number, MessageIdentity.of(message).name()));

@@ -57,9 +57,11 @@ class DeadLetterSender {
   private void prepare(Message message) throws JMSException {
     Map<String, Object> kept = sendersProperties(message);
     String brokersId = message.getJMSMessageID();
-    kept.putIfAbsent(
-        IdempotentReceiver.MESSAGE_ID,
-        brokersId != null ? brokersId : "redriven-" + Identifiers.next());
+    if (!kept.containsKey(MessageOrigin.AMQP_ID)) {
+      kept.putIfAbsent(
+          IdempotentReceiver.MESSAGE_ID,
+          brokersId != null ? brokersId : "redriven-" + Identifiers.next());
+    }
     message.clearProperties();
     for (Map.Entry<String, Object> property : kept.entrySet()) {
       message.setObjectProperty(property.getKey(), property.getValue());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
@@ -182,6 +183,14 @@ public class DeadLetters {
         .map(DeadLetter.DeadMessage::sentAt)
         .filter(Instant.EPOCH::isBefore)
         .findFirst();
+  }
+
+  /**
+   * From now on leaves out the dead letters with these {@linkplain DeadLetterId#number numbers},
+   * which the broker cannot deliver.
+   */
+  public void stepOver(ConsumedQueue from, Set<Long> numbers) {
+    queue.stepOver(from, numbers);
   }
 
   /** One that cannot be sent must not keep those behind it. */

@@ -2,7 +2,6 @@ package org.justonce.messaging;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.TextMessage;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -24,11 +23,8 @@ public record EventTopic(String name, String duplicateIdProperty) {
 
   /** The properties of the event's message, by their names. */
   public Map<String, String> properties(WaitingEvent event) {
-    Map<String, String> properties = new LinkedHashMap<>();
-    properties.put("id", event.id());
-    properties.put("type", event.type());
+    Map<String, String> properties = event.properties();
     properties.put(duplicateIdProperty, event.id());
-    event.trace().ifPresent(trace -> trace.passTo(properties::put));
     return properties;
   }
 }

@@ -2,7 +2,12 @@ package org.justonce.messaging;
 
 import java.util.List;
 
-/** A way on which a broker takes many events at once. For one thread. */
+/**
+ * A way on which a broker takes many events at once. For one thread.
+ *
+ * @deprecated events are sent by a {@link TransactedSender}
+ */
+@Deprecated
 public interface EventWire extends AutoCloseable {
 
   /**

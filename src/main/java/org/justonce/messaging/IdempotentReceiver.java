@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
@@ -114,11 +115,16 @@ public class IdempotentReceiver {
       deliveryCount = message.getIntProperty(DELIVERY_COUNT);
       Delivery delivery = read(consumer, message);
       CallContext.current().message(delivery.messageId());
+      Delivery withoutSender =
+          new Delivery(consumer, MessageOrigin.of(message).id(), delivery.body());
       take(
-          delivery,
-          () -> apply(delivery, effect),
-          () -> {
-            onDuplicate.accept(delivery);
+          () ->
+              !withoutSender.equals(delivery) && inbox.hasTaken(withoutSender)
+                  ? withoutSender
+                  : delivery,
+          known -> apply(known, effect),
+          known -> {
+            onDuplicate.accept(known);
             failures.forget(delivery);
           });
     } catch (JMSException | RuntimeException e) {
@@ -163,14 +169,25 @@ public class IdempotentReceiver {
    * back, until it can write again, and when it has ended the work at a time limit. A message whose
    * own effect breaks the connection, or waits for a lock in vain, again and again may be to blame
    * itself.
+   *
+   * @param known the delivery as the inbox knows it: it may have come before the broker named its
+   *     sender
    */
-  private void take(Delivery delivery, Runnable effect, Runnable onDuplicate) {
+  private void take(
+      Supplier<Delivery> known, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
     AtomicInteger begun = new AtomicInteger();
     StoreOutage.Wait wait = null;
     while (true) {
       int before = begun.get();
       try {
-        atWork.run(() -> inbox.once(delivery, counted(begun, effect), counted(begun, onDuplicate)));
+        atWork.run(
+            () -> {
+              Delivery delivery = known.get();
+              inbox.once(
+                  delivery,
+                  counted(begun, () -> effect.accept(delivery)),
+                  counted(begun, () -> onDuplicate.accept(delivery)));
+            });
         return;
       } catch (RuntimeException e) {
         boolean waits =
@@ -212,9 +229,19 @@ public class IdempotentReceiver {
     return new Delivery(consumer, messageId(message), text(message));
   }
 
+  /** Why a message cannot be received at all; empty if it has a usable id and a text. */
+  public static Optional<String> faultOf(Message message) {
+    try {
+      messageId(message);
+      text(message);
+      return Optional.empty();
+    } catch (JMSException | RuntimeException e) {
+      return Optional.of(reason(e));
+    }
+  }
+
   private static String messageId(Message message) throws JMSException {
-    String own = message.getStringProperty(MESSAGE_ID);
-    String id = own != null ? own : message.getJMSMessageID();
+    String id = MessageOrigin.of(message).inboxId();
     if (id == null || id.isBlank()) {
       throw new UnusableMessageException("The message has no id.");
     }

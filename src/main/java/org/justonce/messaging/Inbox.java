@@ -86,6 +86,14 @@ public class Inbox {
     return !bodyHashes(consumer, messageId).isEmpty();
   }
 
+  /** Whether a message with this id and this body has taken effect. Transaction: required. */
+  @Transactional(Transactional.TxType.REQUIRED)
+  boolean hasTaken(Delivery delivery) {
+    database.connect();
+    return bodyHashes(delivery.consumer(), delivery.messageId())
+        .contains(Sha256.hex(delivery.body()));
+  }
+
   private boolean isFirst(Delivery delivery) {
     String bodyHash = Sha256.hex(delivery.body());
     List<String> known = List.of();

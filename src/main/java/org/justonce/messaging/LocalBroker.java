@@ -2,7 +2,12 @@ package org.justonce.messaging;
 
 import java.util.Optional;
 
-/** The broker behind {@code jms/justonce}, where that may run in this JVM. No bean need be one. */
+/**
+ * The broker behind {@code jms/justonce}, where that may run in this JVM.
+ *
+ * @deprecated events reach every broker by a {@link TransactedSender}
+ */
+@Deprecated
 public interface LocalBroker {
 
   /**

@@ -49,8 +49,7 @@ record MessageIdentity(String name, String bodyHash) {
 
     static String of(Message message) throws JMSException {
       try {
-        String own = message.getStringProperty(IdempotentReceiver.MESSAGE_ID);
-        return own != null ? own : message.getJMSMessageID();
+        return MessageOrigin.of(message).inboxId();
       } catch (MessageFormatException e) {
         return "";
       }

@@ -37,7 +37,8 @@ final class Relay {
   private final OutboxClaims claims;
   private final FreshEvents fresh;
   private final Database database;
-  private final EventSender sender;
+  private final TransactedSender sender;
+  private final String topic;
   private final Duration claim;
   private final int batch;
   private final Pace pace;
@@ -60,7 +61,8 @@ final class Relay {
       OutboxClaims claims,
       FreshEvents fresh,
       Database database,
-      EventSender sender,
+      TransactedSender sender,
+      String topic,
       Duration claim,
       int batch,
       Pace pace) {
@@ -69,6 +71,7 @@ final class Relay {
     this.fresh = fresh;
     this.database = database;
     this.sender = sender;
+    this.topic = topic;
     this.claim = claim;
     this.batch = batch;
     this.pace = pace;
@@ -90,7 +93,7 @@ final class Relay {
    *     marked, and the rest is given back. As long as it cannot be reached, nothing is claimed
    * @throws jakarta.persistence.PersistenceException when the database fails
    */
-  void run() throws InterruptedException {
+  void run() {
     sentInRun = 0;
     boolean isDone = false;
     try {
@@ -123,7 +126,7 @@ final class Relay {
     start.fromTheFirst();
   }
 
-  private void relayAll() throws InterruptedException {
+  private void relayAll() {
     if (brokerIsDoubtful || System.nanoTime() - lookedAt >= LOOK_INTERVAL.toNanos()) {
       lookForBroker();
     }
@@ -160,11 +163,7 @@ final class Relay {
 
   private void lookForBroker() {
     try {
-      if (brokerIsDoubtful) {
-        sender.askAfterFailure();
-      } else {
-        sender.ask();
-      }
+      sender.ask(topic, brokerIsDoubtful);
     } catch (RuntimeException e) {
       brokerIsDoubtful = true;
       throw e;
@@ -174,7 +173,7 @@ final class Relay {
   }
 
   /** After a failure the batches behind it wait until their claims are over. */
-  private void relayFresh() throws InterruptedException {
+  private void relayFresh() {
     List<FreshEvents.Fresh> all = fresh.take();
     for (int from = 0; from < all.size(); from += batch) {
       List<FreshEvents.Fresh> some = all.subList(from, Math.min(from + batch, all.size()));
@@ -186,7 +185,7 @@ final class Relay {
     }
   }
 
-  private OutboxClaims.Claimed relayBatch(String from) throws InterruptedException {
+  private OutboxClaims.Claimed relayBatch(String from) {
     long deadline = System.nanoTime() + claim.toNanos();
     OutboxClaims.Claimed claimed = claim(from);
     pace.isWorking(claimed.seen() == batch ? claimed.late() : Duration.ZERO);
@@ -197,13 +196,14 @@ final class Relay {
   }
 
   /** Marks what was sent, and gives the rest back; what was refused rests if others may wait. */
-  private void settle(EventSender.Result result, boolean mayOthersWait) {
+  private void settle(TransactedSender.Result<WaitingEvent> result, boolean mayOthersWait) {
     if (!result.sent().isEmpty()) {
       claims.markSent(result.sent());
       sentInRun += result.sent().size();
     }
     List<WaitingEvent> back = new ArrayList<>(result.left());
-    List<WaitingEvent> refused = result.refused().stream().map(EventSender.Refusal::event).toList();
+    List<WaitingEvent> refused =
+        result.rejected().stream().map(TransactedSender.Rejection::item).toList();
     if (result.sent().isEmpty() && !mayOthersWait) {
       back.addAll(refused);
     } else if (!refused.isEmpty()) {
@@ -212,36 +212,36 @@ final class Relay {
     if (!back.isEmpty()) {
       claims.release(owner, back);
     }
-    report(result.refused());
+    report(result.rejected());
     if (result.failure().isPresent()) {
       brokerIsDoubtful = true;
       throw result.failure().get();
     }
   }
 
-  private EventSender.Result send(List<List<WaitingEvent>> streams, long deadline)
-      throws InterruptedException {
+  private TransactedSender.Result<WaitingEvent> send(
+      List<List<WaitingEvent>> streams, long deadline) {
     sendingEndsAt = deadline;
     isSending = true;
     try {
-      return sender.send(streams, deadline);
+      return sender.send(streams, event -> event.to(topic, event.id()), deadline);
     } finally {
       isSending = false;
     }
   }
 
   /** Tried again and again, but told of now and then. */
-  private void report(List<EventSender.Refusal> refused) {
+  private void report(List<TransactedSender.Rejection<WaitingEvent>> refused) {
     if (!refused.isEmpty()
         && (!hasReported || System.nanoTime() - reportedAt >= REPORT_INTERVAL.toNanos())) {
       hasReported = true;
       reportedAt = System.nanoTime();
-      EventSender.Refusal first = refused.get(0);
+      TransactedSender.Rejection<WaitingEvent> first = refused.get(0);
       String text =
           "The broker refuses events, for example %s (%s): %s. Later events of the same streams wait"
-              .formatted(first.event().id(), first.event().type(), first.reason());
+              .formatted(first.item().id(), first.item().type(), first.reason());
       first
-          .event()
+          .item()
           .trace()
           .map(CallContext::ofWork)
           .orElseGet(CallContext::ofWork)

@@ -225,7 +225,8 @@ class OrderStore {
             .add("orderId", order.id())
             .add("status", order.status().name())
             .add("totalMinor", order.totalMinor())
-            .add("currency", order.currency());
+            .add("currency", order.currency())
+            .add("tenant", order.tenant());
     if (order.reference() != null) {
       data.add("reference", order.reference());
     }

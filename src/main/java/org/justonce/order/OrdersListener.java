@@ -6,7 +6,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import org.justonce.messaging.ConsumedQueue;
 import org.justonce.reply.MessageRequests;
 
 /**
@@ -17,8 +16,8 @@ import org.justonce.reply.MessageRequests;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class OrdersListener implements MessageListener {
 
-  /** What it takes its messages from, as the server's configuration connects it. */
-  public static final ConsumedQueue QUEUE = new ConsumedQueue("orders", "justonce.orders");
+  /** Its name in the inbox, and in the setting of its queue. */
+  public static final String CONSUMER = "orders";
 
   @Inject private OrdersReader reader;
 

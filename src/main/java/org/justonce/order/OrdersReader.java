@@ -2,12 +2,18 @@ package org.justonce.order;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.List;
+import java.util.stream.Stream;
+import org.justonce.messaging.BrokerSession;
 import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.Destinations;
 import org.justonce.messaging.QueueReader;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
+import org.justonce.platform.ProblemException;
 import org.justonce.reply.Answer;
 import org.justonce.reply.MessageRequests;
 import org.justonce.security.ApiKeyService;
@@ -25,12 +31,37 @@ class OrdersReader implements QueueReader {
 
   @Override
   public ConsumedQueue queue() {
-    return OrdersListener.QUEUE;
+    return Destinations.configured().queue(OrdersListener.CONSUMER);
   }
 
   @Override
   public void take(Message message) {
-    requests.receive(queue(), message, OrderOfTenant::read, this::place);
+    requests.receive(
+        OrdersListener.CONSUMER,
+        message,
+        document -> permitted(OrderOfTenant.read(document), message),
+        this::place);
+  }
+
+  /**
+   * The broker binds a partner to its tenants by a property, which it sets on each of the partner's
+   * messages.
+   */
+  private static OrderOfTenant permitted(OrderOfTenant order, Message message) {
+    try {
+      String tenants = message.getStringProperty("justonceTenants");
+      if (tenants != null
+          && Stream.of(tenants.split(",", -1))
+              .map(String::strip)
+              .noneMatch(order.tenant()::equals)) {
+        throw new ProblemException(
+            CommonProblem.FORBIDDEN,
+            "This sender may not order for the tenant '" + order.tenant() + "'.");
+      }
+      return order;
+    } catch (JMSException e) {
+      throw BrokerSession.unchecked(e);
+    }
   }
 
   private Answer place(OrderOfTenant order) {

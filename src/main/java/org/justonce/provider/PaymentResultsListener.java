@@ -6,7 +6,6 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import org.justonce.messaging.ConsumedQueue;
 
 /**
  * The queue's door for payment facts: {@code justonce.payment-results}.
@@ -22,9 +21,8 @@ import org.justonce.messaging.ConsumedQueue;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class PaymentResultsListener implements MessageListener {
 
-  /** What it takes its messages from, as the server's configuration connects it. */
-  public static final ConsumedQueue QUEUE =
-      new ConsumedQueue("payment-results", "justonce.payment-results");
+  /** Its name in the inbox, and in the setting of its queue. */
+  public static final String CONSUMER = "payment-results";
 
   @Inject private PaymentResultsReader reader;
 

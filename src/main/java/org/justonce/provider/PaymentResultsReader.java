@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.Destinations;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.QueueReader;
 
@@ -16,12 +17,15 @@ class PaymentResultsReader implements QueueReader {
 
   @Override
   public ConsumedQueue queue() {
-    return PaymentResultsListener.QUEUE;
+    return Destinations.configured().queue(PaymentResultsListener.CONSUMER);
   }
 
   @Override
   public void take(Message message) {
     receiver.receive(
-        queue().consumer(), message, deliveries::applyMessage, deliveries::noteDuplicateMessage);
+        PaymentResultsListener.CONSUMER,
+        message,
+        deliveries::applyMessage,
+        deliveries::noteDuplicateMessage);
   }
 }

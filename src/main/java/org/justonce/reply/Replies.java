@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.messaging.Delivery;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
 
 /**
  * Where answers wait in the database: one exists exactly if what it tells was committed. Of nodes
@@ -56,7 +57,7 @@ class Replies {
     database.execute(
         """
         UPDATE reply SET destination = ?, topic = ?, correlation_id = ?, asked = asked + 1,
-          asked_at = %1$s, due_at = %1$s
+          asked_at = %1$s, due_at = %1$s, failure = NULL
         WHERE consumer = ? AND message_id = ?"""
             .formatted(database.now()),
         to.destination(),
@@ -65,6 +66,19 @@ class Replies {
         delivery.consumer(),
         delivery.messageId());
     appended.fire(new ReplyAppended());
+  }
+
+  /** Whether the stored answer to a message is a success. Transaction: mandatory. */
+  @Transactional(Transactional.TxType.MANDATORY)
+  boolean isSuccess(Delivery delivery) {
+    return database
+        .read(
+            new SqlQuery<>(
+                "SELECT status FROM reply WHERE consumer = ? AND message_id = ?",
+                row -> row.getInt(1) / 100),
+            delivery.consumer(),
+            delivery.messageId())
+        .contains(2);
   }
 
   /**
@@ -111,9 +125,9 @@ class Replies {
         .setParameter("but", butTo);
   }
 
-  /** Notes that the broker has answers. Transaction: a new one. */
+  /** Ends the attempts to send answers. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void markSent(Collection<Reply> replies) {
+  void end(Collection<Reply> replies) {
     database.executeBatch(
         "UPDATE reply SET due_at = NULL WHERE id = ? AND asked = ?", keys(replies));
   }
@@ -125,6 +139,31 @@ class Replies {
         "UPDATE reply SET due_at = %s WHERE id = ? AND asked = ? AND due_at IS NOT NULL"
             .formatted(database.nowPlus(pause)),
         keys(replies));
+  }
+
+  /** Notes why their destination takes nothing. Transaction: a new one. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  void noteFailure(Collection<Reply> replies, String failure) {
+    database.executeBatch(
+        "UPDATE reply SET failure = ? WHERE id = ? AND asked = ?",
+        keys(replies).stream().map(key -> new Object[] {failure, key[0], key[1]}).toList());
+  }
+
+  /** Those with a failure that are still retried, by destination. Transaction: a new one. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  List<UndeliverableReplies> undeliverable() {
+    return database.read(
+        new SqlQuery<>(
+            """
+    SELECT destination, COUNT(*), MIN(asked_at), MAX(failure) FROM reply
+    WHERE due_at IS NOT NULL AND failure IS NOT NULL GROUP BY destination ORDER BY 3"""
+                + database.withoutWaiting(),
+            row ->
+                new UndeliverableReplies(
+                    row.getString(1),
+                    row.getLong(2),
+                    row.getTimestamp(3).toInstant(),
+                    row.getString(4))));
   }
 
   /** One that was asked for again meanwhile is another. */

@@ -7,6 +7,7 @@ import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
 import org.justonce.messaging.Delivery;
+import org.justonce.messaging.OutgoingMessage;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
@@ -47,6 +48,9 @@ public class Reply {
   @Column(name = "due_at")
   private Instant dueAt;
 
+  /** Why its destination takes nothing; null unless that has lasted. */
+  private String failure;
+
   /** For JPA. */
   protected Reply() {}
 
@@ -79,20 +83,8 @@ public class Reply {
     return "message " + messageId + " of " + consumer;
   }
 
-  int status() {
-    return status;
-  }
-
-  String body() {
-    return body;
-  }
-
   ReplyAddress to() {
     return new ReplyAddress(destination, topic == 1, correlationId);
-  }
-
-  TraceContext trace() {
-    return TraceContext.ofStored(traceContext);
   }
 
   /** How often it was asked for, this time included: each time it is sent again. */
@@ -103,5 +95,13 @@ public class Reply {
   /** For how long it has been waited for. */
   Duration age() {
     return Duration.between(askedAt, StoredInstant.now());
+  }
+
+  boolean hasFailed() {
+    return failure != null;
+  }
+
+  OutgoingMessage message() {
+    return to().message(id + "-" + asked, status, body, TraceContext.ofStored(traceContext));
   }
 }

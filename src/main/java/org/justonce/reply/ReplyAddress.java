@@ -5,10 +5,18 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
-import org.justonce.messaging.Delivery;
+import java.util.stream.Stream;
+import org.justonce.messaging.MessageOrigin;
+import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.UnusableMessageException;
+import org.justonce.platform.TraceContext;
 
 /**
  * Where the sender of a message waits for its answer.
@@ -32,50 +40,76 @@ record ReplyAddress(String destination, boolean isTopic, String correlationId) {
   private static final Pattern MAY_REACH_OWN =
       Pattern.compile("(^|,|://)[\\x00-\\x20]*(DLQ|justonce)\\.|(^|[.,/])[\\x00-\\x20]*[*>]");
 
+  private static final String ANSWERS = "answers.";
+
+  /** What is left of the type that a STOMP client has written before a name. */
+  private static final Pattern QUEUE_PREFIX = Pattern.compile("^(queue//|/queue/)");
+
   /**
    * The address on the message; empty when its sender wants no answer.
    *
+   * @param own the destinations of this application
    * @throws UnusableMessageException when no answer can be sent there
    */
-  static Optional<ReplyAddress> of(Message message, Delivery delivery) {
+  static Optional<ReplyAddress> of(Message message, Set<String> own) {
     try {
       Destination to = message.getJMSReplyTo();
-      return to == null
-          ? Optional.empty()
-          : Optional.of(read(to, message.getJMSCorrelationID(), delivery.messageId()));
+      if (to == null) {
+        return Optional.empty();
+      }
+      MessageOrigin origin = MessageOrigin.of(message);
+      String name = name(message, to);
+      check(name, origin.sender(), own);
+      String correlationId =
+          Optional.ofNullable(message.getJMSCorrelationID()).orElse(origin.correlationId());
+      if (correlationId != null && correlationId.length() > MAX_LENGTH) {
+        throw new UnusableMessageException("JMSCorrelationID has more than 255 characters.");
+      }
+      return Optional.of(new ReplyAddress(name, to instanceof Topic, correlationId));
     } catch (JMSException e) {
       throw new UnusableMessageException("JMSReplyTo cannot be read.");
     }
   }
 
-  /** Other protocols can leave open which of the two it is. */
-  private static String name(Destination to) throws JMSException {
+  /** STOMP can leave open which of the two it is; then it is a queue. */
+  private static String name(Message message, Destination to) throws JMSException {
     if (to instanceof Topic topic) {
       return topic.getTopicName();
     }
     if (to instanceof Queue queue) {
       return queue.getQueueName();
     }
-    throw new UnusableMessageException(
-        "JMSReplyTo does not say whether it is a queue. By STOMP, write reply-to:queue://…");
+    return QUEUE_PREFIX
+        .matcher(Objects.requireNonNullElse(message.getStringProperty("JMSReplyTo"), ""))
+        .replaceFirst("");
   }
 
-  private static ReplyAddress read(Destination to, String correlationId, String messageId)
-      throws JMSException {
-    String name = name(to);
+  /** Throws unless this sender, null for any, may have replies sent there. */
+  static void check(String name, String sender, Set<String> own) {
     if (name == null || name.isEmpty() || name.length() > MAX_LENGTH || name.startsWith(OWN)) {
       throw new UnusableMessageException(
-          "JMSReplyTo names no queue for answers: it has 1 to 255 characters, and does not begin"
-              + " with justonce.");
+          "JMSReplyTo names no queue for answers: it has 1 to 255 characters, and does not begin with justonce.");
     }
-    if (MAY_REACH_OWN.matcher(name).find()) {
+    List<String> parts = Stream.of(name.split("[,?]|://|::", -1)).map(String::trim).toList();
+    if (MAY_REACH_OWN.matcher(name).find() || parts.stream().anyMatch(own::contains)) {
       throw new UnusableMessageException(
           "JMSReplyTo must name one queue of the sender, without wildcards.");
     }
-    if (correlationId != null && correlationId.length() > MAX_LENGTH) {
-      throw new UnusableMessageException("JMSCorrelationID has more than 255 characters.");
+    if (sender != null
+        && parts.stream()
+            .anyMatch(
+                part ->
+                    part.startsWith(ANSWERS) && !(part + ".").startsWith(ANSWERS + sender + "."))) {
+      throw new UnusableMessageException(
+          "JMSReplyTo must be " + ANSWERS + sender + ", a queue below it, or a temporary queue.");
     }
-    return new ReplyAddress(
-        name, to instanceof Topic, correlationId != null ? correlationId : messageId);
+  }
+
+  /** A reply to this address. */
+  OutgoingMessage message(String duplicateId, int status, String body, TraceContext trace) {
+    Map<String, Object> properties = new HashMap<>();
+    properties.put("status", status);
+    trace.passTo(properties::put);
+    return new OutgoingMessage(destination, isTopic, duplicateId, correlationId, properties, body);
   }
 }

@@ -14,24 +14,15 @@ import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
-import jakarta.jms.ConnectionFactory;
-import jakarta.jms.Destination;
-import jakarta.jms.JMSException;
-import jakarta.jms.JMSRuntimeException;
-import jakarta.jms.Message;
-import jakarta.jms.MessageProducer;
-import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.justonce.messaging.BrokerSession;
-import org.justonce.messaging.ConsumedQueue;
-import org.justonce.messaging.SendLimit;
+import org.justonce.messaging.TransactedSender;
+import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
 import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.WakeUp;
@@ -42,8 +33,8 @@ import org.justonce.platform.WakeUp;
  * same duplicate id.
  *
  * <p>An address that takes nothing, as the temporary queue of a sender that has gone, holds up no
- * other: it is tried again after pauses that grow up to five minutes, as long as the answer is
- * kept. The other nodes have their turn first, since each may have a broker of its own.
+ * other: it is tried again after pauses that grow up to five minutes, and given up in the end. The
+ * other nodes have their turn first, since each may have a broker of its own.
  */
 @Singleton
 @Startup
@@ -53,17 +44,18 @@ import org.justonce.platform.WakeUp;
 public class ReplyRelay {
 
   private static final Log LOG = Log.of(ReplyRelay.class);
-  private static final String BROKER = "java:comp/env/jms/justonce";
+
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration CLAIM = Duration.ofSeconds(30);
   private static final int BATCH = 100;
 
-  /** Its dead letters have a queue at every broker. */
-  private static final ConsumedQueue ANY_QUEUE =
-      new ConsumedQueue("payment-results", "justonce.payment-results");
+  /** Until then another node, with a broker of its own, may find the destination. */
+  private static final Duration UNREPORTED = Duration.ofSeconds(5);
+
+  private static final Duration COUNT_INTERVAL = Duration.ofSeconds(10);
 
   /** For an address that is full. */
-  private static final Duration LONGEST_SEND = Duration.ofSeconds(5);
+  static final Duration LONGEST_SEND = Duration.ofSeconds(5);
 
   private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
@@ -72,13 +64,13 @@ public class ReplyRelay {
   @Resource private ManagedScheduledExecutorService timer;
   @Inject private Replies replies;
 
-  @Inject
-  @ConfigProperty(name = "justonce.outbox.duplicate-id-property", defaultValue = "_AMQ_DUPL_ID")
-  private String duplicateIdProperty;
+  @Inject private Figures figures;
 
   @Inject
-  @ConfigProperty(name = "justonce.messages.dead-letter-queue", defaultValue = "DLQ")
-  private String deadLetterQueue;
+  @ConfigProperty(name = "justonce.messages.reply-give-up-after", defaultValue = "P1D")
+  private Duration giveUpAfter;
+
+  private volatile List<UndeliverableReplies> undeliverable = List.of();
 
   private final WakeUp wakeUp = new WakeUp();
   private final LeftToOthers leftToOthers = new LeftToOthers();
@@ -86,6 +78,19 @@ public class ReplyRelay {
   @PostConstruct
   void begin() {
     work.every(INTERVAL, "Answers to messages", this::relay, wakeUp);
+    work.every(
+        COUNT_INTERVAL,
+        "Count of undeliverable replies",
+        () -> undeliverable = replies.undeliverable());
+    figures.show(
+        "justonce_replies_undeliverable",
+        "Replies that are retried because their destination takes nothing.",
+        () -> undeliverable.stream().mapToLong(UndeliverableReplies::count).sum());
+  }
+
+  /** Of all nodes, as of some seconds ago; the oldest first. */
+  public List<UndeliverableReplies> undeliverable() {
+    return undeliverable;
   }
 
   /** For the container. */
@@ -97,68 +102,71 @@ public class ReplyRelay {
     List<Reply> claimed;
     do {
       claimed = replies.claim(CLAIM, BATCH, leftToOthers.now());
-      send(new ArrayDeque<>(claimed));
+      send(claimed);
     } while (claimed.size() == BATCH && !Thread.currentThread().isInterrupted());
   }
 
-  private void send(Deque<Reply> waiting) {
-    List<Reply> sent = new ArrayList<>();
+  /** One transaction for each destination. When the broker is away, the rest is given back. */
+  private void send(List<Reply> claimed) {
+    Deque<List<Reply>> waiting =
+        new ArrayDeque<>(
+            claimed.stream()
+                .collect(
+                    Collectors.groupingBy(
+                        reply -> reply.to().destination(), LinkedHashMap::new, Collectors.toList()))
+                .values());
     try {
       while (!waiting.isEmpty()) {
-        sendUntilOneFails(waiting, sent);
+        sendToOne(waiting.element());
+        waiting.remove();
       }
     } finally {
-      replies.markSent(sent);
-      replies.postpone(waiting, SHORTEST_PAUSE);
+      waiting.forEach(same -> replies.postpone(same, SHORTEST_PAUSE));
     }
   }
 
-  /**
-   * Returns also when an address has taken nothing.
-   *
-   * @throws JMSRuntimeException when the broker does not answer: a connection of the pool alone
-   *     would not tell
-   */
-  private void sendUntilOneFails(Deque<Reply> waiting, List<Reply> sent) {
-    try (BrokerSession jms = BrokerSession.open(broker());
-        MessageProducer producer = jms.session().createProducer(null)) {
-      jms.session().createQueue(ANY_QUEUE.deadLetters(deadLetterQueue));
-      for (Reply reply = waiting.poll(); reply != null; reply = waiting.poll()) {
-        try {
-          send(jms.session(), producer, reply);
-          sent.add(reply);
-        } catch (JMSException | RuntimeException e) {
-          LOG.trace("No answer could be sent to " + reply.subject(), e);
-          postpone(reply, waiting);
-          return;
-        }
-      }
-    } catch (JMSException e) {
-      throw BrokerSession.unchecked(e);
+  private void sendToOne(List<Reply> same) {
+    long begin = System.nanoTime();
+    TransactedSender.Result<Reply> result =
+        TransactedSender.configured().sendWithin(LONGEST_SEND, timer, same, Reply::message);
+    replies.end(result.sent());
+    // a send that was interrupted may have waited for its destination alone
+    if (result.failure().isPresent() && System.nanoTime() - begin < LONGEST_SEND.toNanos()) {
+      throw result.failure().get();
+    }
+    if (result.sent().size() < same.size()) {
+      fail(
+          same.subList(result.sent().size(), same.size()),
+          Log.line(String.valueOf(result.cause().getMessage())),
+          result.failure().isEmpty());
     }
   }
 
-  /** What waits for the same address would only cost time. */
-  private void postpone(Reply failed, Deque<Reply> waiting) {
-    List<Reply> same = new ArrayList<>(waiting);
-    same.removeIf(reply -> !reply.to().destination().equals(failed.to().destination()));
-    waiting.removeAll(same);
-    same.add(failed);
-    Duration pause = pause(failed);
-    leftToOthers.add(failed.to().destination(), pause.multipliedBy(2).plus(INTERVAL));
+  private void fail(List<Reply> same, String failure, boolean mayGiveUp) {
+    String destination = same.get(0).to().destination();
+    List<Reply> fresh =
+        same.stream()
+            .filter(one -> !one.hasFailed() && one.age().compareTo(UNREPORTED) >= 0)
+            .toList();
+    if (!fresh.isEmpty()) {
+      LOG.warn(
+          "Cannot send the reply to %s to %s; retrying: %s"
+              .formatted(fresh.get(0).subject(), destination, failure));
+      replies.noteFailure(fresh, failure);
+    }
+    List<Reply> over =
+        same.stream()
+            .filter(one -> mayGiveUp && one.hasFailed() && one.age().compareTo(giveUpAfter) >= 0)
+            .toList();
+    replies.end(over);
+    over.forEach(
+        one ->
+            LOG.warn(
+                "Gave up the reply to %s: %s takes nothing. Its sender gets it by repeating the request"
+                    .formatted(one.subject(), destination)));
+    Duration pause = pause(same.get(0));
+    leftToOthers.add(destination, pause.multipliedBy(2).plus(INTERVAL));
     replies.postpone(same, pause);
-  }
-
-  private void send(Session jms, MessageProducer producer, Reply reply) throws JMSException {
-    ReplyAddress to = reply.to();
-    Destination destination =
-        to.isTopic() ? jms.createTopic(to.destination()) : jms.createQueue(to.destination());
-    Message message = jms.createTextMessage(reply.body());
-    message.setJMSCorrelationID(to.correlationId());
-    message.setIntProperty("status", reply.status());
-    message.setStringProperty(duplicateIdProperty, reply.id() + "-" + reply.asked());
-    BrokerSession.trace(message, reply.trace());
-    SendLimit.run(LONGEST_SEND, timer, () -> producer.send(destination, message));
   }
 
   /** As long as it has been waited for already. */
@@ -168,13 +176,5 @@ public class ReplyRelay {
       return SHORTEST_PAUSE;
     }
     return age.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : Duration.ofSeconds(age.toSeconds());
-  }
-
-  private static ConnectionFactory broker() {
-    try {
-      return InitialContext.doLookup(BROKER);
-    } catch (NamingException e) {
-      throw new IllegalStateException("Answers need the JNDI resource " + BROKER, e);
-    }
   }
 }

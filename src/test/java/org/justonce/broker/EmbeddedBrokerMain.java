@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.justonce.it.rig.BrokerStall;
+import org.justonce.messaging.Destinations;
 
 /** The embedded broker in a process of its own, for servers that cannot embed it. */
 public final class EmbeddedBrokerMain {
@@ -32,7 +34,8 @@ public final class EmbeddedBrokerMain {
                 Integer.parseInt(setting("max-delivery-attempts", "10")),
                 Duration.parse(setting("redelivery-delay", "PT1S")),
                 Double.parseDouble(setting("redelivery-multiplier", "2")),
-                Duration.parse(setting("max-redelivery-delay", "PT30S"))));
+                Duration.parse(setting("max-redelivery-delay", "PT30S")),
+                new Destinations(name -> Optional.ofNullable(System.getProperty(name)))));
     broker.start();
     Field inside = ArtemisBroker.class.getDeclaredField("server");
     inside.setAccessible(true);

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.messaging.Destinations;
 
 class EmbeddedBrokerSettingsTest {
 
@@ -21,7 +23,8 @@ class EmbeddedBrokerSettingsTest {
         attempts,
         Duration.parse(delay),
         multiplier,
-        Duration.parse(longest));
+        Duration.parse(longest),
+        new Destinations(name -> Optional.empty()));
   }
 
   @Test

@@ -98,11 +98,14 @@ class ServerConfigurationTest {
     }
   }
 
-  /** Without a window Artemis confirms what it does not have. */
+  /**
+   * Without a window Artemis commits a transaction whose message a plugin has rejected, and does
+   * not tell.
+   */
   @Test
-  void eventsAreSentTogetherOnlyWhereTheBrokerConfirmsEach() {
+  void theBrokerConfirmsEachEventOfATransaction() {
     XmlFile artemis = XmlFile.ofServer("artemis.xml");
-    String name = artemis.defaultOf("justonce.outbox.async-factory").orElseThrow();
+    String name = artemis.defaultOf("justonce.outbox.transacted-factory").orElseThrow();
     assertThat(artemis.elements("jmsConnectionFactory"))
         .filteredOn(factory -> factory.getAttribute("jndiName").equals(name))
         .map(factory -> (Element) factory.getElementsByTagName("properties.artemis").item(0))
@@ -160,7 +163,7 @@ class ServerConfigurationTest {
         .singleElement()
         .asString()
         .startsWith("tcp://${justonce.broker.host:127.0.0.1}:")
-        .contains("?protocols=CORE,STOMP;sslEnabled=${justonce.broker.ssl:false};");
+        .contains("?protocols=CORE,AMQP,STOMP;sslEnabled=${justonce.broker.ssl:false};");
     assertThat(broker.texts("id-cache-size")).containsExactly("20000");
     assertThat(broker.texts("max-delivery-attempts"))
         .as("of messages and of dead letters")

@@ -1,5 +1,6 @@
 package org.justonce.incontainer;
 
+
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
@@ -11,6 +12,7 @@ import org.justonce.messaging.WriteBarrier;
 
 /** A wrong factory holds up all events, so the failure must say which setting to correct. */
 @InContainer
+@SuppressWarnings("deprecation") // the released way to name a factory
 class WrongFactoryIT {
 
   private static final String SETTING = "justonce.outbox.transacted-factory";

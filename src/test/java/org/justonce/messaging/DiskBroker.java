@@ -11,10 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.apache.activemq.artemis.api.core.Message;
 import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.config.CoreAddressConfiguration;
@@ -22,10 +20,7 @@ import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.paging.PagingStore;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.JournalType;
-import org.apache.activemq.artemis.core.server.RoutingContext;
 import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
-import org.apache.activemq.artemis.core.server.plugin.ActiveMQServerMessagePlugin;
-import org.apache.activemq.artemis.core.transaction.Transaction;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
 /** A persistent broker in this JVM whose disk can stall, with a topic. */
@@ -39,7 +34,7 @@ final class DiskBroker {
   private final StalledJournal stall = new StalledJournal();
   private final String url = "vm://" + NUMBERS.incrementAndGet();
   private final List<ActiveMQConnectionFactory> factories = new ArrayList<>();
-  private final CompletableFuture<Transaction> firstTransaction = new CompletableFuture<>();
+
   private final Path folder;
 
   /** Starts it with what is in the folder. */
@@ -59,16 +54,6 @@ final class DiskBroker {
                 .setName(TOPIC.name())
                 .addRoutingType(RoutingType.MULTICAST));
     server = new ActiveMQServerImpl(configuration);
-    server.registerBrokerPlugin(
-        new ActiveMQServerMessagePlugin() {
-          @Override
-          public void beforeMessageRoute(
-              Message message, RoutingContext context, boolean direct, boolean rejectDuplicates) {
-            if (message.getDuplicateProperty() != null && !message.containsProperty("id")) {
-              firstTransaction.complete(context.getTransaction());
-            }
-          }
-        });
     server.start();
   }
 
@@ -117,17 +102,6 @@ final class DiskBroker {
 
   void stallJournal() {
     stall.begin(server);
-  }
-
-  /** Waits until the first transaction of a client is rolled back, and that is in the journal. */
-  void stallJournalAfterARollback() throws Exception {
-    Transaction first = firstTransaction.get();
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> first.getState() == Transaction.State.ROLLEDBACK);
-    server.getStorageManager().getMessageJournal().flush();
-    server.getStorageManager().getJournalSequentialFileFactory().flush();
-    stallJournal();
   }
 
   void resumeJournal() {

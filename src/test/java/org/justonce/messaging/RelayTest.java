@@ -6,17 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import jakarta.jms.JMSRuntimeException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -38,13 +32,12 @@ class RelayTest {
 
   private static final Duration CLAIM = Duration.ofMinutes(10);
   private static final int BATCH = 10;
-  private static final int SENDERS = 3;
 
   private final HeardPace pace = new HeardPace();
-  final VmBroker broker = new VmBroker();
+  private final VmBroker broker = new VmBroker();
   private final AtomicLong nanos = new AtomicLong(System.nanoTime());
   private final FreshEvents fresh = new FreshEvents(nanos::get);
-  private final ExecutorService threads = Executors.newFixedThreadPool(SENDERS);
+
   private OutboxRows outbox;
   private Relay relay;
 
@@ -57,30 +50,29 @@ class RelayTest {
 
   @AfterEach
   void end() {
-    threads.shutdownNow();
+
     broker.close();
   }
 
   private Relay relay(String owner, String duplicateIdProperty) {
     return new Relay(
-        owner, outbox, fresh, new Database(), sender(duplicateIdProperty), CLAIM, BATCH, pace);
+        owner,
+        outbox,
+        fresh,
+        new Database(),
+        sender(duplicateIdProperty),
+        VmBroker.TOPIC,
+        CLAIM,
+        BATCH,
+        pace);
   }
 
-  private EventSender sender(String duplicateIdProperty) {
-    return sender(duplicateIdProperty, this::burst);
+  private TransactedSender sender(String duplicateIdProperty) {
+    return new TransactedSender(broker.factory(), duplicateIdProperty, true);
   }
 
-  private EventSender sender(
-      String duplicateIdProperty, Function<EventTopic, Optional<EventBurst>> burst) {
-    EventTopic topic = new EventTopic(VmBroker.TOPIC, duplicateIdProperty);
-    RepeatGuard repeats =
-        new RepeatGuard(new WriteBarrier(broker.factory(), topic)::await, Instant::now);
-    return new EventSender(broker.factory(), topic, burst.apply(topic), repeats, SENDERS, threads);
-  }
-
-  /** How events are sent together: not at all. */
-  Optional<EventBurst> burst(EventTopic topic) {
-    return Optional.empty();
+  private static OutgoingMessage message(WaitingEvent event) {
+    return event.to(VmBroker.TOPIC, event.id());
   }
 
   private List<String> received(int atLeast) {
@@ -99,7 +91,7 @@ class RelayTest {
   }
 
   @Test
-  void anEventArrivesWithItsIdAndTypeAndIsMarked() throws InterruptedException {
+  void anEventArrivesWithItsIdAndTypeAndIsMarked() {
     outbox.append("e1", "a", 1);
     relay.run();
     assertThat(broker.received(1)).containsExactly("e1 test: payload of e1");
@@ -107,7 +99,7 @@ class RelayTest {
   }
 
   @Test
-  void anEventArrivesInItsTraceAndOneOfAnEarlierReleaseInNone() throws InterruptedException {
+  void anEventArrivesInItsTraceAndOneOfAnEarlierReleaseInNone() {
     String parent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
     outbox.append("e1", "a", 1);
     outbox.append("e2", "a", 2);
@@ -121,7 +113,7 @@ class RelayTest {
   }
 
   @Test
-  void allThatWaitsIsSentEachStreamInItsOrder() throws InterruptedException {
+  void allThatWaitsIsSentEachStreamInItsOrder() {
     appendOrders(50);
     relay.run();
     List<String> received = received(100);
@@ -135,8 +127,7 @@ class RelayTest {
   }
 
   @Test
-  void onlyABusyRelayLetsEventsGatherAndTakesFreshOnesAndOnlyForAMoment()
-      throws InterruptedException {
+  void onlyABusyRelayLetsEventsGatherAndTakesFreshOnesAndOnlyForAMoment() {
     outbox.append("e1", "a", 1);
     relay.run();
     assertThat(relay.gathering()).isZero();
@@ -165,7 +156,7 @@ class RelayTest {
   }
 
   @Test
-  void freshEventsAreSentByTheirRelayAloneAndBeforeWhatFollowsThem() throws InterruptedException {
+  void freshEventsAreSentByTheirRelayAloneAndBeforeWhatFollowsThem() {
     placeFresh(BATCH + 2);
     outbox.append("paid-000", "order-0", 2);
     assertThat(outbox.claimed("another", CLAIM, BATCH)).isEmpty();
@@ -177,7 +168,7 @@ class RelayTest {
   }
 
   @Test
-  void aFreshEventWhoseClaimIsOverIsSentOnlyIfItsRowSaysSo() throws InterruptedException {
+  void aFreshEventWhoseClaimIsOverIsSentOnlyIfItsRowSaysSo() {
     placeFresh(2);
     nanos.addAndGet(CLAIM.toNanos());
     outbox.endClaims();
@@ -191,7 +182,7 @@ class RelayTest {
 
   /** As when a commit was taken for done, and was not. */
   @Test
-  void aFreshEventWithoutItsRowIsNotSent() throws InterruptedException {
+  void aFreshEventWithoutItsRowIsNotSent() {
     WaitingEvent phantom = new WaitingEvent("phantom", "none", 1, "test", "{}", null);
     fresh.add(new FreshEvents.Fresh(phantom, nanos.get() + CLAIM.toNanos()));
     outbox.append("e1", "a", 1);
@@ -202,7 +193,7 @@ class RelayTest {
   }
 
   @Test
-  void freshEventsThatMeetNoBrokerAreSentLaterAndNoMoreAreTaken() throws InterruptedException {
+  void freshEventsThatMeetNoBrokerAreSentLaterAndNoMoreAreTaken() {
     relay.run();
     fresh.invite("relay", CLAIM);
     placeFresh(3);
@@ -219,7 +210,7 @@ class RelayTest {
 
   /** A stream that waits for long is not looked for each time. */
   @Test
-  void whatHasWaitedForLongIsFoundWhenItMayBeThere() throws InterruptedException {
+  void whatHasWaitedForLongIsFoundWhenItMayBeThere() {
     relay.run();
     outbox.append("01900000-old", "a", 1);
     outbox.append(Identifiers.next(), "b", 1);
@@ -231,7 +222,7 @@ class RelayTest {
   }
 
   @Test
-  void thePaceIsToldHowLateEventsAreWhileMoreWaitThanAreSentAtOnce() throws InterruptedException {
+  void thePaceIsToldHowLateEventsAreWhileMoreWaitThanAreSentAtOnce() {
     relay.run();
     appendOrders(BATCH);
     relay.run();
@@ -254,7 +245,7 @@ class RelayTest {
   }
 
   @Test
-  void aLongStreamIsSentToItsEndInItsOrder() throws InterruptedException {
+  void aLongStreamIsSentToItsEndInItsOrder() {
     List<String> ids = IntStream.rangeClosed(1, 35).mapToObj("e%02d"::formatted).toList();
     ids.forEach(id -> outbox.append(id, "a", ids.indexOf(id) + 1));
     relay.run();
@@ -266,7 +257,7 @@ class RelayTest {
 
   /** As the client of a broker whose disk is full. */
   @Test
-  void aBrokerThatLetsItsSendersWaitDoesNotCountAsReached() throws InterruptedException {
+  void aBrokerThatLetsItsSendersWaitDoesNotCountAsReached() {
     Duration claim = Duration.ofSeconds(1);
     Relay hanging =
         new Relay(
@@ -274,40 +265,24 @@ class RelayTest {
             outbox,
             fresh,
             new Database(),
-            sender("any", any -> Optional.empty()),
+            sender("any"),
+            VmBroker.TOPIC,
             claim,
             BATCH,
             pace);
     hanging.run();
     assertThat(hanging.reachesBroker()).isTrue();
-    CountDownLatch room = new CountDownLatch(1);
-    IntStream.range(0, SENDERS).forEach(i -> threads.submit(() -> awaitUnchecked(room)));
+    CompletableFuture<Void> room = broker.holdSenders();
     appendOrders(2);
-    CompletableFuture<Void> run = CompletableFuture.runAsync(() -> runUnchecked(hanging));
+    CompletableFuture<Void> run = CompletableFuture.runAsync(hanging::run);
     await().until(() -> !hanging.reachesBroker());
-    room.countDown();
+    room.complete(null);
     run.join();
     assertThat(hanging.reachesBroker()).isTrue();
   }
 
-  private static void awaitUnchecked(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private static void runUnchecked(Relay relay) {
-    try {
-      relay.run();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
   @Test
-  void whatWasSentAndNotMarkedIsSentAgainAndArrivesOnce() throws InterruptedException {
+  void whatWasSentAndNotMarkedIsSentAgainAndArrivesOnce() {
     appendOrders(2);
     crashAfterSending("_AMQ_DUPL_ID");
     outbox.append("cancelled-000", "order-0", 3);
@@ -318,24 +293,26 @@ class RelayTest {
 
   /** That the broker's id is what makes the difference above. */
   @Test
-  void withoutTheDuplicateIdItArrivesTwice() throws InterruptedException {
+  void withoutTheDuplicateIdItArrivesTwice() {
     appendOrders(2);
     crashAfterSending("other_property");
     relay("next", "other_property").run();
     assertThat(received(8)).hasSize(8);
   }
 
-  private void crashAfterSending(String duplicateIdProperty) throws InterruptedException {
+  private void crashAfterSending(String duplicateIdProperty) {
     OutboxClaims.Claimed claimed = outbox.claim("crashed", CLAIM, OutboxClaims.START, BATCH);
-    sender(duplicateIdProperty).send(claimed.streams(), System.nanoTime() + CLAIM.toNanos());
+    sender(duplicateIdProperty)
+        .send(claimed.streams(), RelayTest::message, System.nanoTime() + CLAIM.toNanos());
     outbox.release("crashed", claimed.streams().stream().flatMap(List::stream).toList());
   }
 
   @Test
-  void aRelayWhoseClaimIsOverSendsNothingMore() throws InterruptedException {
+  void aRelayWhoseClaimIsOverSendsNothingMore() {
     appendOrders(3);
     OutboxClaims.Claimed claimed = outbox.claim("paused", CLAIM, OutboxClaims.START, BATCH);
-    EventSender.Result result = sender("_AMQ_DUPL_ID").send(claimed.streams(), System.nanoTime());
+    TransactedSender.Result<WaitingEvent> result =
+        sender("_AMQ_DUPL_ID").send(claimed.streams(), RelayTest::message, System.nanoTime());
     assertThat(result.sent()).isEmpty();
     assertThat(result.left())
         .extracting(WaitingEvent::id)
@@ -344,7 +321,7 @@ class RelayTest {
   }
 
   @Test
-  void whileTheBrokerIsDownNothingIsLostOrHeldAndAfterwardsAllIsSent() throws InterruptedException {
+  void whileTheBrokerIsDownNothingIsLostOrHeldAndAfterwardsAllIsSent() {
     appendOrders(4);
     broker.stop();
     assertThatThrownBy(relay::run).isInstanceOf(JMSRuntimeException.class);
@@ -360,7 +337,7 @@ class RelayTest {
   }
 
   @Test
-  void anEventThatTheBrokerRefusesHoldsUpItsOwnStreamOnly() throws InterruptedException {
+  void anEventThatTheBrokerRefusesHoldsUpItsOwnStreamOnly() {
     appendOrders(4);
     broker.refuse("placed-001");
     relay.run();
@@ -374,7 +351,7 @@ class RelayTest {
   }
 
   @Test
-  void whatFollowsARefusedEventInItsStreamWaitsAndArrivesBehindIt() throws InterruptedException {
+  void whatFollowsARefusedEventInItsStreamWaitsAndArrivesBehindIt() {
     appendOrders(3);
     outbox.append("cancelled-001", "order-1", 3);
     broker.refuse("paid-001");
@@ -389,7 +366,7 @@ class RelayTest {
 
   /** More streams than a batch takes at once, and all before the others. */
   @Test
-  void manyRefusedEventsKeepNoOtherStreamBack() throws InterruptedException {
+  void manyRefusedEventsKeepNoOtherStreamBack() {
     appendOrders(30);
     for (int i = 0; i < 28; i++) {
       broker.refuse("placed-%03d".formatted(i));
@@ -406,7 +383,7 @@ class RelayTest {
   }
 
   @Test
-  void anEventThatTheBrokerRefusesByItselfIsTriedAgain() throws InterruptedException {
+  void anEventThatTheBrokerRefusesByItselfIsTriedAgain() {
     appendOrders(1);
     broker.refuse("placed-000");
     relay.run();
@@ -418,7 +395,7 @@ class RelayTest {
 
   /** Whose claim would last for long. */
   @Test
-  void aRetryEndsTheRestOfARefusedEvent() throws InterruptedException {
+  void aRetryEndsTheRestOfARefusedEvent() {
     appendOrders(4);
     broker.refuse("placed-001");
     relay.run();
@@ -431,7 +408,7 @@ class RelayTest {
   }
 
   @Test
-  void aRefusedEventThatIsParkedIsNotTriedUntilItIsRetried() throws InterruptedException {
+  void aRefusedEventThatIsParkedIsNotTriedUntilItIsRetried() {
     appendOrders(4);
     broker.refuse("placed-001");
     relay.run();
@@ -447,7 +424,7 @@ class RelayTest {
   }
 
   @Test
-  void aRefusalIsToldOnceThoughItIsTriedAgainAndAgain() throws InterruptedException {
+  void aRefusalIsToldOnceThoughItIsTriedAgainAndAgain() {
     List<String> lines = new CopyOnWriteArrayList<>();
     Logger logger = Logger.getLogger(Relay.class.getName());
     Handler handler =

@@ -10,6 +10,7 @@ import jakarta.jms.TextMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,14 +38,12 @@ final class VmBroker implements AutoCloseable {
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final List<String> traces = new CopyOnWriteArrayList<>();
   private final ActiveMQConnectionFactory factory;
-  private final ActiveMQConnectionFactory confirming;
+  private volatile CompletableFuture<Void> room = CompletableFuture.completedFuture(null);
   private EmbeddedActiveMQ server;
   private JMSContext subscriber;
 
   VmBroker() {
-    factory = new ActiveMQConnectionFactory("vm://" + number);
-    confirming =
-        new ActiveMQConnectionFactory("vm://" + number + "?confirmationWindowSize=1048576");
+    factory = new ActiveMQConnectionFactory("vm://" + number + "?confirmationWindowSize=1048576");
     start();
   }
 
@@ -74,6 +73,7 @@ final class VmBroker implements AutoCloseable {
                     boolean direct,
                     boolean noAutoCreateQueue)
                     throws ActiveMQException {
+                  room.join();
                   String id = message.getStringProperty("id");
                   if (id != null && refused.contains(id)) {
                     throw new ActiveMQIllegalStateException("refused");
@@ -123,17 +123,18 @@ final class VmBroker implements AutoCloseable {
     }
   }
 
+  /** Until the result is completed. */
+  CompletableFuture<Void> holdSenders() {
+    room = new CompletableFuture<>();
+    return room;
+  }
+
   void refuse(String id) {
     refused.add(id);
   }
 
   void refuseNothing() {
     refused.clear();
-  }
-
-  /** For asynchronous sends. */
-  ConnectionFactory confirmingFactory() {
-    return confirming;
   }
 
   ConnectionFactory factory() {
@@ -155,6 +156,5 @@ final class VmBroker implements AutoCloseable {
   public void close() {
     stop();
     factory.close();
-    confirming.close();
   }
 }

@@ -224,14 +224,25 @@ final class CampaignAudit {
                     default -> List.of("1 order.placed");
                   };
           List<String> arrived = events.getOrDefault(order, List.of());
-          if (!arrived.equals(expected)) {
+          if (!arrived.stream().distinct().toList().equals(expected)) {
             breaches.add(order + " is " + status + ", and the events were " + arrived);
           }
         });
     events.keySet().stream()
         .filter(order -> !ends.containsKey(order))
         .forEach(order -> breaches.add("events of an order that is not there: " + order));
-    check("events arrive once, in their order", ends.size(), breaches);
+    check("events first arrive in their order", ends.size(), breaches);
+  }
+
+  /** For a run in which no two attempts to send an event overlap. */
+  void eventsArriveOnce() {
+    check(
+        "events arrive once",
+        events.size(),
+        events.entrySet().stream()
+            .filter(order -> Set.copyOf(order.getValue()).size() < order.getValue().size())
+            .map(Object::toString)
+            .toList());
   }
 
   private void stock(Map<String, Long> pieces) {

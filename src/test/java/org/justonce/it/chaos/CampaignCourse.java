@@ -172,6 +172,9 @@ final class CampaignCourse {
     Map<String, List<String>> events = grounds.subscription().takeByOrder();
     CampaignAudit audit = new CampaignAudit(books, grounds.rows(), events);
     audit.run(pieces);
+    if (without.equals(Optional.of(Protection.OUTBOX_DUPLICATE_ID))) {
+      audit.eventsArriveOnce();
+    }
     receiver.ifPresent(shop -> shop.audit(audit, events));
     audit.also("nothing is in doubt", grounds.nodes().size(), grounds.inDoubt());
     long waiting = grounds.waitingLetters();

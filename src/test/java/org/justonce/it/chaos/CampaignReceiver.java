@@ -141,7 +141,11 @@ final class CampaignReceiver implements AutoCloseable {
         firstTries.size(),
         Stream.concat(ofTheTopic.keySet().stream(), taken.keySet().stream())
             .distinct()
-            .filter(order -> !Objects.equals(taken.get(order), ofTheTopic.get(order)))
+            .filter(
+                order ->
+                    !Objects.equals(
+                        taken.get(order),
+                        ofTheTopic.getOrDefault(order, List.of()).stream().distinct().toList()))
             .map(
                 order ->
                     order + ": " + taken.get(order) + ", on the topic " + ofTheTopic.get(order))

@@ -219,7 +219,7 @@ class OutagesIT {
     assertThat(subscription.takeByOrder()).isEqualTo(Map.of(order, List.of("1 order.placed")));
   }
 
-  /** That comes only after its claim, and a relay may have passed a barrier long before. */
+  /** That comes only after its claim, and a relay may have asked the broker long before. */
   private Answer resendUntilItsSecondTry(String resend) {
     final Answer asked = first.as(Api.OPERATOR).post(Api.ADMIN + "/event-resends", resend).send();
     await("the first claim")
@@ -244,7 +244,7 @@ class OutagesIT {
   }
 
   private <T> T whileTheDiskStallsToTheEnd(Supplier<T> causeOfAnEvent) throws IOException {
-    // the barrier of a relay that recovers would look like a second try
+    // the question of a relay that recovers would look like a second try
     for (Site site : List.of(first, second)) {
       await("the relay is at rest")
           .during(Duration.ofSeconds(2))
@@ -252,7 +252,7 @@ class OutagesIT {
     }
     try (StalledBroker stalled = new StalledBroker(broker)) {
       T result = causeOfAnEvent.get();
-      stalled.assertTheEventIsNotRepeated();
+      stalled.awaitSends(2);
       broker.kill();
       return result;
     } finally {
@@ -373,7 +373,7 @@ class OutagesIT {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void eventsArriveOnceAndInOrderAlthoughRelaysArePausedAndKilled(long seed) {
+  void eventsFirstArriveInOrderAlthoughRelaysArePausedAndKilled(long seed) {
     Random random = new Random(seed);
     EventSubscription subscription = EventSubscription.open(broker.url(), "events-" + seed);
     List<Blow> blows =
@@ -410,25 +410,24 @@ class OutagesIT {
         wayToBroker.cut();
         orders.addAll(placedAndPaid(seed + "-" + i, share));
         int some = 1 + random.nextInt(share / 2);
-        int moment = 2 * i * share + some;
-        // of each relay the last event may have passed in part
+        // the way is held in the middle of a transaction
         wayToBroker.holdAfter(IN_EACH_EVENT, some + 2);
         wayToBroker.mend();
-        awaitSoon(
-            "some are sent", () -> wayToBroker.isHeld() && subscription.waiting(watch) >= moment);
+        awaitSoon("some are sent", wayToBroker::isHeld);
         blows.get(i).strike.run();
         wayToBroker.release();
         blows.get(i).recovery.run();
         awaitAllEventsSent();
         if (i == 0) {
           assertThat(silenced()).as("relays that nobody disturbs").isEqualTo(silencedBefore);
+          assertThat(subscription.waiting(watch)).isEqualTo(2L * share);
         }
       }
     }
     Map<String, List<String>> told = subscription.takeByOrder();
     assertThat(told.keySet()).containsExactlyInAnyOrderElementsOf(orders);
-    assertThat(told.values()).allMatch(EVENTS::equals);
-    assertThat(silenced()).as("sent again").isGreaterThan(silencedBefore);
+    assertThat(told.values())
+        .allMatch(events -> events.stream().distinct().toList().equals(EVENTS));
   }
 
   /** As their time does. */

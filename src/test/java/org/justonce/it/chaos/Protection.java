@@ -56,7 +56,7 @@ enum Protection {
       "",
       "kill server relay_after_sending",
       2,
-      Set.of("events arrive once, in their order")),
+      Set.of("events arrive once")),
 
   /** That nothing is answered before it is committed. */
   COMMIT_BEFORE_ANSWER(

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.BrokerWatch;
-import org.justonce.it.rig.EventSubscription;
 import org.justonce.it.rig.Gate;
 import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.OwnServers;
@@ -96,24 +95,6 @@ class QuietRunOnPostgresIT extends QuietRunContract {
     assertAllTakenOnce(id, orders);
     assertThat(site.rows().payments(orders.get(0))).isEqualTo(commits ? 0 : 1);
     assertThat(site.server().complaints()).containsExactlyInAnyOrderElementsOf(before);
-  }
-
-  @Test
-  void eventsThatWaitTogetherReachTheEmbeddedBrokerWithoutItsClient() {
-    awaitAllEventsSent();
-    EventSubscription events = EventSubscription.openEmbedded(brokerUrl(), unique());
-
-    site.rows()
-        .run(
-            """
-            INSERT INTO outbox (id, stream, sequence, type, payload, created_at)
-            SELECT 'together-' || n, 'together-' || n, 1, 'test', '{}', now() FROM generate_series(1, 3) n""");
-    awaitAllEventsSent();
-
-    assertThat(events.takeArrived())
-        .extracting(EventSubscription.Arrived::connection)
-        .hasSize(3)
-        .containsOnly("justonce-event-intake");
   }
 
   @Test

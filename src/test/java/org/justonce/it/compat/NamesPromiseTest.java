@@ -41,10 +41,15 @@ class NamesPromiseTest {
 
   private static final Pattern OF_ROUTE = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
 
+  /** Still accepted. They tuned ways of sending that are gone. */
+  private static final Set<String> WITHOUT_EFFECT =
+      Set.of("justonce.outbox.async-factory", "justonce.outbox.senders");
+
   @ParameterizedTest
   @MethodSource(Promises.RELEASES)
   void everyReleasedNameIsStillKnown(String release) throws IOException {
     Set<String> names = namesInSources();
+    names.addAll(WITHOUT_EFFECT);
     Promises.write(FILE, names);
     assertThat(Promises.gone(release, FILE, names))
         .as("released names that nothing reads")

@@ -11,6 +11,8 @@ import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.management.ResourceNames;
 import org.apache.activemq.artemis.api.jms.management.JMSManagementHelper;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
@@ -119,6 +121,28 @@ final class BrokerConsole {
         request ->
             JMSManagementHelper.putOperationInvocation(
                 request, ResourceNames.BROKER, "removeAddressSettings", queue));
+  }
+
+  /** Calls a management operation. */
+  String call(String resource, String operation, Object... arguments) {
+    return ask(
+        request ->
+            JMSManagementHelper.putOperationInvocation(request, resource, operation, arguments));
+  }
+
+  /** With its messages and consumers. */
+  void delete(String queue) {
+    call(ResourceNames.BROKER, "destroyQueue", queue, true);
+  }
+
+  void create(String queue) {
+    call(
+        ResourceNames.BROKER,
+        "createQueue",
+        QueueConfiguration.of(queue)
+            .setRoutingType(RoutingType.ANYCAST)
+            .setAutoCreateAddress(true)
+            .toJSON());
   }
 
   private interface Question {

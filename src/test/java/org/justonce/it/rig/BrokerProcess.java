@@ -20,8 +20,7 @@ import org.justonce.broker.EmbeddedBrokerMain;
  */
 public final class BrokerProcess implements AutoCloseable {
 
-  private static final Path CONFIGURATION =
-      Path.of("src/docs/examples/broker.xml").toAbsolutePath();
+  static final Path CONFIGURATION = Path.of("src/docs/examples/broker.xml").toAbsolutePath();
   private static final List<String> QUICK_START =
       List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
@@ -89,23 +88,32 @@ public final class BrokerProcess implements AutoCloseable {
 
   private static BrokerProcess start(
       List<String> properties, String parameters, Optional<SmallDisk> disk) {
-    int port = Ports.free();
+    return start(CONFIGURATION, Ports.free(), properties, parameters, disk);
+  }
+
+  /** The properties win over its own, such as the folder of its store. */
+  static BrokerProcess start(
+      Path configuration,
+      int port,
+      List<String> properties,
+      String parameters,
+      Optional<SmallDisk> disk) {
     Path folder = newFolder();
     ProcessBuilder command = new ProcessBuilder();
     command.command().addAll(disk.map(SmallDisk::command).orElse(List.of()));
     command.command().add(java());
     command.command().addAll(QUICK_START);
+    command.command().add("-Dartemis.instance=" + disk.map(SmallDisk::folder).orElse(folder));
     command.command().addAll(properties);
     command
         .command()
         .addAll(
             List.of(
                 "-Djustonce.broker.port=" + port,
-                "-Dartemis.instance=" + disk.map(SmallDisk::folder).orElse(folder),
                 "-cp",
                 System.getProperty("java.class.path"),
                 BrokerMain.class.getName(),
-                CONFIGURATION.toUri().toString(),
+                configuration.toUri().toString(),
                 folder.toString()));
     return new BrokerProcess(port, folder, command, BrokerMain.READY, parameters, disk).launched();
   }
@@ -226,7 +234,7 @@ public final class BrokerProcess implements AutoCloseable {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  private static Path newFolder() {
+  static Path newFolder() {
     try {
       return Files.createDirectories(
           ServerFolder.ofTests().resolve("broker-" + UUID.randomUUID()).toAbsolutePath());

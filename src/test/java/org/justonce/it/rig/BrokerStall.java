@@ -16,17 +16,14 @@ import org.awaitility.Awaitility;
 import org.justonce.messaging.StalledJournal;
 
 /**
- * In the process of a broker: from the next event on, the journal stalls for as long as a file
- * exists. That file gets a line with the duplicate id of each message that is sent to the topic
+ * In the process of a broker: from the next event or reply on, the journal stalls for as long as a
+ * file exists. That file gets a line with the duplicate id of each message that Justonce sends
  * meanwhile.
  */
 public final class BrokerStall implements ActiveMQServerMessagePlugin {
 
   /** In the broker's folder. */
   static final String FILE = "stall";
-
-  /** Before the duplicate id of a message that is no event. */
-  static final String BARRIER = "barrier ";
 
   private final Path file;
   private final ActiveMQServer broker;
@@ -45,17 +42,17 @@ public final class BrokerStall implements ActiveMQServerMessagePlugin {
       Message message,
       boolean direct,
       boolean noAutoCreateQueue) {
-    if (!"justonce.order-events".equals(message.getAddress()) || Files.notExists(file)) {
+    if (message.getDuplicateProperty() == null || Files.notExists(file)) {
       return;
     }
-    boolean isEvent = message.containsProperty("id");
+    boolean isEvent = message.containsProperty("id") || message.containsProperty("status");
     if (isEvent && over.isDone()) {
       StalledJournal stall = new StalledJournal();
       stall.begin(broker);
       over = CompletableFuture.runAsync(this::awaitNoFile).thenRun(stall::end);
     }
     if (!over.isDone()) {
-      note((isEvent ? "" : BARRIER) + message.getDuplicateProperty());
+      note(message.getDuplicateProperty().toString());
     }
   }
 

@@ -25,7 +25,11 @@ public final class BrokerUsers {
           PARTNER,
           "order-partners",
           ADMINISTRATOR,
-          "amq");
+          "amq",
+          "acme",
+          "acme",
+          "globex",
+          "globex");
 
   private BrokerUsers() {}
 }

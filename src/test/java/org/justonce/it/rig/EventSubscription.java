@@ -70,9 +70,8 @@ public final class EventSubscription {
    *
    * @param body what it tells
    * @param traceparent null when it has none, as its state
-   * @param connection of its sender, as Artemis names it
    */
-  public record Arrived(JsonObject body, String traceparent, String tracestate, String connection) {
+  public record Arrived(JsonObject body, String traceparent, String tracestate) {
 
     public String orderId() {
       return body.getJsonObject("data").getString("orderId");
@@ -110,8 +109,7 @@ public final class EventSubscription {
       return new Arrived(
           reader.readObject(),
           message.getStringProperty("traceparent"),
-          message.getStringProperty("tracestate"),
-          message.getStringProperty("__AMQ_CID"));
+          message.getStringProperty("tracestate"));
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }

@@ -1,13 +1,11 @@
 package org.justonce.it.rig;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /** A stand-alone broker whose disk stalls at the next event; see {@link BrokerStall}. */
 public final class StalledBroker implements AutoCloseable {
@@ -18,18 +16,11 @@ public final class StalledBroker implements AutoCloseable {
     file = Files.createFile(broker.folder().resolve(BrokerStall.FILE));
   }
 
-  /** Waits until the sender has given up on the event, and somebody tries again. */
-  public void assertTheEventIsNotRepeated() {
-    List<String> sent =
-        await("a second try")
-            .atMost(Duration.ofMinutes(3))
-            .until(() -> Files.readAllLines(file), StalledBroker::hasASecondTry);
-    assertThat(sent).as("the ids that were sent").doesNotHaveDuplicates();
-  }
-
-  private static boolean hasASecondTry(List<String> sent) {
-    return sent.stream().anyMatch(line -> line.startsWith(BrokerStall.BARRIER))
-        || sent.stream().distinct().count() < sent.size();
+  /** Waits until so many messages, or attempts of one, have met the stalled disk. */
+  public void awaitSends(int number) {
+    await("sends to a stalled broker")
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> Files.readAllLines(file).size() >= number);
   }
 
   /** The disk writes again. */

@@ -46,6 +46,9 @@ public final class WildFlyHome implements ServerHome {
             .resolve(setup.application().fileName()));
 
     // its script would leave the server behind when it is killed
+    command.addAll(
+        List.of(
+            "sh", "-c", ". \"$0\"; exec \"$@\"", home.resolve("bin/standalone.conf").toString()));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(setup.jvmOptions());
     for (String opened :

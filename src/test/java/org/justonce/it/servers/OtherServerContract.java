@@ -103,11 +103,13 @@ abstract class OtherServerContract extends ProofsOnPostgres {
   }
 
   @Test
-  void anEventIsNotRepeatedWhileTheDiskOfTheBrokerStalls() throws IOException {
+  void anEventStaysUnsentWhileTheDiskOfTheBrokerStalls() throws IOException {
     awaitAllEventsSent();
     try (StalledBroker stalled = new StalledBroker(broker)) {
       site.acme().newOrder();
-      stalled.assertTheEventIsNotRepeated();
+      stalled.awaitSends(2);
+      assertThat(site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL"))
+          .isPositive();
     }
     awaitAllEventsSent();
   }

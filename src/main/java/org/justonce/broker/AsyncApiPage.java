@@ -1,0 +1,42 @@
+package org.justonce.broker;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.justonce.messaging.Destinations;
+
+/** Shows the AsyncAPI document, with the destinations as this installation names them. */
+@WebServlet("/asyncapi")
+public class AsyncApiPage extends HttpServlet {
+  private static final long serialVersionUID = 1L;
+  private static final Pattern DESTINATION = Pattern.compile("\"\\$\\{([a-z-]+)}\"");
+
+  @Override
+  protected void doGet(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    try (InputStream file = AsyncApiPage.class.getResourceAsStream("/META-INF/asyncapi.yaml")) {
+      String document =
+          DESTINATION
+              .matcher(new String(file.readAllBytes(), StandardCharsets.UTF_8))
+              .replaceAll(found -> Matcher.quoteReplacement(quotedName(found.group(1))));
+      response.setContentType("text/plain;charset=UTF-8");
+      response.getWriter().write(document);
+    }
+  }
+
+  private static String quotedName(String destination) {
+    Destinations names = Destinations.configured();
+    Optional<String> name =
+        destination.equals("topic") ? names.topic() : Optional.of(names.queue(destination).queue());
+    return name.map(text -> JSON.createValue(text).toString()).orElse("null");
+  }
+}

@@ -1,0 +1,155 @@
+package org.justonce.broker;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.EJB;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.eclipse.microprofile.metrics.Tag;
+import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.Destinations;
+import org.justonce.messaging.QueueReader;
+import org.justonce.platform.Figures;
+import org.justonce.platform.Log;
+import org.justonce.platform.PeriodicWork;
+
+/** Watches whether this node consumes its queues, and whether the broker may drop messages. */
+@Singleton
+@Startup
+@DependsOn("PulledQueues") // and so on PeriodicWork; Payara takes both for a cycle
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class DestinationWatch {
+
+  private static final Log LOG = Log.of(DestinationWatch.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration QUESTION_INTERVAL = Duration.ofSeconds(15);
+
+  private static final int MOST_DOUBLINGS = 8;
+
+  @EJB private PeriodicWork work;
+  @EJB private PulledQueues pulled;
+  @Inject @Any private Instance<QueueReader> readers;
+  @Inject private Figures figures;
+  @Inject private UnreadableDeadLetters unreadable;
+
+  @Inject
+  @ConfigProperty(name = "justonce.broker.kind", defaultValue = "remote")
+  private String kind;
+
+  private List<WatchedQueue> queues;
+  private volatile List<String> dropping = List.of();
+  private Instant nextQuestion = Instant.MIN;
+  private int unanswered;
+
+  @PostConstruct
+  void begin() {
+    queues =
+        readers.stream()
+            .map(QueueReader::queue)
+            .sorted(Comparator.comparing(ConsumedQueue::consumer))
+            .map(WatchedQueue::new)
+            .toList();
+    for (WatchedQueue queue : queues) {
+      String name = queue.state().queue().queue();
+      figures.show(
+          "justonce_queue_consumers",
+          "Open consumers of a queue on this node.",
+          () ->
+              Optional.ofNullable(queue.state().consumers())
+                  .map(Integer::doubleValue)
+                  .orElse(Double.NaN),
+          new Tag("queue", name));
+      work.every(INTERVAL, "Watch of " + name, () -> look(queue));
+    }
+    figures.show(
+        "justonce_destinations_dropping",
+        "Destinations for which the broker says that it drops messages when they are full.",
+        () -> dropping.size());
+    if (kind.equals("remote")) {
+      work.every(QUESTION_INTERVAL, "Questions to the broker", this::ask);
+    }
+  }
+
+  /** As of a second ago. */
+  public List<QueueState> queues() {
+    return queues.stream().map(WatchedQueue::state).toList();
+  }
+
+  /** The destinations with the policy {@code DROP}, as far as the broker tells. */
+  public List<String> dropping() {
+    return dropping;
+  }
+
+  private void look(WatchedQueue queue) {
+    OptionalInt pullers = pulled.consumers(queue.state().queue());
+    try {
+      if (pullers.isPresent()) {
+        queue.lookAtPullers(pullers.getAsInt());
+      } else {
+        queue.lookAtListener(BrokerQuestions.ofApplication());
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(
+          "This version of Artemis' resource adapter does not show its consumers", e);
+    }
+  }
+
+  private void ask() {
+    if (Instant.now().isBefore(nextQuestion)
+        || queues().stream().allMatch(queue -> queue.since() != null)) {
+      return;
+    }
+    BrokerQuestions broker = BrokerQuestions.ofApplication();
+    boolean tellsPolicies = checkPolicies(broker);
+    boolean tellsDeadLetters =
+        queues().stream().allMatch(state -> unreadable.check(state.queue(), broker));
+    // a broker that does not permit the questions may log each
+    unanswered = tellsPolicies || tellsDeadLetters ? 0 : Math.min(unanswered + 1, MOST_DOUBLINGS);
+    nextQuestion = Instant.now().plus(QUESTION_INTERVAL.multipliedBy((1L << unanswered) - 1));
+  }
+
+  private boolean checkPolicies(BrokerQuestions broker) {
+    Destinations names = Destinations.configured();
+    Set<String> all = new TreeSet<>(Set.of("answers.any"));
+    names.topic().ifPresent(all::add);
+    queues()
+        .forEach(
+            state -> all.addAll(List.of(state.queue().queue(), names.deadLetters(state.queue()))));
+    List<String> found = new ArrayList<>();
+    for (String name : all) {
+      Optional<Boolean> drops = broker.drops(name);
+      if (drops.isEmpty()) {
+        return false;
+      }
+      if (drops.get()) {
+        found.add(name);
+      }
+    }
+    if (!found.isEmpty() && !found.equals(dropping)) {
+      LOG.warn(
+          "The broker confirms and drops messages to "
+              + found
+              + " when they are full. Replace its policy DROP by PAGE, BLOCK or FAIL");
+    }
+    dropping = List.copyOf(found);
+    return true;
+  }
+}

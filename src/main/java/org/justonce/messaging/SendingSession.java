@@ -1,0 +1,158 @@
+package org.justonce.messaging;
+
+import jakarta.jms.CompletionListener;
+import jakarta.jms.Connection;
+import jakarta.jms.Destination;
+import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.Log;
+
+/**
+ * A session that sends messages in local transactions, where its factory gives them. For one
+ * thread.
+ */
+final class SendingSession {
+
+  private static final Log LOG = Log.of(SendingSession.class);
+  private static final long LONGEST_CONFIRMATION_SECONDS = 10;
+
+  private final Session session;
+  private final MessageProducer producer;
+  private final String duplicateIdProperty;
+  private final boolean isTransacted;
+  private final boolean isArtemis;
+  private final Map<String, Destination> destinations = new HashMap<>();
+
+  /** It is closed with the connection. */
+  SendingSession(Connection connection, String duplicateIdProperty) throws JMSException {
+    this.session = connection.createSession(true, Session.AUTO_ACKNOWLEDGE);
+    this.duplicateIdProperty = duplicateIdProperty;
+    this.isTransacted = session.getTransacted();
+    this.isArtemis = session.getClass().getName().contains(".artemis.");
+    // a pooled session may hold what its last user could not roll back
+    rollback();
+    this.producer = session.createProducer(null);
+  }
+
+  boolean isTransacted() {
+    return isTransacted;
+  }
+
+  /** Returns when the broker has stored all. After a failure the caller rolls back. */
+  void commit(List<OutgoingMessage> messages) throws JMSException {
+    Optional<Exception> rejection = send(messages);
+    if (rejection.isPresent()) {
+      throw BrokerSession.unchecked(rejection.get());
+    }
+    if (isTransacted) {
+      session.commit();
+    }
+  }
+
+  /** Returns the first rejection, when all are confirmed or rejected. */
+  private Optional<Exception> send(List<OutgoingMessage> messages) throws JMSException {
+    List<Confirmation> confirmations = new ArrayList<>();
+    for (OutgoingMessage one : messages) {
+      if (isTransacted && isArtemis) {
+        Confirmation confirmation = new Confirmation();
+        confirmations.add(confirmation);
+        producer.send(destination(one.destination(), one.isTopic()), message(one), confirmation);
+      } else {
+        producer.send(destination(one.destination(), one.isTopic()), message(one));
+      }
+    }
+    List<Exception> rejections =
+        confirmations.stream().flatMap(one -> one.await().stream()).toList();
+    if (!rejections.isEmpty()) {
+      try {
+        session.rollback();
+      } catch (JMSException e) {
+        LOG.trace(
+            "Artemis' client has taken the last rejection for the response to its next call", e);
+      }
+    }
+    return rejections.stream().findFirst();
+  }
+
+  void rollback() throws JMSException {
+    if (isTransacted) {
+      session.rollback();
+    }
+  }
+
+  /**
+   * Returns when the broker, and a backup to which it replicates, have what it took before. Artemis
+   * writes both journals in order, and responds to a rollback when that is written. Nobody gets the
+   * message.
+   */
+  void awaitJournal(String name, boolean isTopic) throws JMSException {
+    destination(name, isTopic);
+    if (isTransacted && isArtemis) {
+      send(List.of(new OutgoingMessage(name, isTopic, Identifiers.next(), null, Map.of(), "")));
+      session.rollback();
+    }
+  }
+
+  /** Asks the broker for it, the first time. */
+  Destination destination(String name, boolean isTopic) throws JMSException {
+    String key = isTopic + name;
+    if (!destinations.containsKey(key)) {
+      destinations.put(key, isTopic ? session.createTopic(name) : session.createQueue(name));
+    }
+    return destinations.get(key);
+  }
+
+  private Message message(OutgoingMessage outgoing) throws JMSException {
+    Message message = session.createTextMessage(outgoing.body());
+    message.setJMSCorrelationID(outgoing.correlationId());
+    for (Map.Entry<String, ?> property : outgoing.properties().entrySet()) {
+      message.setObjectProperty(property.getKey(), property.getValue());
+    }
+    // outside a transaction Artemis confirms a repeat whose original it can still lose
+    if (isTransacted || !isArtemis) {
+      message.setStringProperty(duplicateIdProperty, outgoing.duplicateId());
+    }
+    return message;
+  }
+
+  /**
+   * When a plugin of Artemis rejects a message, only this tells: the commit succeeds without it.
+   */
+  private static final class Confirmation implements CompletionListener {
+    private final CompletableFuture<Optional<Exception>> result = new CompletableFuture<>();
+
+    @Override
+    public void onCompletion(Message message) {
+      result.complete(Optional.empty());
+    }
+
+    @Override
+    public void onException(Message message, Exception reason) {
+      result.complete(Optional.of(reason));
+    }
+
+    Optional<Exception> await() {
+      try {
+        return result.get(LONGEST_CONFIRMATION_SECONDS, TimeUnit.SECONDS);
+      } catch (ExecutionException | TimeoutException e) {
+        throw new JMSRuntimeException("The broker did not confirm a message in time", null, e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw BrokerSession.unchecked(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,245 @@
+package org.justonce.messaging;
+
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/**
+ * Sends events and replies, a batch in one local JMS transaction. A message counts as sent when its
+ * commit has returned, or when the broker calls it a duplicate. After any other outcome it is sent
+ * again, and may arrive twice.
+ *
+ * <p>Transaction: none may be active.
+ */
+public final class TransactedSender {
+
+  private static final String SETTING = "justonce.outbox.transacted-factory";
+  private static final String USUAL_FACTORY = "java:comp/env/jms/justonce";
+
+  private final ConnectionFactory broker;
+  private final String duplicateIdProperty;
+  private final boolean needsTransactions;
+
+  /** Unless it needs transactions, it sends one by one on a factory that gives none. */
+  TransactedSender(
+      ConnectionFactory broker, String duplicateIdProperty, boolean needsTransactions) {
+    this.broker = broker;
+    this.duplicateIdProperty = duplicateIdProperty;
+    this.needsTransactions = needsTransactions;
+  }
+
+  /**
+   * On the factory that {@code justonce.outbox.transacted-factory} names, else on {@code
+   * jms/justonce}.
+   *
+   * @throws IllegalStateException when the server has no such factory
+   */
+  public static TransactedSender configured() {
+    Config config = ConfigProvider.getConfig();
+    return on(
+        config.getOptionalValue(SETTING, String.class),
+        config
+            .getOptionalValue("justonce.outbox.duplicate-id-property", String.class)
+            .orElse("_AMQ_DUPL_ID"));
+  }
+
+  static TransactedSender on(Optional<String> factory, String duplicateIdProperty) {
+    try {
+      return new TransactedSender(
+          InitialContext.doLookup(factory.orElse(USUAL_FACTORY)),
+          duplicateIdProperty,
+          factory.isPresent());
+    } catch (NamingException | ClassCastException e) {
+      throw new IllegalStateException(
+          factory
+              .map(
+                  name ->
+                      SETTING
+                          + " is '"
+                          + name
+                          + "', but the server has no connection factory of that name")
+              .orElse("Sending messages needs the JNDI resource " + USUAL_FACTORY),
+          e);
+    }
+  }
+
+  /**
+   * What has become of some streams.
+   *
+   * @param sent what the broker has stored
+   * @param rejected what it did not take though it responds; what follows in the same streams was
+   *     not sent
+   * @param left the first unsent item of each other stream
+   * @param failure why the broker cannot be reached, or cannot write
+   */
+  public record Result<T>(
+      List<T> sent, List<Rejection<T>> rejected, List<T> left, Optional<RuntimeException> failure) {
+
+    /** Why not all was sent, if so. */
+    public RuntimeException cause() {
+      return rejected.stream()
+          .map(Rejection::reason)
+          .findFirst()
+          .or(() -> failure)
+          .orElseGet(
+              () -> new JMSRuntimeException("The broker had no room, or did not respond in time"));
+    }
+  }
+
+  /** An item that the broker does not take. */
+  public record Rejection<T>(T item, RuntimeException reason) {}
+
+  /**
+   * Sends the items of each stream in their order. It waits without end while a destination is
+   * full, unless it is interrupted.
+   *
+   * @param deadline by {@link System#nanoTime()}, after which no transaction is begun
+   */
+  <T> Result<T> send(List<List<T>> streams, Function<T, OutgoingMessage> message, long deadline) {
+    Batch<T> batch = new Batch<>(streams, message, deadline);
+    if (streams.isEmpty()) {
+      return batch.result(null);
+    }
+    try (Connection connection = broker.createConnection()) {
+      batch.send(session(connection));
+      return batch.result(null);
+    } catch (JMSException | RuntimeException e) {
+      return batch.result(BrokerSession.unchecked(e));
+    }
+  }
+
+  /** Sends one stream, and stops waiting for a full destination after the limit. */
+  public <T> Result<T> sendWithin(
+      Duration limit,
+      ScheduledExecutorService timer,
+      List<T> stream,
+      Function<T, OutgoingMessage> message) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    AtomicReference<Result<T>> result = new AtomicReference<>();
+    try {
+      SendLimit.run(limit, timer, () -> result.set(send(List.of(stream), message, deadline)));
+    } catch (JMSException e) {
+      throw BrokerSession.unchecked(e);
+    }
+    return result.get();
+  }
+
+  /**
+   * Asks the broker for a topic, since a pooled connection says nothing of the broker behind it.
+   *
+   * @param mustWrite whether a broker whose disk stalls counts as not responding
+   * @throws jakarta.jms.JMSRuntimeException when it does not respond
+   */
+  void ask(String topic, boolean mustWrite) {
+    try (Connection connection = broker.createConnection()) {
+      if (mustWrite) {
+        session(connection).awaitJournal(topic, true);
+      } else {
+        session(connection).destination(topic, true);
+      }
+    } catch (JMSException e) {
+      throw BrokerSession.unchecked(e);
+    }
+  }
+
+  private SendingSession session(Connection connection) throws JMSException {
+    SendingSession session = new SendingSession(connection, duplicateIdProperty);
+    if (needsTransactions && !session.isTransacted()) {
+      throw new IllegalStateException(
+          SETTING + " must name a factory that allows local transactions");
+    }
+    return session;
+  }
+
+  private static boolean isDuplicate(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(cause -> cause.getClass().getSimpleName().equals("ActiveMQDuplicateIdException"));
+  }
+
+  private static final class Batch<T> {
+    private final List<Deque<T>> unsent = new ArrayList<>();
+    private final List<T> sent = new ArrayList<>();
+    private final List<Rejection<T>> rejected = new ArrayList<>();
+    private final Function<T, OutgoingMessage> message;
+    private final long deadline;
+
+    Batch(List<List<T>> streams, Function<T, OutgoingMessage> message, long deadline) {
+      streams.forEach(stream -> unsent.add(new ArrayDeque<>(stream)));
+      this.message = message;
+      this.deadline = deadline;
+    }
+
+    /**
+     * One duplicate or rejected item fails the whole batch; then each gets a transaction of its
+     * own.
+     */
+    void send(SendingSession session) throws JMSException {
+      List<T> all = unsent.stream().flatMap(Deque::stream).toList();
+      if (all.size() > 1 && session.isTransacted() && hasTime() && commit(session, all).isEmpty()) {
+        sent.addAll(all);
+        unsent.clear();
+      }
+      for (Deque<T> stream : unsent) {
+        while (!stream.isEmpty() && hasTime()) {
+          sendFirst(session, stream);
+        }
+      }
+    }
+
+    private void sendFirst(SendingSession session, Deque<T> stream) throws JMSException {
+      T item = stream.element();
+      Optional<RuntimeException> failure = commit(session, List.of(item));
+      if (failure.isPresent()) {
+        if (!isDuplicate(failure.get())) {
+          rejected.add(new Rejection<>(item, failure.get()));
+          stream.clear();
+          return;
+        }
+        // "duplicate" speaks of the primary's disk, and not yet of its replica
+        OutgoingMessage known = message.apply(item);
+        session.awaitJournal(known.destination(), known.isTopic());
+      }
+      sent.add(stream.remove());
+    }
+
+    /** Returns why it failed. A broker that cannot roll back either is away, and that is thrown. */
+    private Optional<RuntimeException> commit(SendingSession session, List<T> items)
+        throws JMSException {
+      try {
+        session.commit(items.stream().map(message).toList());
+        return Optional.empty();
+      } catch (JMSException | RuntimeException e) {
+        session.rollback();
+        return Optional.of(BrokerSession.unchecked(e));
+      }
+    }
+
+    private boolean hasTime() {
+      return System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted();
+    }
+
+    Result<T> result(RuntimeException failure) {
+      return new Result<>(
+          sent,
+          rejected,
+          unsent.stream().map(Deque::peek).filter(Objects::nonNull).toList(),
+          Optional.ofNullable(failure));
+    }
+  }
+}

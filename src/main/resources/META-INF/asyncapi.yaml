@@ -1,0 +1,397 @@
+asyncapi: 3.0.0
+info:
+  title: Justonce messages
+  version: "1"
+  description: JSON in text messages, or as UTF-8 bytes. Amounts are integers in minor units. Replies and events may get more fields.
+  license: {name: Apache-2.0}
+defaultContentType: application/json
+channels:
+  paymentResults:
+    address: "${payment-results}"
+    description: A queue. What cannot be used becomes a dead letter with its reason.
+    messages:
+      PaymentSettled: {$ref: "#/components/messages/PaymentSettled"}
+      PaymentChanged: {$ref: "#/components/messages/PaymentChanged"}
+      RefundChanged: {$ref: "#/components/messages/RefundChanged"}
+      DisputeChanged: {$ref: "#/components/messages/DisputeChanged"}
+  orders:
+    address: "${orders}"
+    description: A queue. A partner may have an address of its own that leads here.
+    messages:
+      PlaceOrder: {$ref: "#/components/messages/PlaceOrder"}
+  stockMovements:
+    address: "${stock-movements}"
+    description: A queue.
+    messages:
+      MoveStock: {$ref: "#/components/messages/MoveStock"}
+  replies:
+    address: null
+    description: The queue in JMSReplyTo. A repeated request gets its reply again.
+    messages:
+      OrderReply: {$ref: "#/components/messages/OrderReply"}
+      MovementReply: {$ref: "#/components/messages/MovementReply"}
+      Problem: {$ref: "#/components/messages/Problem"}
+  orderEvents:
+    address: "${topic}"
+    description: A topic. Each event arrives at least once; the first arrivals of an order are in sequence.
+    messages:
+      OrderPlaced: {$ref: "#/components/messages/OrderPlaced"}
+      OrderPaid: {$ref: "#/components/messages/OrderPaid"}
+      OrderCancelled: {$ref: "#/components/messages/OrderCancelled"}
+      OrderExpired: {$ref: "#/components/messages/OrderExpired"}
+      OrderRefunded: {$ref: "#/components/messages/OrderRefunded"}
+      OrderRefundFailed: {$ref: "#/components/messages/OrderRefundFailed"}
+      OrderDisputed: {$ref: "#/components/messages/OrderDisputed"}
+      OrderDisputeWon: {$ref: "#/components/messages/OrderDisputeWon"}
+      OrderDisputeLost: {$ref: "#/components/messages/OrderDisputeLost"}
+operations:
+  receivePaymentResult:
+    action: receive
+    summary: Apply what a payment provider reports
+    channel: {$ref: "#/channels/paymentResults"}
+  receiveOrder:
+    action: receive
+    summary: Place an order
+    channel: {$ref: "#/channels/orders"}
+    reply:
+      address: {location: "$message.header#/JMSReplyTo"}
+      channel: {$ref: "#/channels/replies"}
+      messages:
+        - $ref: "#/channels/replies/messages/OrderReply"
+        - $ref: "#/channels/replies/messages/Problem"
+  receiveStockMovement:
+    action: receive
+    summary: Change the stock
+    channel: {$ref: "#/channels/stockMovements"}
+    reply:
+      address: {location: "$message.header#/JMSReplyTo"}
+      channel: {$ref: "#/channels/replies"}
+      messages:
+        - $ref: "#/channels/replies/messages/MovementReply"
+        - $ref: "#/channels/replies/messages/Problem"
+  sendOrderEvent:
+    action: send
+    summary: Publish what has happened to an order
+    channel: {$ref: "#/channels/orderEvents"}
+components:
+  messages:
+    PaymentSettled:
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/ProviderEvent"}]
+        properties:
+          type: {enum: [payment.settled]}
+          data: {$ref: "#/components/schemas/SettledPayment"}
+    PaymentChanged:
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/ProviderEvent"}]
+        properties:
+          type: {enum: [payment.processing, payment.failed, payment.expired, payment.cancelled]}
+          data: {$ref: "#/components/schemas/OpenedPayment"}
+    RefundChanged:
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/ProviderEvent"}]
+        properties:
+          type: {enum: [payment.refund-pending, payment.refunded, payment.refund-failed]}
+          data: {$ref: "#/components/schemas/ReportedRefund"}
+    DisputeChanged:
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/ProviderEvent"}]
+        properties:
+          type: {enum: [payment.inquiry, payment.disputed, payment.dispute-won, payment.dispute-lost]}
+          data: {$ref: "#/components/schemas/ReportedDispute"}
+    PlaceOrder:
+      summary: The body of POST /orders, with tenant and reference
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload: {$ref: "#/components/schemas/PlaceOrder"}
+      correlationId: {location: "$message.header#/JMSCorrelationID"}
+    MoveStock:
+      summary: Counts once for each product and reference
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload: {$ref: "#/components/schemas/MoveStock"}
+      correlationId: {location: "$message.header#/JMSCorrelationID"}
+    OrderReply:
+      summary: Status 201, or 200 if the reference was placed before
+      headers: {$ref: "#/components/schemas/ReplyHeaders"}
+      payload: {$ref: "#/components/schemas/OrderReply"}
+      correlationId: {location: "$message.header#/JMSCorrelationID"}
+    MovementReply:
+      summary: Status 201, or 200 if the reference was counted before
+      headers: {$ref: "#/components/schemas/ReplyHeaders"}
+      payload: {$ref: "#/components/schemas/MovementReply"}
+      correlationId: {location: "$message.header#/JMSCorrelationID"}
+    Problem:
+      summary: Status 4xx, as RFC 9457 has it
+      headers: {$ref: "#/components/schemas/ReplyHeaders"}
+      payload: {$ref: "#/components/schemas/Problem"}
+      correlationId: {location: "$message.header#/JMSCorrelationID"}
+    OrderPlaced:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.placed]}
+          data: {$ref: "#/components/schemas/OrderData"}
+    OrderPaid:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.paid]}
+          data: {$ref: "#/components/schemas/PaidOrderData"}
+    OrderCancelled:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.cancelled]}
+          data: {$ref: "#/components/schemas/OrderData"}
+    OrderExpired:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.expired]}
+          data: {$ref: "#/components/schemas/OrderData"}
+    OrderRefunded:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.refunded]}
+          data: {$ref: "#/components/schemas/RefundData"}
+    OrderRefundFailed:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.refund-failed]}
+          data: {$ref: "#/components/schemas/RefundData"}
+    OrderDisputed:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.disputed]}
+          data: {$ref: "#/components/schemas/DisputeData"}
+    OrderDisputeWon:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.dispute-won]}
+          data: {$ref: "#/components/schemas/DisputeData"}
+    OrderDisputeLost:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.dispute-lost]}
+          data: {$ref: "#/components/schemas/DisputeData"}
+  schemas:
+    Amount: {type: integer, format: int64, minimum: 0}
+    Currency: {type: string, pattern: "^[A-Z]{3}$"}
+    Time: {type: string, format: date-time}
+    Name: {type: string, minLength: 1, maxLength: 64}
+    Reference: {type: string, minLength: 1, maxLength: 255}
+    Provider: {type: string, pattern: "^[a-z0-9-]{1,32}$"}
+    OrderStatus: {type: string, enum: [INVENTORY_RESERVED, PAID, CANCELLED, EXPIRED]}
+    RequestHeaders:
+      type: object
+      properties:
+        messageId: {type: string, maxLength: 255, description: "the same on every retry; without it AMQP's message-id, or JMSMessageID"}
+        JMSReplyTo: {type: string}
+        JMSCorrelationID: {type: string, maxLength: 255}
+        traceparent: {type: string}
+    ReplyHeaders:
+      type: object
+      required: [status]
+      properties:
+        status: {type: integer, description: of HTTP}
+        JMSCorrelationID: {type: string, description: "that of the request, else its message id"}
+        traceparent: {type: string}
+    EventHeaders:
+      type: object
+      required: [id, type]
+      properties:
+        id: {type: string}
+        type: {type: string}
+        tenant: {type: string}
+        traceparent: {type: string}
+    ProviderEvent:
+      type: object
+      required: [type, data]
+      properties:
+        timestamp: {$ref: "#/components/schemas/Time"}
+    OpenedPayment:
+      type: object
+      required: [provider, orderId, providerRef]
+      properties:
+        provider: {$ref: "#/components/schemas/Provider"}
+        orderId: {type: string}
+        providerRef: {$ref: "#/components/schemas/Reference"}
+    ReportedMoney:
+      type: object
+      required: [provider, providerRef, amountMinor, currency]
+      properties:
+        provider: {$ref: "#/components/schemas/Provider"}
+        orderId: {type: string}
+        providerRef: {$ref: "#/components/schemas/Reference"}
+        amountMinor: {type: integer, format: int64, minimum: 1}
+        currency: {$ref: "#/components/schemas/Currency"}
+    SettledPayment:
+      allOf: [{$ref: "#/components/schemas/ReportedMoney"}]
+      required: [orderId]
+    ReportedRefund:
+      allOf: [{$ref: "#/components/schemas/ReportedMoney"}]
+      required: [refundRef]
+      properties:
+        refundRef: {$ref: "#/components/schemas/Reference"}
+        refundId: {$ref: "#/components/schemas/Reference"}
+        reason: {$ref: "#/components/schemas/Name"}
+    ReportedDispute:
+      allOf: [{$ref: "#/components/schemas/ReportedMoney"}]
+      required: [disputeRef]
+      properties:
+        disputeRef: {$ref: "#/components/schemas/Reference"}
+        dueBy: {$ref: "#/components/schemas/Time"}
+        reason: {$ref: "#/components/schemas/Name"}
+    Adjustments:
+      type: array
+      maxItems: 20
+      items:
+        type: object
+        required: [label, amountMinor]
+        properties:
+          label: {type: string}
+          amountMinor: {type: integer, format: int64}
+    Metadata: {type: object, maxProperties: 20, additionalProperties: {type: string, maxLength: 500}}
+    PlaceOrder:
+      type: object
+      additionalProperties: false
+      required: [tenant, reference, currency, lines]
+      properties:
+        tenant: {$ref: "#/components/schemas/Name"}
+        reference: {$ref: "#/components/schemas/Name"}
+        currency: {$ref: "#/components/schemas/Currency"}
+        lines:
+          type: array
+          minItems: 1
+          maxItems: 100
+          items:
+            type: object
+            additionalProperties: false
+            required: [sku, quantity]
+            properties:
+              sku: {$ref: "#/components/schemas/Name"}
+              quantity: {type: integer, minimum: 1, maximum: 1000000}
+        adjustments: {$ref: "#/components/schemas/Adjustments"}
+        metadata: {$ref: "#/components/schemas/Metadata"}
+        expiresAt: {$ref: "#/components/schemas/Time"}
+        partialPayments: {type: boolean}
+    MoveStock:
+      type: object
+      additionalProperties: false
+      required: [sku, quantity, reference]
+      properties:
+        sku: {$ref: "#/components/schemas/Name"}
+        quantity: {type: integer, description: below 0 for units that went}
+        reference: {type: string, minLength: 1}
+        reason: {type: string}
+    OrderReply:
+      type: object
+      description: the order as /openapi describes it
+      required: [id, status, reference, currency, totalMinor, lines, createdAt, expiresAt]
+      properties:
+        id: {type: string, format: uuid}
+        status: {$ref: "#/components/schemas/OrderStatus"}
+        reference: {$ref: "#/components/schemas/Name"}
+        currency: {$ref: "#/components/schemas/Currency"}
+        totalMinor: {$ref: "#/components/schemas/Amount"}
+        lines:
+          type: array
+          items:
+            type: object
+            properties:
+              sku: {$ref: "#/components/schemas/Name"}
+              quantity: {type: integer}
+              unitPriceMinor: {$ref: "#/components/schemas/Amount"}
+        adjustments: {$ref: "#/components/schemas/Adjustments"}
+        metadata: {$ref: "#/components/schemas/Metadata"}
+        createdAt: {$ref: "#/components/schemas/Time"}
+        expiresAt: {$ref: "#/components/schemas/Time"}
+        paidMinor: {$ref: "#/components/schemas/Amount"}
+        dueMinor: {$ref: "#/components/schemas/Amount"}
+    MovementReply:
+      type: object
+      required: [sku, reference, quantity, available, at]
+      properties:
+        sku: {$ref: "#/components/schemas/Name"}
+        reference: {type: string}
+        quantity: {type: integer}
+        available: {type: integer}
+        reason: {type: [string, "null"]}
+        actor: {type: string}
+        at: {$ref: "#/components/schemas/Time"}
+    Problem:
+      type: object
+      required: [type, title, status, detail, code]
+      properties:
+        type: {type: string}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string}
+        code: {type: string}
+        retryable: {type: boolean}
+        errors:
+          type: array
+          items:
+            type: object
+            properties:
+              field: {type: string}
+              code: {type: string}
+              detail: {type: string}
+    Event:
+      type: object
+      description: the fields of data that are not required are missing only in events that an earlier release wrote, or where said
+      required: [id, type, timestamp, sequence, data]
+      properties:
+        id: {type: string, format: uuid, description: the same if it arrives twice}
+        timestamp: {$ref: "#/components/schemas/Time"}
+        sequence: {type: integer, minimum: 1}
+    OrderData:
+      type: object
+      required: [orderId, status, totalMinor, currency]
+      properties:
+        orderId: {type: string, format: uuid}
+        status: {$ref: "#/components/schemas/OrderStatus"}
+        totalMinor: {$ref: "#/components/schemas/Amount"}
+        currency: {$ref: "#/components/schemas/Currency"}
+        tenant: {$ref: "#/components/schemas/Name"}
+        reference: {type: string, description: missing if the order has none}
+    PaidOrderData:
+      allOf: [{$ref: "#/components/schemas/OrderData"}]
+      properties:
+        paidMinor: {$ref: "#/components/schemas/Amount"}
+        refundedMinor: {$ref: "#/components/schemas/Amount"}
+        disputedMinor: {$ref: "#/components/schemas/Amount"}
+    ReturnedMoneyData:
+      allOf: [{$ref: "#/components/schemas/PaidOrderData"}]
+      required: [refundedMinor, disputedMinor]
+      properties:
+        amountMinor: {$ref: "#/components/schemas/Amount"}
+        provider: {$ref: "#/components/schemas/Provider"}
+        providerRef: {$ref: "#/components/schemas/Reference"}
+        reason: {type: [string, "null"]}
+    RefundData:
+      allOf: [{$ref: "#/components/schemas/ReturnedMoneyData"}]
+      properties:
+        refundId: {type: [string, "null"], description: null unless it was requested here}
+        refundRef: {type: [string, "null"]}
+    DisputeData:
+      allOf: [{$ref: "#/components/schemas/ReturnedMoneyData"}]
+      properties:
+        disputeRef: {$ref: "#/components/schemas/Reference"}

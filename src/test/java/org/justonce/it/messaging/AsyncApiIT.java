@@ -1,0 +1,168 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+import org.justonce.order.EventAudience;
+
+/** The AsyncAPI document is valid, and describes the messages that really travel. */
+@ExtendWith(TestBedExtension.class)
+class AsyncApiIT {
+  private static final String LOCATION = "file:///asyncapi.yaml";
+
+  private final String id = UUID.randomUUID().toString();
+  private final Site site;
+  private final String document;
+  private final SchemaRegistry schemas;
+
+  AsyncApiIT(TestBed bed) {
+    site = bed.onPostgres();
+    document = site.as(null).get("/asyncapi").send().text();
+    schemas =
+        SchemaRegistry.withDefaultDialect(
+            SpecificationVersion.DRAFT_7, builder -> builder.schemas(Map.of(LOCATION, document)));
+  }
+
+  private List<?> faults(String message, String json) {
+    return schemas
+        .getSchema(SchemaLocation.of(LOCATION + "#/components/messages/" + message + "/payload"))
+        .validate(json, InputFormat.JSON);
+  }
+
+  private String valid(String message, Object json) {
+    assertThat(faults(message, json.toString())).as("%s %s", message, json).isEmpty();
+    return json.toString();
+  }
+
+  @Test
+  void requestsAndRepliesFitTheirSchemas() {
+    String order =
+        """
+        {"tenant":"acme","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":1}],"metadata":{"a":"b"},
+         "adjustments":[{"label":"Postage","amountMinor":5}],"partialPayments":true}"""
+            .formatted(id, TestArchive.sku(0));
+    String movement =
+        "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"%s\"}".formatted(TestArchive.sku(0), id);
+    String wrong = order.replace("\"quantity\":1", "\"quantity\":0");
+
+    try (MessagePartner partner = MessagePartner.of(site)) {
+      valid("OrderReply", partner.ask("justonce.orders", id, valid("PlaceOrder", order)).body());
+      valid(
+          "MovementReply",
+          partner.ask("justonce.stock-movements", id, valid("MoveStock", movement)).body());
+      valid("Problem", partner.ask("justonce.orders", id + "-2", wrong).body());
+    }
+    assertThat(faults("PlaceOrder", wrong)).hasSize(1);
+  }
+
+  @Test
+  void eachTypeOfEventFitsItsSchemaAndCanBeSelectedByTenant() throws JMSException {
+    try (ActiveMQConnectionFactory factory =
+            new ActiveMQConnectionFactory(site.server().setup().brokerUrl());
+        JMSContext jms =
+            factory.createContext(ServerSetup.BROKER_USER, ServerSetup.BROKER_PASSWORD)) {
+      JMSConsumer events =
+          jms.createConsumer(jms.createTopic("justonce.order-events"), "tenant = 'globex'");
+      site.acme().newOrder();
+      causeEachTypeOfEvent();
+
+      Set<String> missing = new HashSet<>(EventAudience.TYPES);
+      while (!missing.isEmpty()) {
+        Message event = events.receive(30_000);
+        assertThat(event).as("one of %s", missing).isNotNull();
+        String type = event.getStringProperty("type");
+        String name =
+            Pattern.compile("(?:^|[.-])(.)")
+                .matcher(type)
+                .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT));
+        assertThat(valid(name, event.getBody(String.class))).contains("\"tenant\":\"globex\"");
+        missing.remove(type);
+      }
+    }
+  }
+
+  private void causeEachTypeOfEvent() {
+    Api shop = site.globex();
+    shop.post(Api.ORDERS + "/" + shop.newOrder() + "/cancellation", "{}").send();
+    site.rows()
+        .run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", shop.newOrder());
+    Settlement payment = Settlement.of(shop.newOrder());
+    try (PaymentQueue queue = PaymentQueue.at(site.server().setup().brokerUrl())) {
+      queue.send(id, valid("PaymentSettled", payment.asEvent()));
+      await().until(() -> shop.statusOf(payment.orderId()), "PAID"::equals);
+      for (String type :
+          List.of("refunded", "refund-failed", "disputed", "dispute-won", "dispute-lost")) {
+        boolean isRefund = type.startsWith("refund");
+        String event =
+            payment
+                .withAmount(10)
+                .asEvent()
+                .replace("settled", type)
+                .replace(
+                    "\"currency\"",
+                    "\"%sRef\":\"%s\",\"currency\""
+                        .formatted(isRefund ? "refund" : "dispute", id + type));
+        queue.send(id + type, valid(isRefund ? "RefundChanged" : "DisputeChanged", event));
+      }
+    }
+  }
+
+  @Test
+  @Tag("proof")
+  void theParserOfTheAsyncApiInitiativeAcceptsIt(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("asyncapi.yaml"), document);
+    Files.writeString(
+        folder.resolve("check.cjs"),
+        """
+        new (require('@asyncapi/parser').Parser)().parse(require('fs').readFileSync('asyncapi.yaml', 'utf8'))
+          .then(read => console.log('operations:', read.document?.operations().length, read.diagnostics.filter(one => one.severity === 0)));
+        """);
+
+    Process check =
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                "npm install --prefix . --ignore-scripts --no-audit --no-fund @asyncapi/parser@3.4.0 && node check.cjs")
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .contains("operations: 4 []");
+    assertThat(check.waitFor()).isZero();
+  }
+}

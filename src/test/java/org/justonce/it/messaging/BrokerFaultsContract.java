@@ -1,0 +1,108 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.Map;
+import org.apache.qpid.protonj2.client.Message;
+import org.apache.qpid.protonj2.client.exceptions.ClientException;
+import org.junit.jupiter.api.Test;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.BrokerProcess;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.Metrics;
+import org.justonce.it.rig.TestBed;
+
+/** What goes wrong at the broker heals, or shows in health, metrics, log and console. */
+abstract class BrokerFaultsContract extends RealClientsContract {
+
+  BrokerFaultsContract(TestBed bed, String name, BrokerProcess broker) {
+    super(bed, name, broker);
+  }
+
+  private String awaitOn(String page, String text) {
+    ConsolePages operator = ConsolePages.of(site, Api.OPERATOR);
+    return await(text)
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> operator.read(page), shown -> shown.contains(text));
+  }
+
+  private void awaitDegraded(boolean isDegraded) {
+    await()
+        .until(site.server()::readiness, health -> health.contains("\"degraded\":" + isDegraded));
+  }
+
+  private void assertOrdersAreTaken() throws ClientException {
+    assertThat(
+            partner
+                .askByAmqp(ORDERS, Message.create(order("acme")).messageId(id))
+                .property("status"))
+        .isEqualTo(201);
+    awaitDegraded(false);
+  }
+
+  @Test
+  void aDeletedQueueIsReportedAndConsumedAgainWhenItIsBack() throws ClientException {
+    console.delete(ORDERS);
+    try {
+      awaitOn("index.xhtml", "Queue justonce.orders is not consumed");
+      awaitDegraded(true);
+      assertThat(site.as(null).get("/metrics").send().text())
+          .containsPattern("justonce_queue_consumers\\{.*\"justonce.orders\".*} 0");
+    } finally {
+      console.create(ORDERS);
+    }
+    assertOrdersAreTaken();
+  }
+
+  @Test
+  void aPolicyThatDropsEventsIsReported() {
+    console.call(
+        "broker",
+        "addAddressSettings",
+        "justonce.order-events",
+        "{\"addressFullMessagePolicy\":\"DROP\"}");
+    try {
+      awaitOn("queues.xhtml", "drops messages to justonce.order-events");
+      awaitDegraded(true);
+    } finally {
+      console.giveUpAsConfigured("justonce.order-events");
+    }
+    awaitDegraded(false);
+  }
+
+  @Test
+  void aReplyWithoutItsQueueIsReportedAndGivenUpAndCanBeAskedForAgain() throws ClientException {
+    partner.sendByAmqp(
+        ORDERS, Message.create(order("acme")).messageId(id).replyTo("missing." + id));
+
+    awaitOn("queues.xhtml", "missing." + id);
+    assertThat(Metrics.of(site).value("justonce_replies_undeliverable")).isEqualTo(1);
+    site.rows()
+        .run("UPDATE reply SET asked_at = asked_at - INTERVAL '1 day' WHERE message_id = ?", id);
+    await().until(() -> site.server().log().contains("Gave up the reply to message " + id));
+    assertThat(site.rows().count("SELECT COUNT(*) FROM reply WHERE due_at IS NOT NULL")).isZero();
+    assertOrdersAreTaken();
+  }
+
+  @Test
+  void aMessageThatTheBrokerCannotConvertIsNamedAndHoldsUpNeitherOrdersNorDeadLetters()
+      throws ClientException {
+    for (int i = 0; i < 3; i++) {
+      partner.sendByAmqp(ORDERS, Message.create(Map.of("order", Map.of("tenant", "acme"))));
+    }
+    assertOrdersAreTaken();
+    partner.sendByAmqp(ORDERS, Message.create("no JSON").messageId(id + "-behind"));
+
+    String numbers =
+        awaitOn("queues.xhtml", "3 unreadable dead letters")
+            .replaceFirst(".*messageID ([0-9, ]+) in DLQ.*", "$1");
+
+    assertThat(deadLetter(id + "-behind").toString()).contains("no JSON");
+    for (String number : numbers.split(", ", -1)) {
+      assertThat(console.call("queue.DLQ", "removeMessage", Long.parseLong(number)))
+          .isEqualTo("true");
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.BrokerProcess;
+import org.justonce.it.rig.BrokerUsers;
+import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.StalledBroker;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** At a broker of the embedded one's version. */
+@OwnServers
+@Tag("proof")
+@Tag("not-per-server")
+@ExtendWith(TestBedExtension.class)
+class ClientsOfArtemisIT extends BrokerFaultsContract {
+  ClientsOfArtemisIT(TestBed bed) {
+    super(bed, "clients", BrokerProcess.start());
+  }
+
+  @Test
+  void aReplyThatIsRepeatedWhileTheDiskStallsSurvivesTheCrash() throws IOException {
+    String replies = "answers." + id;
+    await()
+        .until(() -> site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
+    try (MessagePartner before = MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies);
+        StalledBroker stalled = new StalledBroker(broker)) {
+      before.send(ORDERS, id, order("nobody"));
+      stalled.awaitSends(2);
+      assertThat(site.rows().count("SELECT COUNT(due_at) FROM reply WHERE message_id = ?", id))
+          .isOne();
+      broker.kill();
+    } finally {
+      broker.restartIfStopped();
+    }
+
+    await().atMost(Duration.ofMinutes(4)).until(() -> console.messages(replies) > 0);
+    try (MessagePartner after = MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies)) {
+      assertThat(after.receive().subject()).isEqualTo(id);
+    }
+  }
+}

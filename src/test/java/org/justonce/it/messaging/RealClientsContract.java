@@ -1,0 +1,220 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.vertx.ext.stomp.Frame;
+import jakarta.jms.JMSException;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.qpid.protonj2.client.Message;
+import org.apache.qpid.protonj2.client.exceptions.ClientException;
+import org.apache.qpid.protonj2.types.UnsignedLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.BrokerProcess;
+import org.justonce.it.rig.BrokerUsers;
+import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+
+/** Partners with clients that we did not write, at the documented broker. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class RealClientsContract {
+  static final String ORDERS = "justonce.orders";
+
+  final BrokerProcess broker;
+  final BrokerConsole console;
+  final OtherClients partner;
+  final Site site;
+  String id;
+
+  RealClientsContract(TestBed bed, String name, BrokerProcess broker) {
+    this.broker = bed.keep(broker);
+    console = new BrokerConsole(broker.url());
+    console.giveUpSoon(ORDERS);
+    partner = new OtherClients(broker, BrokerUsers.PARTNER);
+    PostgresDatabase database = bed.postgres().create(name);
+    site =
+        new Site(
+            bed.start(
+                ServerSetup.postgres(name, bed.testArchive(), database)
+                    .withBroker("remote")
+                    .with("justonce.broker.port", String.valueOf(broker.port()))),
+            database.rows());
+  }
+
+  @BeforeEach
+  void newId() {
+    id = UUID.randomUUID().toString();
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+    broker.close();
+  }
+
+  String order(String tenant) {
+    return """
+        {"tenant":"%s","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":1}]}"""
+        .formatted(tenant, id, TestArchive.sku(0));
+  }
+
+  JsonObject deadLetter(String messageId) {
+    return await("the dead letter")
+        .until(
+            () ->
+                site.as(Api.OPERATOR)
+                    .get("/api/v1/admin/dead-letters?queue=justonce.orders&messageId=" + messageId)
+                    .send()
+                    .json()
+                    .getJsonArray("items"),
+            items -> !items.isEmpty())
+        .getJsonObject(0);
+  }
+
+  @Test
+  void springOrdersThroughATemporaryQueue() throws JMSException {
+    var reply =
+        partner.spring(
+            jms -> jms.sendAndReceive(ORDERS, session -> session.createTextMessage(order("acme"))));
+
+    assertThat(reply.getIntProperty("status")).isEqualTo(201);
+  }
+
+  @Test
+  void aMapGetsAReplyThatSaysWhy() throws JMSException {
+    var reply =
+        partner.spring(
+            jms ->
+                jms.sendAndReceive(
+                    ORDERS,
+                    session ->
+                        jms.getMessageConverter().toMessage(Map.of("tenant", "acme"), session)));
+
+    assertThat(reply.getIntProperty("status")).isEqualTo(400);
+    assertThat(reply.getBody(String.class)).contains("not a text message");
+  }
+
+  static List<Object> amqpIds() {
+    return List.of("4001", "ID:host:1", UUID.randomUUID(), UnsignedLong.valueOf(4001));
+  }
+
+  /** A second inbox row would get 200, by the reference. */
+  @ParameterizedTest
+  @MethodSource("amqpIds")
+  void theIdOfAnAmqpMessageDeduplicatesAndCorrelates(Object messageId) throws ClientException {
+    for (int i = 0; i < 2; i++) {
+      Message<String> reply =
+          partner.askByAmqp(ORDERS, Message.create(order("acme")).messageId(messageId));
+
+      assertThat(reply.property("status")).isEqualTo(201);
+      assertThat(reply.correlationId()).isEqualTo(messageId);
+    }
+  }
+
+  @Test
+  void aDeadAmqpMessageHasItsReasonAndKeepsItsIdWhenItIsSentAgain() throws ClientException {
+    partner.sendByAmqp(ORDERS, Message.create(order("nobody")).messageId(id));
+    JsonObject dead = deadLetter(id);
+    assertThat(dead.toString()).contains("no tenant with an API key");
+
+    assertThat(
+            site.as(Api.OPERATOR)
+                .post(
+                    "/api/v1/admin/dead-letters/"
+                        + dead.getString("id")
+                        + "/redrive?queue=justonce.orders",
+                    "{}")
+                .send()
+                .text())
+        .contains("REDRIVEN");
+
+    assertThat(deadLetter(id).getString("id")).isNotEqualTo(dead.getString("id"));
+  }
+
+  /** The last is what the broker makes of a colon that a client has not escaped. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "queue://", "/queue/", "queue//"})
+  void stompNamesItsReplyQueueInAnyUsualWay(String prefix) {
+    Frame reply =
+        partner.askByStomp(
+            ORDERS,
+            Map.of("messageId", id, "reply-to", prefix + "answers." + id),
+            order("acme"),
+            "answers." + id);
+
+    assertThat(reply.getHeaders())
+        .containsEntry("status", "201")
+        .containsEntry("correlation-id", id);
+  }
+
+  @Test
+  void aPartnerOrdersOnlyForItsTenantsWhateverItSaysAboutItself() throws ClientException {
+    OtherClients acme = new OtherClients(broker, "acme");
+    String replies = "answers.acme." + id;
+
+    assertThat(
+            acme.askByAmqp(
+                    "orders.acme",
+                    Message.create(order("globex"))
+                        .messageId(id)
+                        .property("justonceTenants", "globex"))
+                .property("status"))
+        .isEqualTo(403);
+    assertThat(
+            acme.askByStomp(
+                    "orders.acme",
+                    Map.of(
+                        "messageId", id + "-2", "reply-to", replies, "justonceTenants", "globex"),
+                    order("globex"),
+                    replies)
+                .getHeader("status"))
+        .isEqualTo("403");
+    assertThatThrownBy(() -> acme.sendByAmqp(ORDERS, Message.create(order("globex"))))
+        .isInstanceOf(ClientException.class);
+  }
+
+  @Test
+  void partnersHaveTheirOwnIdsAndReplies() {
+    for (String name : List.of("acme", "globex", "acme")) {
+      try (MessagePartner own = MessagePartner.at(broker.url(), name, "answers." + name)) {
+        assertThat(own.ask("orders." + name, id, order(name)).status()).isEqualTo(201);
+      }
+    }
+
+    for (String other : List.of("globex", BrokerUsers.PARTNER)) {
+      assertThatThrownBy(
+              () -> new OtherClients(broker, other).spring(jms -> jms.receive("answers.acme")))
+          .hasMessageContaining("permission");
+    }
+  }
+
+  @Test
+  void anIdFromBeforeThePartnersWereApartStillDeduplicatesForItsOwner() {
+    try (MessagePartner before =
+            MessagePartner.at(broker.url(), BrokerUsers.PARTNER, "answers." + id);
+        MessagePartner acme = MessagePartner.at(broker.url(), "acme", "answers.acme");
+        MessagePartner globex = MessagePartner.at(broker.url(), "globex", "answers.globex")) {
+      MessagePartner.Reply first = before.ask(ORDERS, id, order("acme"));
+
+      assertThat(acme.ask("orders.acme", id, order("acme"))).isEqualTo(first);
+      globex.send("orders.globex", id, order("acme"));
+      assertThat(deadLetter("globex/" + id).toString()).contains("may not make");
+      assertThat(globex.ask("orders.globex", id, order("globex")).status()).isEqualTo(201);
+    }
+  }
+}

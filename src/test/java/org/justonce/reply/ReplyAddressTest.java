@@ -1,0 +1,38 @@
+package org.justonce.reply;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.messaging.UnusableMessageException;
+
+class ReplyAddressTest {
+  private static final Set<String> OWN = Set.of("test.orders", "DLQ");
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "test.orders",
+        "DLQ",
+        "test.orders::test.orders",
+        "answers.a, test.orders",
+        "queue://test.orders?x=1",
+        "justonce.orders",
+        "answers.b",
+        "answers.ab",
+        "answers.a::answers.b"
+      })
+  void noReplyGoesToTheApplicationOrToAnotherPartner(String name) {
+    assertThatThrownBy(() -> ReplyAddress.check(name, "a", OWN))
+        .isInstanceOf(UnusableMessageException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"answers.a, a", "answers.a.orders, a", "0b9f6c1e-temporary, a", "answers.b,"})
+  void othersArePermitted(String name, String sender) {
+    assertThatCode(() -> ReplyAddress.check(name, sender, OWN)).doesNotThrowAnyException();
+  }
+}
