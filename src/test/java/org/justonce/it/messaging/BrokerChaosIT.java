@@ -1,0 +1,170 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.BrokerPair;
+import org.justonce.it.rig.EventSubscription;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.StalledBroker;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * Two nodes take payments while their primary broker is killed again and again. Nobody restarts
+ * them.
+ */
+@OwnServers
+@Tag("proof")
+@Tag("not-per-server")
+@ExtendWith(TestBedExtension.class)
+class BrokerChaosIT {
+  private static final int KILLS = Integer.getInteger("pair.kills", 20);
+
+  private final List<String> orders = new CopyOnWriteArrayList<>();
+  private final Map<String, List<String>> events = new HashMap<>();
+  private BrokerPair pair;
+  private Site site;
+
+  @Test
+  void everyPaymentTakesEffectOnceAndEveryEventArrivesInOrder(TestBed bed) throws IOException {
+    PostgresDatabase database = bed.postgres().create("pair_chaos");
+    try (BrokerPair brokers = new BrokerPair(UnaryOperator.identity())) {
+      pair = brokers;
+      EventSubscription subscription = EventSubscription.open(pair.url(), "shop");
+      ServerSetup setup =
+          pair.brokerOf(ServerSetup.postgres("pair-1", bed.testArchive(), database))
+              .with("justonce.outbox.claim", "PT2S");
+      try (AppServer first = bed.start(setup);
+          AppServer second =
+              bed.start(
+                  setup.named("pair-2").with("justonce.http.port", String.valueOf(Ports.free())))) {
+        site = new Site(first, database.rows());
+        for (int kill = 0; kill < KILLS; kill++) {
+          round(kill, new Site(second, database.rows()));
+        }
+        awaitAllDone();
+        for (AppServer node : List.of(first, second)) {
+          await("both nodes consume")
+              .until(
+                  node::readiness,
+                  health ->
+                      health.contains("\"degraded\":false") && !health.contains("consumers\":0"));
+        }
+        events.putAll(subscription.takeByOrder());
+        assertThat(new BrokerConsole(pair.url()).messages(PaymentQueue.DEAD)).isZero();
+      }
+    }
+
+    assertThat(database.rows().run("SELECT order_id FROM payment"))
+        .containsExactlyInAnyOrderElementsOf(orders);
+    assertThat(orders)
+        .hasSizeGreaterThan(KILLS)
+        .allSatisfy(
+            order ->
+                assertThat(events.get(order).stream().distinct())
+                    .containsExactly("1 order.placed", "2 order.paid"));
+    System.out.printf(
+        "%d kills, %d payments, %d events arrived again%n",
+        KILLS, orders.size(), events.values().stream().mapToInt(all -> all.size() - 2).sum());
+  }
+
+  private void round(int kill, Site second) throws IOException {
+    AtomicBoolean isOver = new AtomicBoolean();
+    long before = paid();
+    CompletableFuture<Void> traffic =
+        CompletableFuture.runAsync(
+            () -> {
+              while (!isOver.get()) {
+                pay(IntStream.range(0, 5).mapToObj(i -> site.acme().newOrder()).toList());
+              }
+            });
+    try {
+      await("payments through the primary").until(() -> paid() > before + 5);
+      if (kill % 2 == 0) {
+        pair.killPrimary();
+      } else {
+        killWhileStalled(second);
+      }
+    } finally {
+      isOver.set(true);
+    }
+    traffic.join();
+    awaitAllDone();
+    pair.failBack();
+    if (kill % 4 == 2) {
+      BrokerConsole console = new BrokerConsole(pair.url());
+      await("consumers").until(() -> !console.consumers().isEmpty());
+      console.delete(PaymentQueue.RESULTS);
+      console.create(PaymentQueue.RESULTS);
+    }
+  }
+
+  /**
+   * The second node stands still with events in hand, beyond its claim, and goes on at the backup.
+   */
+  private void killWhileStalled(Site second) throws IOException {
+    String order;
+    try (StalledBroker stalled = new StalledBroker(pair.primary)) {
+      order = second.acme().newOrder();
+      stalled.awaitSends(1);
+      second.server().pause();
+      await("the event stays unsent").during(Duration.ofSeconds(3)).until(() -> unsent() > 0);
+      pair.killPrimary();
+    } finally {
+      second.server().resume();
+    }
+    pay(List.of(order));
+  }
+
+  /** As a gateway does: until the broker has confirmed, and never again. */
+  private void pay(List<String> some) {
+    orders.addAll(some);
+    Map<String, String> messages =
+        some.stream()
+            .collect(Collectors.toMap(order -> order, order -> Settlement.of(order).asEvent()));
+    await("a broker takes the payments")
+        .dontCatchUncaughtExceptions()
+        .ignoreExceptions()
+        .untilAsserted(
+            () -> {
+              try (PaymentQueue queue = PaymentQueue.at(pair.url())) {
+                messages.forEach(queue::send);
+              }
+            });
+  }
+
+  private void awaitAllDone() {
+    await("all payments").until(this::paid, paid -> paid == orders.size());
+    await("all events").until(this::unsent, unsent -> unsent == 0);
+  }
+
+  private long paid() {
+    return site.rows().count("SELECT COUNT(*) FROM customer_order WHERE status = 'PAID'");
+  }
+
+  private long unsent() {
+    return site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL");
+  }
+}

@@ -1,0 +1,99 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.util.Locale;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.BrokerPair;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Each server follows a pair with TLS, under destination names of its own. */
+@OwnServers
+@Tag("proof")
+@Tag("not-per-server")
+@ExtendWith(TestBedExtension.class)
+class BrokerPairIT {
+  private static final String RESULTS = "test.PAYMENTS";
+
+  @ParameterizedTest
+  @EnumSource
+  void itStartsOnTheBackupAndFollowsFailbackFailoverAndARecreatedQueue(ServerKind kind, TestBed bed)
+      throws IOException {
+    String name = "pair_" + kind.name().toLowerCase(Locale.ROOT);
+    PostgresDatabase database = bed.postgres().create(name);
+    try (BrokerPair pair = new BrokerPair(BrokerPairIT::renamed)) {
+      pair.killPrimary();
+      ServerSetup setup =
+          pair.brokerOf(ServerSetup.postgres(name, TestArchive.product(), database))
+              .with("justonce.messages.prefix", "test.")
+              .with("justonce.messages.payment-results-queue", "PAYMENTS");
+      try (AppServer server = bed.launch(setup, kind)) {
+        server.awaitReady();
+        database.rows().run(TestArchive.products());
+        Site site = new Site(server, database.rows());
+        BrokerConsole console = new BrokerConsole(pair.url());
+        assertWorks(site, pair);
+        pair.failBack();
+        assertWorks(site, pair);
+        pair.killPrimary();
+        assertWorks(site, pair);
+        console.delete(RESULTS);
+        await("no consumers")
+            .until(
+                server::readiness,
+                health -> health.replace("\"", "").contains("payment-results-consumers:0"));
+        console.create(RESULTS);
+        assertWorks(site, pair);
+
+        console.giveUpSoon(RESULTS);
+        try (PaymentQueue queue = PaymentQueue.at(pair.url(), RESULTS)) {
+          queue.send("poison", "no JSON");
+        }
+        await("the dead letter")
+            .until(
+                () -> site.as(Api.OPERATOR).get("/api/v1/admin/dead-letters").send().text(),
+                list -> list.contains("poison"));
+        assertThat(site.as(null).get("/asyncapi").send().text())
+            .contains(RESULTS, "test.justonce.order-events");
+      }
+    }
+  }
+
+  private static String renamed(String configuration) {
+    return configuration
+        .replace("justonce.payment-results", RESULTS)
+        .replaceAll("DLQ|justonce\\.(order|stock)", "test.$0");
+  }
+
+  private static void assertWorks(Site site, BrokerPair pair) {
+    String order = site.acme().newOrder();
+    try (PaymentQueue queue = PaymentQueue.at(pair.url(), RESULTS)) {
+      queue.send(order, Settlement.of(order).asEvent());
+    }
+    await("the payment").until(() -> site.acme().statusOf(order), "PAID"::equals);
+    await("its events")
+        .until(() -> site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
+    await("health")
+        .until(
+            site.server()::readiness,
+            health ->
+                health.replace("\"", "").contains("degraded:false")
+                    && !health.replace("\"", "").contains("consumers:0"));
+  }
+}
