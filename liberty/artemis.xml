@@ -12,9 +12,6 @@
     <fileset dir="${server.config.dir}/lib/broker" includes="*.jar"/>
   </library>
   <variable name="adapter.classes" defaultValue="${server.config.dir}/lib/adapter"/>
-  <library id="adapter">
-    <folder dir="${adapter.classes}"/>
-  </library>
 
   <!-- no window: a consumer has one message at a time. What the broker hands to it in advance would be delayed with a message that fails,
        and count as delivered when the server is killed -->

@@ -22,6 +22,7 @@ public class OrderByMessage {
     String user = System.getenv().getOrDefault("JUSTONCE_BROKER_USER", "justonce");
     String password =
         System.getenv().getOrDefault("JUSTONCE_BROKER_PASSWORD", "development-only");
+    String prefix = System.getenv().getOrDefault("JUSTONCE_MESSAGES_PREFIX", "");
     String url = System.getenv().getOrDefault("JUSTONCE_BROKER_URL", "tcp://127.0.0.1:61616");
     String order =
         """
@@ -32,7 +33,7 @@ public class OrderByMessage {
       Queue answers = jms.createQueue(args[0]);
       JMSConsumer consumer = jms.createConsumer(answers);
       TextMessage message = jms.createTextMessage(order);
-      jms.createProducer().setJMSReplyTo(answers).send(jms.createQueue("justonce.orders"), message);
+      jms.createProducer().setJMSReplyTo(answers).send(jms.createQueue(prefix + "justonce.orders"), message);
       for (Message answer = consumer.receive(PATIENCE_MS);
           answer != null;
           answer = consumer.receive(PATIENCE_MS)) {

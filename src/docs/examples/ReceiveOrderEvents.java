@@ -13,6 +13,7 @@ import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 public class ReceiveOrderEvents {
 
   public static void main(String[] arguments) throws Exception {
+    String prefix = System.getenv().getOrDefault("JUSTONCE_MESSAGES_PREFIX", "");
     String url = System.getenv().getOrDefault("JUSTONCE_BROKER_URL", "tcp://127.0.0.1:61616");
     String user = System.getenv().getOrDefault("JUSTONCE_BROKER_USER", "justonce");
     String password = System.getenv().getOrDefault("JUSTONCE_BROKER_PASSWORD", "development-only");
@@ -24,7 +25,7 @@ public class ReceiveOrderEvents {
         System.out.println("deleted " + arguments[0]);
         return;
       }
-      JMSConsumer events = jms.createSharedDurableConsumer(jms.createTopic("justonce.order-events"), arguments[0]);
+      JMSConsumer events = jms.createSharedDurableConsumer(jms.createTopic(prefix + "justonce.order-events"), arguments[0]);
       System.out.println("subscribed as " + arguments[0]);
       for (Message event = events.receive(); event != null; event = events.receive()) {
         if (taken.add(event.getStringProperty("id"))) {

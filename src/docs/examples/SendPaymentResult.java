@@ -14,6 +14,7 @@ public class SendPaymentResult {
     String user = System.getenv().getOrDefault("JUSTONCE_BROKER_USER", "justonce");
     String password =
         System.getenv().getOrDefault("JUSTONCE_BROKER_PASSWORD", "development-only");
+    String prefix = System.getenv().getOrDefault("JUSTONCE_MESSAGES_PREFIX", "");
     String url = System.getenv().getOrDefault("JUSTONCE_BROKER_URL", "tcp://127.0.0.1:61616");
     String body =
         """
@@ -25,7 +26,7 @@ public class SendPaymentResult {
         Session session = connection.createSession()) {
       TextMessage message = session.createTextMessage(body);
       message.setStringProperty("messageId", args[0]);
-      session.createProducer(session.createQueue("justonce.payment-results")).send(message);
+      session.createProducer(session.createQueue(prefix + "justonce.payment-results")).send(message);
       System.out.println("sent " + args[0]);
     }
   }

@@ -56,6 +56,7 @@
       <!-- the application may ask whether messages can be dropped, and which dead letters there are -->
       <security-setting match="activemq.management">
         <permission type="manage" roles="justonce,amq"/>
+        <permission type="send" roles="amq"/>
         <permission type="createAddress" roles="justonce,amq"/>
         <permission type="createDurableQueue" roles="justonce,amq"/>
       </security-setting>
@@ -147,6 +148,16 @@
         <!-- a misspelt name is an error, and not a new queue that nobody reads -->
         <auto-create-queues>false</auto-create-queues>
         <auto-create-addresses>false</auto-create-addresses>
+      </address-setting>
+      <!-- while an address lacks its queue, the broker would confirm messages and throw them away -->
+      <address-setting match="justonce.payment-results">
+        <send-to-dla-on-no-route>true</send-to-dla-on-no-route>
+      </address-setting>
+      <address-setting match="justonce.orders">
+        <send-to-dla-on-no-route>true</send-to-dla-on-no-route>
+      </address-setting>
+      <address-setting match="justonce.stock-movements">
+        <send-to-dla-on-no-route>true</send-to-dla-on-no-route>
       </address-setting>
       <address-setting match="answers.#">
         <auto-create-queues>true</auto-create-queues>

@@ -12,7 +12,7 @@ import re
 import socket
 import sys
 
-QUEUE = "justonce.payment-results"
+QUEUE = os.environ.get("JUSTONCE_MESSAGES_PREFIX", "") + "justonce.payment-results"
 SECONDS = 10
 
 

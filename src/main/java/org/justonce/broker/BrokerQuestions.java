@@ -6,6 +6,7 @@ import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
@@ -68,7 +69,9 @@ record BrokerQuestions(ConnectionFactory broker) {
     return view(
         "queue." + Destinations.configured().deadLetters(queue),
         operation,
-        List.of("_AMQ_ORIG_QUEUE = '" + queue.queue().replace("'", "''") + "'"));
+        List.of(
+            "_AMQ_ORIG_QUEUE = '%1$s' OR _AMQ_ORIG_QUEUE IS NULL AND _AMQ_ORIG_ADDRESS = '%1$s'"
+                .formatted(queue.queue().replace("'", "''"))));
   }
 
   /** Whether Artemis drops messages to a full address; empty if it does not tell. */
@@ -95,9 +98,15 @@ record BrokerQuestions(ConnectionFactory broker) {
       request.setStringProperty("_AMQ_ResourceName", resource);
       request.setStringProperty("_AMQ_OperationName", operation);
       request.setJMSReplyTo(replies);
-      session.createProducer(management).send(request);
-      connection.start();
-      Message reply = session.createConsumer(replies).receive(LONGEST_REPLY_MS);
+      Message reply;
+      try (MessageConsumer consumer = session.createConsumer(replies)) {
+        session.createProducer(management).send(request);
+        connection.start();
+        reply = consumer.receive(LONGEST_REPLY_MS);
+      } finally {
+        // it would last as long as the pooled connection
+        replies.delete();
+      }
       return reply != null && reply.getBooleanProperty("_AMQ_OperationSucceeded")
           ? Optional.of(json(reply.getBody(String.class)).asJsonArray().get(0))
               .map(BrokerQuestions::text)

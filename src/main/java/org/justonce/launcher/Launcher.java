@@ -65,7 +65,9 @@ public final class Launcher {
                 settings.databaseKind(),
                 settings.brokerKind(),
                 settings.dataFolder());
-    return folder.isNew() && settings.get("bootstrap.ops-key").isEmpty()
+    return folder.isNew()
+            && settings.get("bootstrap.ops-key").isEmpty()
+            && settings.get("dev-data").filter(Boolean::parseBoolean).isEmpty()
         ? ready + ". A new database lets nobody in: start with JUSTONCE_BOOTSTRAP_OPS_KEY"
         : ready;
   }

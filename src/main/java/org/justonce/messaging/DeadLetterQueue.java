@@ -43,6 +43,9 @@ class DeadLetterQueue {
   /** The same of Open Liberty's own messaging. */
   private static final String PROBLEM_DESTINATION = "JMS_IBM_ExceptionProblemDestination";
 
+  /** All that Artemis notes on a message that found no queue at its address. */
+  private static final String ORIGINAL_ADDRESS = "_AMQ_ORIG_ADDRESS";
+
   private static final String ORIGINAL_NUMBER = "_AMQ_ORIG_MESSAGE_ID";
   private static final String EXPIRED_AT = "_AMQ_ACTUAL_EXPIRY";
 
@@ -216,8 +219,8 @@ class DeadLetterQueue {
   }
 
   private String selector(ConsumedQueue from) {
-    return "(%1$s = %3$s OR %1$s IS NULL AND (%2$s = %3$s OR %2$s IS NULL))"
-            .formatted(ORIGINAL_QUEUE, PROBLEM_DESTINATION, literal(from.queue()))
+    return "(%1$s = %4$s OR %1$s IS NULL AND (%2$s = %4$s OR %3$s = %4$s OR %2$s IS NULL AND %3$s IS NULL))"
+            .formatted(ORIGINAL_QUEUE, ORIGINAL_ADDRESS, PROBLEM_DESTINATION, literal(from.queue()))
         + exclusions.getOrDefault(from, "");
   }
 

@@ -98,8 +98,7 @@ record ReplyAddress(String destination, boolean isTopic, String correlationId) {
     if (sender != null
         && parts.stream()
             .anyMatch(
-                part ->
-                    part.startsWith(ANSWERS) && !(part + ".").startsWith(ANSWERS + sender + "."))) {
+                part -> part.contains(".") && !(part + ".").startsWith(ANSWERS + sender + "."))) {
       throw new UnusableMessageException(
           "JMSReplyTo must be " + ANSWERS + sender + ", a queue below it, or a temporary queue.");
     }

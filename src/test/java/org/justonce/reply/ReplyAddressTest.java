@@ -22,6 +22,7 @@ class ReplyAddressTest {
         "queue://test.orders?x=1",
         "justonce.orders",
         "answers.b",
+        "orders.b",
         "answers.ab",
         "answers.a::answers.b"
       })

@@ -58,6 +58,17 @@ final class BrokerConsole {
         .count();
   }
 
+  /** Temporary queues that have held a message, and have no consumer. */
+  long abandonedTemporaryQueues() {
+    return list("listQueues", "{\"field\":\"\",\"operation\":\"\",\"value\":\"\"}").stream()
+        .filter(
+            queue ->
+                text(queue, "temporary").equals("true")
+                    && text(queue, "consumerCount").equals("0")
+                    && !text(queue, "messagesAdded").equals("0"))
+        .count();
+  }
+
   private interface Number {
     int of(String value);
   }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.TestBed;
 
@@ -70,6 +71,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
       console.giveUpAsConfigured("justonce.order-events");
     }
     awaitDegraded(false);
+    assertThat(console.abandonedTemporaryQueues()).as("of two rounds of questions").isLessThan(2);
   }
 
   @Test
@@ -103,6 +105,23 @@ abstract class BrokerFaultsContract extends RealClientsContract {
     for (String number : numbers.split(", ", -1)) {
       assertThat(console.call("queue.DLQ", "removeMessage", Long.parseLong(number)))
           .isEqualTo("true");
+    }
+  }
+
+  @Test
+  void anOrderThatFindsNoQueueIsADeadLetterOfThatQueueAlone() {
+    try (MessagePartner acme = MessagePartner.at(broker.url(), "acme", "answers.acme." + id)) {
+      console.delete(ORDERS);
+      try {
+        acme.send("orders.acme", id, order("acme"));
+      } finally {
+        console.create(ORDERS);
+      }
+
+      String letter = deadLetter("acme/" + id).getString("id");
+      assertThat(site.as(Api.OPERATOR).get(Api.DEAD_LETTERS).send().text()).doesNotContain(id);
+      assertThat(site.as(Api.OPERATOR).redrive(letter).send().status()).isEqualTo(200);
+      assertThat(acme.receive().status()).isEqualTo(201);
     }
   }
 }

@@ -1,0 +1,80 @@
+package org.justonce.it.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.ProcessEnd;
+
+/** The README's first command, in a copy of the sources where nothing was built. */
+@Tag("landing")
+@Tag("not-per-server")
+class QuickStartIT {
+
+  @TempDir private Path copy;
+
+  @Test
+  void libertyRunStartsAndConsumesItsQueues() throws IOException {
+    for (String part : List.of("pom.xml", "mvnw", ".mvn", "liberty", "sql", "src/main")) {
+      try (Stream<Path> files = Files.walk(Path.of(part))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Files.createDirectories(copy.resolve(file).getParent());
+          Files.copy(file, copy.resolve(file));
+        }
+      }
+    }
+    int port = Ports.free();
+    Path log = copy.resolve("maven.log");
+    ProcessBuilder command =
+        new ProcessBuilder(
+                "sh",
+                "./mvnw",
+                "-B",
+                "-ntp",
+                "liberty:run",
+                "-Dliberty.bootstrap.justonce.broker.acceptor=tcp://127.0.0.1:" + Ports.free())
+            .directory(copy.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+    command.environment().remove("MAVEN_PROJECTBASEDIR");
+    command.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
+    Process maven = command.start();
+    try {
+      await()
+          .atMost(Duration.ofMinutes(10))
+          .pollInterval(Duration.ofSeconds(1))
+          .until(
+              () -> Files.readString(log),
+              said -> !maven.isAlive() || said.contains("[ERROR") || said.contains("CWWKZ0001I"));
+
+      assertThat(log).content().contains("Application justonce started").doesNotContain("[ERROR");
+      HttpClient http = HttpClient.newHttpClient();
+      HttpRequest metrics =
+          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics")).build();
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .ignoreExceptions()
+          .untilAsserted(
+              () ->
+                  assertThat(http.send(metrics, HttpResponse.BodyHandlers.ofString()).body())
+                      .containsPattern("justonce_queue_consumers\\{.*\"justonce.orders\".*} 5"));
+    } finally {
+      List<ProcessHandle> server = maven.descendants().toList();
+      server.forEach(ProcessHandle::destroyForcibly);
+      ProcessEnd.kill(maven);
+    }
+  }
+}
