@@ -1,6 +1,5 @@
 package org.justonce.incontainer;
 
-
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;

@@ -1,4 +1,4 @@
-package org.justonce.it.archive;
+package org.justonce.it.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
