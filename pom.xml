@@ -74,6 +74,7 @@
     <liberty.bootstrap.justonce.db.kind>derby</liberty.bootstrap.justonce.db.kind>
     <liberty.bootstrap.justonce.broker.kind>embedded</liberty.bootstrap.justonce.broker.kind>
     <liberty.bootstrap.justonce.data.dir>${project.basedir}/.data</liberty.bootstrap.justonce.data.dir>
+    <liberty.bootstrap.adapter.location>${project.basedir}/.mvn/artemis.rar</liberty.bootstrap.adapter.location>
     <liberty.bootstrap.adapter.classes>${project.build.outputDirectory}</liberty.bootstrap.adapter.classes>
     <liberty.bootstrap.justonce.dev-data>true</liberty.bootstrap.justonce.dev-data>
     <liberty.bootstrap.justonce.broker.user>justonce</liberty.bootstrap.justonce.broker.user>
@@ -163,6 +164,7 @@
     <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId><version>2.5.2</version></dependency>
     <!-- the gateway's. Java's own HTTP client sends requests on connections that an HTTP/1.0 service has closed -->
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.6.5</version></dependency>
+    <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-core</artifactId><version>0.8.15</version></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version></dependency>
 
     <!-- /metrics and /openapi on other servers than Open Liberty -->
@@ -291,6 +293,10 @@
         <exclusion><groupId>org.seleniumhq.selenium</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <!-- the library's other databases -->
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.4.240</version><scope>test</scope></dependency>
+    <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>3.5.11</version><scope>test</scope></dependency>
+    <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>9.7.0</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -546,9 +552,7 @@
             </goals>
             <configuration>
               <target>
-                <copy todir="${liberty-config}/lib/adapter">
-                  <fileset dir="${project.build.outputDirectory}" includes="org/justonce/adapter/**"/>
-                </copy>
+                <zip destfile="${liberty-config}/artemis-rar/adapter.jar" basedir="${project.build.outputDirectory}" includes="org/justonce/adapter/**"/>
               </target>
             </configuration>
           </execution>
@@ -592,8 +596,7 @@
                 <copy file="${org.postgresql:postgresql:jar}" tofile="${project.build.directory}/servers/postgresql.jar" overwrite="true"/>
                 <copy file="${org.eclipse.persistence:eclipselink:jar}" tofile="${project.build.directory}/servers/eclipselink.jar" overwrite="true"/>
                 <zip destfile="${project.build.directory}/servers/artemis.rar" compress="false">
-                  <fileset dir="liberty/artemis-rar"/>
-                  <fileset dir="${liberty-config}/lib/adapter"/>
+                  <fileset dir="${liberty-config}/artemis-rar"/>
                   <fileset dir="${project.build.directory}/liberty/wlp/usr/servers/justonce-package/lib/broker" excludes="artemis*server*,artemis-j*store*,artemis-journal*,micrometer*"/>
                 </zip>
               </target>
@@ -618,6 +621,7 @@
                   <fileset file="LICENSE"/>
                   <zipfileset src="${project.build.directory}/small-runtime.zip" includes="wlp/**" excludes="wlp/usr/**"/>
                   <zipfileset dir="liberty" includes="**/*.xml,jvm.options" prefix="wlp/usr/servers/justonce"/>
+                  <zipfileset dir="${liberty-config}" includes="artemis-rar/adapter.jar" prefix="wlp/usr/servers/justonce"/>
                   <zipfileset dir="${project.build.directory}/liberty/wlp/usr/servers/justonce-package/lib" prefix="wlp/usr/servers/justonce/lib"/>
                   <zipfileset file="${project.build.directory}/justonce.war" prefix="wlp/usr/servers/justonce/apps"/>
                 </jar>

@@ -7,7 +7,7 @@
   <variable name="justonce.broker.port" defaultValue="61616"/>
   <variable name="justonce.broker.connection-parameters" defaultValue="sslEnabled=false"/>
 
-  <resourceAdapter id="artemis" location="${server.config.dir}/artemis.rar">
+  <resourceAdapter id="artemis" location="${adapter.location}">
     <classloader commonLibraryRef="global"/>
     <properties.artemis ConnectorClassName="org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnectorFactory"
                         ConnectionParameters="host=${justonce.broker.host};port=${justonce.broker.port};${justonce.broker.connection-parameters}"

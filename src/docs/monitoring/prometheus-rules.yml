@@ -112,6 +112,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The broker drops messages when a destination is full. Replace its policy DROP."
+      - alert: JustonceGatewayDegraded
+        expr: justonce_gateway_store_degraded > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Redis fails, or could forget keys. The log of {{ $labels.instance }} says why."
       - alert: JustonceRepliesUndeliverable
         expr: max(justonce_replies_undeliverable) > 0
         for: 10m

@@ -110,6 +110,20 @@
     <param-value>default-src 'none'; img-src 'self' data:; font-src 'self' data:; style-src 'self' 'unsafe-inline'; connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'; script-src 'self'</param-value>
   </context-param>
 
+  <!-- for the gateway on Open Liberty; the filter does it for all other paths -->
+  <context-param>
+    <param-name>SKIP_ENCODED_CHAR_VERIFICATION</param-name>
+    <param-value>true</param-value>
+  </context-param>
+  <filter>
+    <filter-name>path</filter-name>
+    <filter-class>org.justonce.application.EncodedPathFilter</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>path</filter-name>
+    <url-pattern>/*</url-pattern>
+  </filter-mapping>
   <!-- here and not by annotation, so that nothing is done for callers that nobody knows -->
   <filter>
     <filter-name>login</filter-name>

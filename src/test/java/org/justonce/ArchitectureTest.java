@@ -352,6 +352,7 @@ class ArchitectureTest {
             "com.stripe.",
             "org.apache.hc.",
             "org.apache.commons.pool2.",
+            "org.apache.james.mime4j.",
             "redis.clients.jedis.",
             "io.micrometer.",
             "io.smallrye.openapi.",

@@ -58,6 +58,14 @@ record Verdict(Evidence evidence, boolean retry) {
     if (status < 300 || status == 304 || (pointsToResult && replayed)) {
       return new Verdict(Evidence.SUCCESS, false);
     }
+    if (headers.firstValue("Justonce-Effect").filter("unknown"::equals).isPresent()) {
+      // the gateway passes on an error of its service; 409 is what one says while it still works
+      return new Verdict(
+          Evidence.LASTING_DOUBT,
+          problem
+              .map(Problem::retryable)
+              .orElse(status >= 500 || status == 409 || COME_BACK_LATER.contains(status)));
+    }
     if (problem.isPresent()) {
       boolean stored = replayed || problem.get().usesUpKey();
       return new Verdict(

@@ -2,7 +2,6 @@ package org.justonce.gateway;
 
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -43,18 +42,18 @@ class Callers {
    *     overloaded}
    */
   Optional<Caller> admit(
-      Service service,
-      Forwarding forwarding,
-      HttpServletRequest request,
-      HttpServletResponse response)
+      Service service, Forwarding forwarding, HttpServletRequest request, CallerResponse response)
       throws IOException {
     Route route = service.route();
-    if (route.authUrl().isEmpty()) {
-      return login.admit(request, response).map(Callers::ofKey);
+    if (route.isOpen(request.getMethod(), forwarding.path())) {
+      return Optional.of(new Caller(null, null, CallerTenant.scopeOf(route.name() + "/")));
     }
-    StoredAnswer verdict = service.admit(() -> ask(service, forwarding));
+    if (route.authUrl().isEmpty()) {
+      return login.admit(request, response.forProblem()).map(Callers::ofKey);
+    }
+    StoredAnswer verdict = ask(service, forwarding);
     if (REFUSALS.contains(verdict.status())) {
-      forwarding.write(forwarding.forCaller(verdict));
+      response.writeRejection(verdict);
       return Optional.empty();
     }
     String name = nameIn(verdict, route);
@@ -74,7 +73,8 @@ class Callers {
 
   private StoredAnswer ask(Service service, Forwarding forwarding) {
     URI authUrl = service.route().authUrl().orElseThrow();
-    try {
+    Service.Place place = service.admit();
+    try (place) {
       return service.check(authUrl, forwarding.loginCheck(authUrl));
     } catch (NoAnswerException e) {
       LOG.trace("The login check of " + service.route() + " gave no answer", e);

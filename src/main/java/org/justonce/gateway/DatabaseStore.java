@@ -61,6 +61,12 @@ final class DatabaseStore implements GatewayStore {
     return transactions.run(store -> store.renew(claims), lost -> true);
   }
 
+  /** The database has a health check of its own. */
+  @Override
+  public Optional<String> fault() {
+    return Optional.empty();
+  }
+
   @Override
   public void close() {
     // the pool is the server's

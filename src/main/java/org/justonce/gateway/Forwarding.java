@@ -1,57 +1,32 @@
 package org.justonce.gateway;
 
+import static org.justonce.gateway.HeaderFields.CONSOLE_COOKIE;
+import static org.justonce.gateway.HeaderFields.endToEnd;
+import static org.justonce.gateway.HeaderFields.plain;
+
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.idempotency.DownstreamKey;
 import org.justonce.idempotency.RecordId;
-import org.justonce.idempotency.StoredAnswer;
 import org.justonce.idempotency.StoredAnswer.Header;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.RequestContext;
 import org.justonce.platform.TraceContext;
 import org.justonce.security.ApiKeyText;
 
-/**
- * What passes between one caller and its service, and what does not.
- *
- * <p>Source: RFC 9110, section 7.6.1 (fields that belong to one connection).
- */
+/** What a service gets of one request, and what it does not. */
 final class Forwarding {
 
   static final String CLIENT = "Justonce-Client";
-
-  private static final String CONSOLE_COOKIE = "justonce-console=";
-
-  /** A server refuses to send other headers: RFC 9110, sections 5.1 and 5.5. */
-  private static final Pattern NAME = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
-
-  private static final Pattern VALUE = Pattern.compile("[\\t -~\\x80-\\xFF]*");
-
-  private static final Set<String> OF_ONE_CONNECTION =
-      Set.of(
-          "connection",
-          "keep-alive",
-          "proxy-connection",
-          "proxy-authenticate",
-          "proxy-authorization",
-          "te",
-          "trailer",
-          "transfer-encoding",
-          "upgrade",
-          "http2-settings",
-          "content-length");
 
   /** The gateway says these itself, or a service might believe them of a caller. */
   private static final Set<String> NOT_FROM_CALLERS =
@@ -69,10 +44,6 @@ final class Forwarding {
 
   private static final List<String> PREFIXES_NOT_FROM_CALLERS =
       List.of("justonce-", "x-forwarded-", "x-original-", "$ws", ":");
-
-  /** The server says these itself. */
-  private static final Set<String> NOT_FROM_SERVICES =
-      Set.of("date", "server", "alt-svc", "x-request-id", "x-content-type-options");
 
   private final Route route;
   private final Target target;
@@ -93,6 +64,30 @@ final class Forwarding {
     this.response = response;
   }
 
+  /** Below the route, as it was sent. */
+  String path() {
+    return target.path();
+  }
+
+  /** Source: RFC 9110, section 7.6.2. */
+  Optional<Long> remainingForwards() {
+    return Optional.ofNullable(request.getHeader("Max-Forwards"))
+        .filter(text -> request.getMethod().equals("OPTIONS") && text.matches("[0-9]{1,18}"))
+        .map(Long::valueOf);
+  }
+
+  /** Anybody may send one, so it has nothing but what a browser asks, and what the gateway says. */
+  ServiceRequest preflight() {
+    List<Header> headers = callersHeaders();
+    headers.removeIf(
+        one ->
+            !plain(one.name())
+                .matches(
+                    "origin|access-control-request-.*|user-agent|via|x-forwarded-.*|x-request-id|justonce-secret"));
+    return new ServiceRequest(
+        "OPTIONS", target.below(route.url().getRawPath()), headers, Upload.NONE);
+  }
+
   /** The question to the login check: the caller's headers, and what it asks for. No body. */
   ServiceRequest loginCheck(URI authUrl) {
     List<Header> headers = callersHeaders();
@@ -100,13 +95,21 @@ final class Forwarding {
     headers.add(new Header("X-Original-Method", request.getMethod()));
     headers.add(new Header("X-Original-URI", target.below(route.url().getRawPath())));
     String path = authUrl.getRawPath();
-    return new ServiceRequest("GET", path.isEmpty() ? "/" : path, headers, new byte[0]);
+    return new ServiceRequest("GET", path.isEmpty() ? "/" : path, headers, Upload.NONE);
   }
 
   /** The request for the service. With a key it asks for an answer that any retry can read. */
-  ServiceRequest request(Caller caller, Optional<RecordId> key, byte[] body) {
+  ServiceRequest request(Caller caller, Optional<RecordId> key, Upload body) {
     List<Header> headers = callersHeaders();
-    headers.add(new Header(CLIENT, caller.name()));
+    remainingForwards()
+        .ifPresent(
+            left -> {
+              headers.removeIf(one -> plain(one.name()).equals("max-forwards"));
+              headers.add(new Header("Max-Forwards", String.valueOf(left - 1)));
+            });
+    if (caller.name() != null) {
+      headers.add(new Header(CLIENT, caller.name()));
+    }
     if (caller.tenant() != null) {
       headers.add(new Header("Justonce-Tenant", caller.tenant()));
     }
@@ -135,6 +138,7 @@ final class Forwarding {
         .filter(this::isTheCallersToSay)
         .flatMap(Forwarding::withoutConsole)
         .forEach(headers::add);
+    headers.add(new Header("Via", request.getProtocol().replaceFirst("^HTTP/", "") + " justonce"));
     headers.add(new Header("X-Forwarded-For", request.getRemoteAddr()));
     headers.add(new Header("X-Forwarded-Proto", request.getScheme()));
     Optional.ofNullable(request.getHeader("Host"))
@@ -173,77 +177,7 @@ final class Forwarding {
     return others.isEmpty() ? Stream.empty() : Stream.of(new Header(header.name(), others));
   }
 
-  /** The service's answer as its caller gets it: addresses of the service lead to the gateway. */
-  StoredAnswer forCaller(StoredAnswer answer) {
-    List<Header> headers = new ArrayList<>();
-    endToEnd(answer.headers())
-        .filter(one -> NAME.matcher(one.name()).matches() && VALUE.matcher(one.value()).matches())
-        .filter(one -> !NOT_FROM_SERVICES.contains(plain(one.name())))
-        .filter(
-            one ->
-                !(plain(one.name()).equals("set-cookie") && one.value().contains(CONSOLE_COOKIE)))
-        .map(
-            one ->
-                plain(one.name()).equals("location")
-                    ? new Header(one.name(), located(one.value()))
-                    : one)
-        .forEach(headers::add);
-    if (request.getMethod().equals("HEAD")) {
-      answer.headers().stream()
-          .filter(one -> plain(one.name()).equals("content-length"))
-          .forEach(headers::add);
-    }
-    return new StoredAnswer(answer.status(), headers, answer.body());
-  }
-
-  private String located(String location) {
-    for (String base : List.of(route.url().toString(), route.url().getRawPath())) {
-      String rest = location.startsWith(base) ? location.substring(base.length()) : null;
-      boolean isBelow = rest != null && rest.matches(base.isEmpty() ? "/(?!/).*" : "([/?#].*)?");
-      if (isBelow && !location.startsWith(prefix() + "/")) {
-        return prefix() + rest;
-      }
-    }
-    return location;
-  }
-
   private String prefix() {
     return request.getContextPath() + route.prefix();
-  }
-
-  /**
-   * Sends an answer to the caller. A page of a service must not act in the name of the console,
-   * whose origin it shares: it gets an origin of its own.
-   */
-  void write(StoredAnswer answer) throws IOException {
-    response.setStatus(answer.status());
-    answer.headers().forEach(header -> response.addHeader(header.name(), header.value()));
-    response.addHeader("Content-Security-Policy", "sandbox");
-    if (!response.containsHeader("Cache-Control")) {
-      response.setHeader("Cache-Control", "no-store");
-    }
-    if (!request.getMethod().equals("HEAD") && answer.status() != 204 && answer.status() != 304) {
-      response.setContentLength(answer.body().length);
-      response.getOutputStream().write(answer.body());
-    }
-  }
-
-  private static Stream<Header> endToEnd(List<Header> headers) {
-    Set<String> named =
-        headers.stream()
-            .filter(one -> plain(one.name()).equals("connection"))
-            .flatMap(one -> Stream.of(one.value().split(",")))
-            .map(name -> plain(name.strip()))
-            .collect(Collectors.toSet());
-    return headers.stream()
-        .filter(
-            one ->
-                !OF_ONE_CONNECTION.contains(plain(one.name()))
-                    && !named.contains(plain(one.name())));
-  }
-
-  /** Many frameworks read {@code Justonce_Client} as {@code Justonce-Client}. */
-  private static String plain(String name) {
-    return name.toLowerCase(Locale.ROOT).replace('_', '-').replace('.', '-');
   }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -44,6 +45,12 @@ class Gateway {
   private volatile ScheduledThreadPoolExecutor deadlines;
   private volatile GatewayStore store;
   private volatile HeldKeys keys;
+  private volatile boolean isStopping;
+  private volatile Semaphore streams;
+  private volatile Optional<String> fault = Optional.empty();
+
+  /** Payara goes on taking requests after SIGTERM, and then cuts them. */
+  private final Thread atSigterm = new Thread(() -> isStopping = true);
 
   /**
    * Opens the routes, and connects to nothing yet.
@@ -55,6 +62,10 @@ class Gateway {
     GatewaySettings settings =
         GatewaySettings.read(
             config.getPropertyNames(), name -> config.getOptionalValue(name, String.class));
+    figures.show(
+        "justonce_gateway_store_degraded",
+        "1 while Redis fails, or could forget keys.",
+        () -> isDegraded() ? 1 : 0);
     if (settings.routes().isEmpty()) {
       return false;
     }
@@ -67,6 +78,12 @@ class Gateway {
             .<GatewayStore>map(redis -> new RedisStore(redis, rules.tombstones()))
             .orElseGet(() -> new DatabaseStore(transactions));
     keys = new HeldKeys(store);
+    Runtime.getRuntime().addShutdownHook(atSigterm);
+    streams = new Semaphore(settings.maxStreams());
+    figures.show(
+        "justonce_gateway_streams",
+        "Open uploads, downloads and event streams.",
+        () -> settings.maxStreams() - streams.availablePermits());
     figures.show(
         "justonce_gateway_unstored_answers",
         "Answers of services that wait for the store.",
@@ -74,8 +91,17 @@ class Gateway {
     for (Route route : settings.routes()) {
       ServiceClient client = new ServiceClient(route, maxResponseBytes, deadlines);
       services.put(
-          route.name(), new Service(route, client, new RouteFigures(route, meters), admissionWait));
+          route.name(),
+          new Service(route, client, new RouteFigures(route, meters), admissionWait, streams));
       LOG.info("The gateway forwards " + route.prefix() + "/ to " + route.url() + "/");
+      if (route.delivery().isEmpty()) {
+        LOG.warn(
+            "After a timeout or a 5xx the service of "
+                + route
+                + " gets the request again, and acts twice unless it knows idempotency keys. Choose justonce.gateway.routes."
+                + route.name()
+                + ".delivery: at-most-once, or at-least-once");
+      }
     }
     return true;
   }
@@ -85,18 +111,41 @@ class Gateway {
     return Optional.ofNullable(services.get(route));
   }
 
+  /** The node's permits for what is too large or too long for memory. */
+  Semaphore streams() {
+    return streams;
+  }
+
+  /** As of the last {@link #checkStore}. */
+  boolean isDegraded() {
+    return fault.isPresent();
+  }
+
+  void checkStore() {
+    Optional<String> found = store.fault();
+    if (!found.equals(fault)) {
+      found.ifPresentOrElse(
+          cause -> LOG.warn("The gateway is degraded: " + Log.line(cause)),
+          () -> LOG.info("The gateway is no longer degraded"));
+    }
+    fault = found;
+  }
+
   /** There are some only if there are routes. */
   HeldKeys keys() {
     return keys;
   }
 
   /**
-   * Returns unless the fail-fast switch is closed. With Redis only an operator closes it: that the
-   * database fails says nothing about Redis.
+   * Returns unless the node stops or the fail-fast switch is closed. With Redis only an operator
+   * closes it: that the database fails says nothing about Redis.
    *
    * @throws ProblemException 503 {@code idempotency-unavailable}
    */
   void requireOpen() {
+    if (isStopping) {
+      throw new ProblemException(CommonProblem.IDEMPOTENCY_UNAVAILABLE, "This node is stopping.");
+    }
     for (FailFastCause cause : failFast.causes()) {
       if (cause == FailFastCause.MANUAL || store instanceof DatabaseStore) {
         throw new ProblemException(CommonProblem.IDEMPOTENCY_UNAVAILABLE, cause.detail());
@@ -110,6 +159,11 @@ class Gateway {
       services.values().forEach(Service::close);
       deadlines.shutdownNow();
       store.close();
+      try {
+        Runtime.getRuntime().removeShutdownHook(atSigterm);
+      } catch (IllegalStateException e) {
+        LOG.trace("The JVM is ending", e);
+      }
     }
   }
 }

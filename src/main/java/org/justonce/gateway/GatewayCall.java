@@ -1,9 +1,9 @@
 package org.justonce.gateway;
 
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.justonce.gateway.RouteFigures.Outcome;
 import org.justonce.idempotency.IdempotencyProblem;
@@ -13,70 +13,50 @@ import org.justonce.idempotency.KeyRules;
 import org.justonce.idempotency.Patience;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.idempotency.StoredAnswer.Header;
-import org.justonce.platform.CommonProblem;
 import org.justonce.platform.KeyAction;
+import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
 /**
- * Decides about one request of a known caller: it goes to the service, it is answered as it was
- * before, or it is refused.
+ * Decides about one request with a key: it goes to the service, it is replayed, or it is rejected.
  *
  * <p>The service and the store share no transaction. When the gateway cannot know what the service
- * has done, the key goes on standing for the request. The route says whether a retry is sent again.
+ * has done, the key goes on standing for the request, and only a success settles it. The route says
+ * whether a retry is sent again.
  */
 final class GatewayCall {
 
   /** Of a proxy before the service, which knows as little as the gateway does. */
   private static final Set<Integer> PROXY_FAILURES = Set.of(502, 504);
 
-  /** A request with another method may be repeated without harm: RFC 9110, section 9.2.2. */
-  private static final Set<String> IDEMPOTENT_METHODS =
-      Set.of("GET", "HEAD", "OPTIONS", "PUT", "DELETE");
+  private static final String TOO_LARGE = "is larger than justonce.idempotency.max-response-bytes";
 
   private final KeyRules rules;
   private final HeldKeys keys;
-  private final Service service;
-  private final Forwarding forwarding;
+  private final Passage passage;
+  private final Route route;
   private final HttpServletRequest request;
 
-  GatewayCall(
-      KeyRules rules,
-      HeldKeys keys,
-      Service service,
-      Forwarding forwarding,
-      HttpServletRequest request) {
+  /** Whether the key is this call's to complete or give back. */
+  private boolean holdsKey;
+
+  GatewayCall(KeyRules rules, HeldKeys keys, Passage passage, HttpServletRequest request) {
     this.rules = rules;
     this.keys = keys;
-    this.service = service;
-    this.forwarding = forwarding;
+    this.passage = passage;
+    this.route = passage.service().route();
     this.request = request;
   }
 
   /**
-   * The service's answer to a request without a key.
-   *
-   * @throws ProblemException 502, 504; 503 {@code effect-unknown} if a retry could act twice
-   */
-  StoredAnswer withoutKey(ServiceRequest forService) {
-    try {
-      return counted(Outcome.UNKEYED, forwarding.forCaller(service.send(forService)));
-    } catch (NoAnswerException e) {
-      if (e.kind() == NoAnswerException.Kind.TOO_LARGE) {
-        throw new ProblemException(lostAnswer(e));
-      }
-      throw noAnswer(e, IDEMPOTENT_METHODS.contains(request.getMethod()));
-    }
-  }
-
-  /**
-   * The answer to a request with a key. A twin that runs is waited for as long as the caller
-   * prefers.
+   * The response; empty if it has been streamed. A concurrent request with the key is waited for as
+   * long as the caller prefers.
    *
    * @throws ProblemException as {@link HeldKeys} and {@link KeyRules} do; 409, 410, 502, 504; 503
    *     {@code effect-unknown} on a route that sends nothing twice
    */
-  StoredAnswer withKey(KeyClaim wanted, ServiceRequest forService) {
+  Optional<StoredAnswer> respond(KeyClaim wanted, ServiceRequest forService) {
     try {
       return replayOrRun(wanted, forService);
     } catch (ProblemException e) {
@@ -85,17 +65,17 @@ final class GatewayCall {
     }
   }
 
-  private StoredAnswer replayOrRun(KeyClaim wanted, ServiceRequest forService) {
+  private Optional<StoredAnswer> replayOrRun(KeyClaim wanted, ServiceRequest forService) {
     KeyClaim claim = wanted.takingNothingOver();
     ClaimResult result = claim(claim);
-    if (result instanceof ClaimResult.Abandoned && !service.route().atMostOnce()) {
+    if (result instanceof ClaimResult.Abandoned && !route.atMostOnce()) {
       // from here on, that it takes over means that the service may have had the request before
       claim = wanted;
       result = claim(claim);
     }
     if (result instanceof ClaimResult.Completed completed) {
       rules.requireSame(completed.fingerprint(), claim.fingerprint());
-      return replay(completed.answer());
+      return Optional.of(replay(completed.answer()));
     }
     if (result instanceof ClaimResult.Running running) {
       throw running.otherRequest()
@@ -108,7 +88,7 @@ final class GatewayCall {
       throw IdempotencyProblem.keyExpired();
     }
     if (result instanceof ClaimResult.Abandoned) {
-      throw effectUnknown();
+      throw NoAnswerException.effectUnknown();
     }
     return run(claim, forService);
   }
@@ -123,112 +103,134 @@ final class GatewayCall {
     }
   }
 
-  private StoredAnswer run(KeyClaim claim, ServiceRequest forService) {
-    StoredAnswer answer;
-    try {
-      answer = forwarding.forCaller(service.send(forService));
+  private Optional<StoredAnswer> run(KeyClaim claim, ServiceRequest forService) {
+    holdsKey = true;
+    try (ServiceResponse response = passage.service().send(forService)) {
+      return isResult(response.head().status(), claim)
+          ? store(claim, response)
+          : pass(claim, response);
     } catch (NoAnswerException e) {
-      return afterFailure(claim, e);
-    } catch (RuntimeException | Error e) {
-      keys.abandon(claim);
-      throw e;
+      giveBack(claim, e.kind() != NoAnswerException.Kind.UNREACHABLE || claim.takesOver());
+      throw e.asProblem(!route.atMostOnce());
+    } finally {
+      giveBack(claim, true);
     }
-    if (isFinal(answer.status(), claim)) {
-      return store(claim, answer, Outcome.FIRST);
-    }
-    if (service.route().atMostOnce() && PROXY_FAILURES.contains(answer.status())) {
-      keys.abandon(claim);
-      throw effectUnknown();
-    }
-    giveBack(claim);
-    return counted(Outcome.NOT_STORED, answer);
   }
 
-  /** A service that knows keys answers 409 while the earlier try still runs there. */
-  private boolean isFinal(int status, KeyClaim claim) {
+  /** A service may reject a retry just because the earlier attempt runs, or has succeeded. */
+  private boolean isResult(int status, KeyClaim claim) {
     return rules.isStored(status)
-        && !(claim.takesOver() && status == HttpServletResponse.SC_CONFLICT);
+        && !route.harmlessStatuses().contains(status)
+        && !(claim.takesOver() && status >= 400);
   }
 
-  /** A status that has come is the service's word: its request is never sent again. */
-  private StoredAnswer afterFailure(KeyClaim claim, NoAnswerException failure) {
-    if (failure.head().filter(head -> isFinal(head.status(), claim)).isPresent()) {
-      return store(
-          claim, asAnswer(lostAnswer(failure), failure.head().get()), Outcome.SERVICE_FAILED);
+  private Optional<StoredAnswer> pass(KeyClaim claim, ServiceResponse response)
+      throws NoAnswerException {
+    StoredAnswer head = passage.caller().translate(response.head());
+    boolean isUnknown = claim.takesOver() || !route.harmlessStatuses().contains(head.status());
+    giveBack(claim, isUnknown);
+    if (isUnknown && route.atMostOnce() && PROXY_FAILURES.contains(head.status())) {
+      throw NoAnswerException.effectUnknown();
     }
-    if (failure.kind() == NoAnswerException.Kind.UNREACHABLE) {
-      giveBack(claim);
-    } else {
-      keys.abandon(claim);
-    }
-    throw noAnswer(failure, !service.route().atMostOnce());
+    Optional<StoredAnswer> whole =
+        passage.pass(
+            isUnknown ? HeaderFields.plus(head, "Justonce-Effect", "unknown") : head, response);
+    count(Outcome.NOT_STORED);
+    return whole;
   }
 
-  /** This try has done nothing. If an earlier one may have, the key stays that of its request. */
-  private void giveBack(KeyClaim claim) {
-    if (claim.takesOver()) {
+  /** If the service may have acted, the key stays that of its request. */
+  private void giveBack(KeyClaim claim, boolean isUnknown) {
+    if (holdsKey && isUnknown) {
       keys.abandon(claim);
-    } else {
+    } else if (holdsKey) {
       keys.release(claim);
     }
+    holdsKey = false;
   }
 
-  private StoredAnswer store(KeyClaim claim, StoredAnswer answer, Outcome outcome) {
-    return keys.complete(claim, rules.toStore(answer))
-        .map(this::replay)
-        .orElseGet(() -> counted(outcome, answer));
+  /**
+   * The status is the service's word: whatever becomes of the body, its request is never sent
+   * again.
+   */
+  private Optional<StoredAnswer> store(KeyClaim claim, ServiceResponse response)
+      throws NoAnswerException {
+    boolean isLive = response.isEventStream();
+    Optional<StoredAnswer> whole;
+    try {
+      if (isLive) {
+        passage.stream(response);
+      }
+      whole = response.whole().map(passage.caller()::translate);
+    } catch (NoAnswerException e) {
+      StoredAnswer lost = lost(response, "did not arrive whole");
+      if (isLive) {
+        keepForRetries(claim, lost);
+        throw e;
+      }
+      return Optional.of(complete(claim, lost, Outcome.SERVICE_FAILED));
+    }
+    if (whole.isPresent() && !isLive) {
+      return Optional.of(complete(claim, whole.get(), Outcome.FIRST));
+    }
+    keepForRetries(claim, whole.orElseGet(() -> lost(response, TOO_LARGE)));
+    if (!isLive) {
+      passage.stream(response);
+    }
+    count(Outcome.FIRST);
+    return Optional.empty();
   }
 
-  private StoredAnswer replay(StoredAnswer stored) {
-    List<Header> headers = new ArrayList<>(stored.headers());
-    headers.add(new Header(StoredAnswer.REPLAYED, "true"));
-    return counted(Outcome.REPLAYED, new StoredAnswer(stored.status(), headers, stored.body()));
-  }
-
-  private StoredAnswer counted(Outcome outcome, StoredAnswer answer) {
-    service.figures().count(outcome);
+  private StoredAnswer complete(KeyClaim claim, StoredAnswer answer, Outcome outcome) {
+    holdsKey = false;
+    Optional<StoredAnswer> successors = keys.complete(claim, toStore(answer));
+    if (successors.isPresent()) {
+      return replay(successors.get());
+    }
+    count(outcome);
     return answer;
   }
 
+  /** This caller gets its stream even if the store is down. */
+  private void keepForRetries(KeyClaim claim, StoredAnswer answer) {
+    holdsKey = false;
+    try {
+      keys.complete(claim, toStore(answer));
+    } catch (ProblemException e) {
+      Log.of(GatewayCall.class).trace("The response is stored later, or the key has another", e);
+    }
+  }
+
+  private StoredAnswer toStore(StoredAnswer answer) {
+    return HeaderFields.with(
+        answer,
+        answer.headers().stream()
+            .filter(one -> !one.name().equalsIgnoreCase(StoredAnswer.REPLAYED))
+            .filter(one -> route.replaysCookies() || !one.name().equalsIgnoreCase("Set-Cookie")));
+  }
+
+  private StoredAnswer replay(StoredAnswer stored) {
+    count(Outcome.REPLAYED);
+    return HeaderFields.plus(stored, StoredAnswer.REPLAYED, "true");
+  }
+
+  private void count(Outcome outcome) {
+    passage.service().figures().count(outcome);
+  }
+
   /** With the place of what the service has made. */
-  private StoredAnswer asAnswer(Problem problem, StoredAnswer head) {
-    List<Header> headers = new ArrayList<>(forwarding.forCaller(head).headers());
-    headers.removeIf(header -> !header.name().equalsIgnoreCase("Location"));
+  private StoredAnswer lost(ServiceResponse response, String how) {
+    StoredAnswer head = passage.caller().translate(response.head());
+    Problem problem =
+        Problem.of(
+            GatewayProblem.SERVICE_ANSWER_LOST,
+            "The service answered with status %d, but the body %s.".formatted(head.status(), how));
+    List<Header> headers = new ArrayList<>(head.headers());
+    headers.removeIf(header -> !header.name().matches("(?i)location|access-control-.*"));
     headers.add(new Header("Content-Type", Problem.MEDIA_TYPE));
     return new StoredAnswer(
         problem.status(),
         headers,
         problem.withKeyAction(KeyAction.REUSE).toBytes(request.getContextPath()));
-  }
-
-  private static Problem lostAnswer(NoAnswerException failure) {
-    String body =
-        failure.kind() == NoAnswerException.Kind.TOO_LARGE
-            ? "is larger than justonce.idempotency.max-response-bytes"
-            : "did not arrive whole";
-    return Problem.of(
-        GatewayProblem.SERVICE_ANSWER_LOST,
-        "The service answered with status %d, but the body %s."
-            .formatted(failure.head().orElseThrow().status(), body));
-  }
-
-  private static ProblemException noAnswer(NoAnswerException failure, boolean mayBeRepeated) {
-    if (failure.kind() == NoAnswerException.Kind.UNREACHABLE) {
-      return new ProblemException(
-          GatewayProblem.SERVICE_UNREACHABLE, "The gateway cannot connect to the service.");
-    }
-    if (!mayBeRepeated) {
-      return effectUnknown();
-    }
-    return failure.kind() == NoAnswerException.Kind.TIMEOUT
-        ? new ProblemException(
-            GatewayProblem.SERVICE_TIMEOUT, "The service did not answer in time.")
-        : new ProblemException(GatewayProblem.SERVICE_FAILED, "The service gave no whole answer.");
-  }
-
-  private static ProblemException effectUnknown() {
-    return new ProblemException(
-        CommonProblem.EFFECT_UNKNOWN,
-        "The service may have got this request, but no answer came. Ask the service what it did.");
   }
 }

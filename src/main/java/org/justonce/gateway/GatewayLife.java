@@ -32,6 +32,7 @@ public class GatewayLife {
   void start() {
     if (gateway.open(threads)) {
       work.every(RENEWAL, "Lease renewal of the gateway", gateway.keys()::keep);
+      work.every(Duration.ofSeconds(5), "Check of the gateway's store", gateway::checkStore);
     }
   }
 

@@ -6,14 +6,19 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.KeyRules;
-import org.justonce.idempotency.Patience;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.KeyHeader;
-import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemResponse;
@@ -21,13 +26,13 @@ import org.justonce.platform.RequestBody;
 
 /**
  * The way through the gateway: route, caller, fail-fast switch, body, key; then {@link
- * GatewayCall}. Requests and answers are held whole, so one that is too large is refused, not cut.
+ * GatewayCall}, or without a key {@link Passage}.
  */
 @WebServlet("/gateway/*")
 public class GatewayServlet extends HttpServlet {
 
   private static final long serialVersionUID = 1L;
-  private static final Log LOG = Log.of(GatewayServlet.class);
+  private static final String METHODS = "GET, HEAD, OPTIONS, POST, PUT, PATCH, DELETE";
 
   @Inject private transient Gateway gateway;
   @Inject private transient Callers callers;
@@ -39,6 +44,7 @@ public class GatewayServlet extends HttpServlet {
   protected void service(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
     Optional<Service> service = Optional.empty();
+    HttpServletResponse forProblem = response;
     try {
       String path = request.getRequestURI().substring(request.getContextPath().length());
       Optional<Target> target = Target.of(path, request.getQueryString());
@@ -48,78 +54,113 @@ public class GatewayServlet extends HttpServlet {
       }
       Forwarding forwarding =
           new Forwarding(service.get().route(), target.get(), keyHeader.names(), request, response);
-      serve(service.get(), forwarding, request, response);
+      CrossOrigin crossOrigin = new CrossOrigin(request, keyHeader.names());
+      CallerResponse toCaller =
+          new CallerResponse(service.get().route(), crossOrigin, request, response);
+      forProblem = toCaller.forProblem();
+      refuseEchoAndTunnel(request, response);
+      if (forwarding.remainingForwards().filter(left -> left == 0).isPresent()) {
+        toCaller.write(
+            new StoredAnswer(204, List.of(new StoredAnswer.Header("Allow", METHODS)), new byte[0]));
+      } else if (crossOrigin.isPreflight()) {
+        toCaller.write(
+            crossOrigin.ofPreflight(
+                toCaller.translate(preflight(service.get(), forwarding)), service.get().route()));
+      } else {
+        serve(service.get(), forwarding, request, toCaller).ifPresent(toCaller::write);
+      }
     } catch (ProblemException e) {
       Problem problem = e.problem();
       service.ifPresent(its -> its.figures().count(problem.type()));
-      tellOfWaiting(request, response);
+      if (response.isCommitted()) {
+        CutOff.connectionOf(request);
+        return;
+      }
       ProblemResponse.write(
           keyHeader.isPresent(request)
               ? problem.withKeyAction(problem.type().keyAction())
               : problem,
           request,
-          response);
+          forProblem);
     }
   }
 
-  private void serve(
-      Service service,
-      Forwarding forwarding,
-      HttpServletRequest request,
-      HttpServletResponse response)
+  private static StoredAnswer preflight(Service service, Forwarding forwarding) {
+    Service.Place place = service.admit();
+    try (place;
+        ServiceResponse verdict = service.send(forwarding.preflight())) {
+      service.figures().count(RouteFigures.Outcome.UNKEYED);
+      return verdict.head();
+    } catch (NoAnswerException e) {
+      throw e.asProblem(true);
+    }
+  }
+
+  /** Empty if the response has been sent. */
+  private Optional<StoredAnswer> serve(
+      Service service, Forwarding forwarding, HttpServletRequest request, CallerResponse response)
       throws IOException {
-    refuseEchoAndTunnel(request, response);
     Optional<Caller> caller = callers.admit(service, forwarding, request, response);
     if (caller.isEmpty()) {
       service.figures().count(RouteFigures.Outcome.REFUSED);
-      return;
+      return Optional.empty();
     }
     boolean isSafe = KeyHeader.isSafe(request.getMethod());
     if (!isSafe) {
       gateway.requireOpen();
     }
-    byte[] body = requestBody.asSent(request);
-    Optional<KeyClaim> claim =
-        isSafe
-            ? Optional.empty()
-            : rules.claimOf(request, caller.get().scope(), body, service.route().keyRequired());
-    ServiceRequest forService = forwarding.request(caller.get(), claim.map(KeyClaim::id), body);
-    GatewayCall call = new GatewayCall(rules, gateway.keys(), service, forwarding, request);
-    StoredAnswer answer =
-        service.admit(
-            () ->
-                claim.isPresent()
-                    ? call.withKey(claim.get(), forService)
-                    : call.withoutKey(forService));
-    tellOfWaiting(request, response);
-    try {
-      forwarding.write(answer);
-    } catch (IOException e) {
-      LOG.trace("The caller has closed the connection", e);
-    } catch (RuntimeException e) {
-      // the server's own error page would call it safe to send the request again
-      LOG.warn("Cannot pass on an answer of the service of " + service.route(), e);
-      response.reset();
-      throw new ProblemException(
-          GatewayProblem.SERVICE_ANSWER_LOST,
-          "The service answered with status "
-              + answer.status()
-              + ", but the server cannot send that answer.");
+    try (Upload body =
+        Upload.of(
+            request,
+            requestBody.maxBytes(),
+            service.route().maxRequestBytes(),
+            gateway.streams())) {
+      Optional<KeyClaim> claim =
+          isSafe ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
+      ServiceRequest forService = forwarding.request(caller.get(), claim.map(KeyClaim::id), body);
+      try (Service.Place place = service.admit()) {
+        Passage passage = new Passage(service, place, response, request.getMethod());
+        return claim.isPresent()
+            ? new GatewayCall(rules, gateway.keys(), passage, request)
+                .respond(claim.get(), forService)
+            : passage.forward(forService);
+      }
     }
+  }
+
+  /** On an open path all callers share their keys, so their credentials count. */
+  private Optional<KeyClaim> claimOf(
+      Route route, Caller caller, HttpServletRequest request, Upload body) throws IOException {
+    boolean isOpen = caller.name() == null;
+    List<byte[]> contents = new ArrayList<>();
+    if (keyHeader.isPresent(request)) {
+      Map<String, List<String>> headers = new HashMap<>();
+      Stream.concat(
+              route.fingerprintHeaders().stream(),
+              isOpen ? Stream.of("Authorization", "Cookie") : Stream.empty())
+          .forEach(
+              name ->
+                  headers.put(
+                      name.toLowerCase(Locale.ROOT), Collections.list(request.getHeaders(name))));
+      byte[] content = ContentDigest.of(request.getContentType(), body);
+      if (!headers.isEmpty()) {
+        contents.add(ContentDigest.with(content, headers));
+      }
+      // also for keys from before the route named any
+      contents.add(content);
+    } else if (isOpen) {
+      return Optional.empty();
+    }
+    return rules.claimOf(request, caller.scope(), contents, body.bytes(), route.keyRequired());
   }
 
   /** The answer to TRACE would show the route's secret. */
   private static void refuseEchoAndTunnel(
       HttpServletRequest request, HttpServletResponse response) {
     if (request.getMethod().matches("(?i)TRACE|TRACK|CONNECT")) {
-      response.setHeader("Allow", "GET, HEAD, OPTIONS, POST, PUT, PATCH, DELETE");
+      response.setHeader("Allow", METHODS);
       throw new ProblemException(
           CommonProblem.METHOD_NOT_ALLOWED, "The gateway does not forward this method.");
     }
-  }
-
-  private static void tellOfWaiting(HttpServletRequest request, HttpServletResponse response) {
-    Patience.waitedSeconds(request)
-        .ifPresent(seconds -> response.addHeader("Preference-Applied", "wait=" + seconds));
   }
 }

@@ -10,13 +10,15 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What the operator has set for the gateway.
  *
  * @param redis empty when the records are in the database
+ * @param maxStreams of all routes together
  */
-record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis) {
+record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int maxStreams) {
 
   private static final String PREFIX = "justonce.gateway.";
   private static final String ROUTES = "JUSTONCE_GATEWAY_ROUTES_";
@@ -26,7 +28,11 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis) {
       Pattern.compile(
           ROUTES
               + "([A-Z0-9_]{1,32}?)_(?:AUTH_URL|URL|AUTH_HEADER|SECRET|TIMEOUT|DELIVERY"
-              + "|KEY_REQUIRED|MAX_CONCURRENT)");
+              + "|KEY_REQUIRED|MAX_CONCURRENT|HARMLESS_STATUSES|FINGERPRINT_HEADERS"
+              + "|OPEN_PATHS|REPLAY_COOKIES|MAX_REQUEST_BYTES)");
+
+  /** Not 408, which some proxies give when the service is slow. */
+  private static final Set<Integer> HARMLESS = Set.of(401, 403, 425, 429);
 
   private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
 
@@ -40,10 +46,11 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis) {
     Reading reading = new Reading(values, new TreeSet<>());
     List<Route> routes = reading.routeNames(names).stream().map(reading::route).toList();
     Optional<RedisSettings> redis = reading.redis();
+    int maxStreams = reading.number("max-streams", 1).orElse(64);
     if (!reading.faults().isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", reading.faults()));
     }
-    return new GatewaySettings(routes, redis);
+    return new GatewaySettings(routes, redis, maxStreams);
   }
 
   /** Notes what is wrong, and goes on with null. */
@@ -74,14 +81,48 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis) {
           name,
           get(of + "url", address, text -> url(text.replaceAll("/+$", ""))).orElse(null),
           get(of + "auth-url", address, Reading::url),
-          get(of + "auth-header", "a header's name", matching("[!#$%&'*+.^_`|~0-9A-Za-z-]+"))
+          get(of + "auth-header", "a header's name", matching(HeaderFields.NAME.pattern()))
               .orElse(Forwarding.CLIENT),
           get(of + "secret", "visible ASCII characters", matching("[!-~]+")),
           get(of + "timeout", "an ISO 8601 duration from PT0.001S to PT10M", Reading::timeout)
               .orElse(Duration.ofSeconds(30)),
-          isSecond(of + "delivery", "at-least-once", "at-most-once"),
+          get(of + "delivery", "at-least-once or at-most-once", matching("at-(least|most)-once")),
           isSecond(of + "key-required", "false", "true"),
-          number(of + "max-concurrent", 1).orElse(32));
+          number(of + "max-concurrent", 1).orElse(32),
+          list(of + "harmless-statuses", "none, or statuses from 400 to 599", "none|[45][0-9]{2}")
+              .map(
+                  all ->
+                      all.stream()
+                          .filter(one -> !one.equals("none"))
+                          .map(Integer::valueOf)
+                          .collect(Collectors.toUnmodifiableSet()))
+              .orElse(HARMLESS),
+          list(of + "fingerprint-headers", "names of headers", HeaderFields.NAME.pattern())
+              .orElse(List.of()),
+          list(
+                  of + "open-paths",
+                  "paths such as POST /login or /public/*",
+                  "([A-Z]+ )?/[!-~&&[^*?#]]*((?<=/)\\*)?")
+              .orElse(List.of()),
+          isSecond(of + "replay-cookies", "false", "true"),
+          number(of + "max-request-bytes", 1)
+              .or(
+                  () ->
+                      values
+                          .apply("justonce.http.max-request-bytes")
+                          .map(String::strip)
+                          .map(Integer::valueOf))
+              .orElse(100 << 20));
+    }
+
+    private Optional<List<String>> list(String name, String demand, String pattern) {
+      return get(
+          name,
+          demand + ", separated by commas",
+          text -> {
+            List<String> items = List.of(text.split("\\s*,\\s*", -1));
+            return items.stream().allMatch(item -> item.matches(pattern)) ? items : null;
+          });
     }
 
     Optional<RedisSettings> redis() {

@@ -42,6 +42,9 @@ interface GatewayStore extends AutoCloseable {
    */
   List<KeyClaim> renew(Collection<KeyClaim> claims);
 
+  /** Why it takes no keys, or could forget some. Does not throw. */
+  Optional<String> fault();
+
   @Override
   void close();
 }

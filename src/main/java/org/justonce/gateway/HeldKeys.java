@@ -58,7 +58,8 @@ final class HeldKeys {
     }
     KeyClaim twin = held.get(claim.id());
     if (twin != null) {
-      return new ClaimResult.Running(!twin.fingerprint().equals(claim.fingerprint()));
+      return new ClaimResult.Running(
+          !claim.fingerprint().values().contains(twin.fingerprint().value()));
     }
     try {
       ClaimResult result = store.claim(claim);

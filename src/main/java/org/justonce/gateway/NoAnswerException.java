@@ -1,7 +1,7 @@
 package org.justonce.gateway;
 
-import java.util.Optional;
-import org.justonce.idempotency.StoredAnswer;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.ProblemException;
 
 /** A service gave no whole answer. */
 final class NoAnswerException extends Exception {
@@ -15,27 +15,38 @@ final class NoAnswerException extends Exception {
     /** The connection broke. */
     BROKEN,
     /** The route's timeout is over. */
-    TIMEOUT,
-    /** The answer's body is larger than the limit. */
-    TOO_LARGE
+    TIMEOUT
   }
 
   private final Kind kind;
-  private final transient StoredAnswer head;
 
-  /** With the status and the headers that came before the failure; null if none did. */
-  NoAnswerException(Kind kind, StoredAnswer head, Exception cause) {
+  NoAnswerException(Kind kind, Exception cause) {
     super(kind + ": " + cause, cause);
     this.kind = kind;
-    this.head = head;
   }
 
   Kind kind() {
     return kind;
   }
 
-  /** The answer without its body, if so much came. */
-  Optional<StoredAnswer> head() {
-    return Optional.ofNullable(head);
+  /** What the caller is told. */
+  ProblemException asProblem(boolean mayBeRepeated) {
+    if (kind == Kind.UNREACHABLE) {
+      return new ProblemException(
+          GatewayProblem.SERVICE_UNREACHABLE, "The gateway cannot connect to the service.");
+    }
+    if (!mayBeRepeated) {
+      return effectUnknown();
+    }
+    return kind == Kind.TIMEOUT
+        ? new ProblemException(
+            GatewayProblem.SERVICE_TIMEOUT, "The service did not answer in time.")
+        : new ProblemException(GatewayProblem.SERVICE_FAILED, "The service gave no whole answer.");
+  }
+
+  static ProblemException effectUnknown() {
+    return new ProblemException(
+        CommonProblem.EFFECT_UNKNOWN,
+        "The service may have processed this request, but gave no result. Ask the service what it did.");
   }
 }

@@ -27,36 +27,56 @@ import org.justonce.idempotency.StoredAnswer;
  */
 final class RedisStore implements GatewayStore {
 
+  /**
+   * Before each script. An error names its command. Of the values of a fingerprint, nodes of
+   * earlier releases know only the last, so the first has a field of its own.
+   */
+  private static final String PRELUDE =
+      """
+      local function call(command, ...)
+        local result = redis.pcall(command, ...)
+        if type(result) == 'table' and result.err then error({err = result.err .. ' (' .. command .. ')'}) end
+        return result
+      end
+      local function record(...)
+        local r = call('HMGET', KEYS[1], 'content', 'fingerprint', ...)
+        local first = table.remove(r, 1)
+        r[1] = first or r[1]
+        return r
+      end
+      local content, bytes = (ARGV[2] or ''):match('^%S+'), (ARGV[2] or ''):match('.* (%S+)') or ARGV[2]
+      """;
+
   /** Owner, fingerprint, lease, retention, whether it takes over, whether tombstones count. */
   private static final byte[] CLAIM =
-      bytes(
+      script(
           """
-          local r = redis.call('HMGET', KEYS[1], 'fingerprint', 'owner', 'status', 'headers', 'body')
-          if r[3] then return {'completed', r[1], r[3], r[4], r[5], redis.call('PTTL', KEYS[1])} end
+          local r = record('owner', 'status', 'headers', 'body')
+          if r[3] then return {'completed', r[1], r[3], r[4], r[5], call('PTTL', KEYS[1])} end
           if r[2] == ARGV[1] then
-            redis.call('PEXPIRE', KEYS[2], ARGV[3])
+            call('PEXPIRE', KEYS[2], ARGV[3])
             return {'claimed'}
           end
           if r[1] then
-            if r[1] ~= ARGV[2] or redis.call('EXISTS', KEYS[2]) == 1 then return {'running', r[1]} end
+            if not ARGV[2]:find(r[1], 1, true) or call('EXISTS', KEYS[2]) == 1 then return {'running', r[1]} end
             if ARGV[5] == 'false' then return {'abandoned'} end
-          elseif ARGV[6] == 'true' and redis.call('EXISTS', KEYS[3]) == 1 then
+          elseif ARGV[6] == 'true' and call('EXISTS', KEYS[3]) == 1 then
             return {'expired'}
           end
-          local memory = redis.call('INFO', 'memory')
+          local memory = call('INFO', 'memory')
           if not (memory:find('\\nmaxmemory:0\\r', 1, true) or memory:find(':noeviction', 1, true)) then
             return redis.error_reply('ERR Redis could forget keys: set its maxmemory-policy to noeviction')
           end
-          if not redis.call('SET', KEYS[2], ARGV[1], 'NX', 'PX', ARGV[3]) then return {'running', ARGV[2]} end
-          redis.call('HSET', KEYS[1], 'fingerprint', ARGV[2], 'owner', ARGV[1])
-          redis.call('PEXPIRE', KEYS[1], ARGV[4])
+          if not call('SET', KEYS[2], ARGV[1], 'NX', 'PX', ARGV[3]) then return {'running', content} end
+          call('HSET', KEYS[1], 'fingerprint', bytes, 'content', content, 'owner', ARGV[1])
+          call('PEXPIRE', KEYS[1], ARGV[4])
           return {'claimed'}""");
 
   private static final byte[] FIND =
-      bytes(
+      script(
           """
-          local r = redis.call('HMGET', KEYS[1], 'fingerprint', 'status', 'headers', 'body')
-          if r[2] then return {'completed', r[1], r[2], r[3], r[4], redis.call('PTTL', KEYS[1])} end
+          local r = record('status', 'headers', 'body')
+          if r[2] then return {'completed', r[1], r[2], r[3], r[4], call('PTTL', KEYS[1])} end
           return {'absent'}""");
 
   /**
@@ -65,35 +85,35 @@ final class RedisStore implements GatewayStore {
    * when no replica has confirmed it.
    */
   private static final byte[] COMPLETE =
-      bytes(
+      script(
           """
-          local owner = redis.call('HGET', KEYS[1], 'owner')
+          local owner = call('HGET', KEYS[1], 'owner')
           if owner and owner ~= ARGV[1] then return {'lost'} end
-          redis.call('DEL', KEYS[2])
-          redis.call('HSET', KEYS[1], 'owner', ARGV[1], 'fingerprint', ARGV[2],
+          call('DEL', KEYS[2])
+          call('HSET', KEYS[1], 'owner', ARGV[1], 'fingerprint', bytes, 'content', content,
             'status', ARGV[5], 'headers', ARGV[6], 'body', ARGV[7])
-          redis.call('PEXPIRE', KEYS[1], ARGV[3])
-          if ARGV[4] ~= '0' then redis.call('SET', KEYS[3], '', 'PX', ARGV[4]) end
+          call('PEXPIRE', KEYS[1], ARGV[3])
+          if ARGV[4] ~= '0' then call('SET', KEYS[3], '', 'PX', ARGV[4]) end
           return {'stored'}""");
 
   /** Owner. */
   private static final byte[] RELEASE =
-      bytes(
+      script(
           """
-          local r = redis.call('HMGET', KEYS[1], 'owner', 'status')
-          if r[1] == ARGV[1] and not r[2] then redis.call('DEL', KEYS[1], KEYS[2]) end
+          local r = call('HMGET', KEYS[1], 'owner', 'status')
+          if r[1] == ARGV[1] and not r[2] then call('DEL', KEYS[1], KEYS[2]) end
           return {'released'}""");
 
   /** Owner, fingerprint, lease, retention. A record that Redis has lost is written anew. */
   private static final byte[] RENEW =
-      bytes(
+      script(
           """
-          local r = redis.call('HMGET', KEYS[1], 'owner', 'status')
+          local r = call('HMGET', KEYS[1], 'owner', 'status')
           if r[2] or r[1] and r[1] ~= ARGV[1] then return {'lost'} end
-          redis.call('DEL', KEYS[2])
-          if ARGV[3] ~= '0' then redis.call('SET', KEYS[2], ARGV[1], 'PX', ARGV[3]) end
-          redis.call('HSET', KEYS[1], 'fingerprint', ARGV[2], 'owner', ARGV[1])
-          redis.call('PEXPIRE', KEYS[1], ARGV[4])
+          call('DEL', KEYS[2])
+          if ARGV[3] ~= '0' then call('SET', KEYS[2], ARGV[1], 'PX', ARGV[3]) end
+          call('HSET', KEYS[1], 'fingerprint', bytes, 'content', content, 'owner', ARGV[1])
+          call('PEXPIRE', KEYS[1], ARGV[4])
           return {'held'}""");
 
   private final Redis redis;
@@ -112,7 +132,7 @@ final class RedisStore implements GatewayStore {
             CLAIM,
             claim.id(),
             claim.owner(),
-            claim.fingerprint().value(),
+            String.join(" ", claim.fingerprint().values()),
             claim.lease().toMillis(),
             unansweredLife(claim),
             claim.takesOver(),
@@ -145,7 +165,7 @@ final class RedisStore implements GatewayStore {
             COMPLETE,
             claim.id(),
             claim.owner(),
-            claim.fingerprint().value(),
+            String.join(" ", claim.fingerprint().values()),
             claim.retention().toMillis(),
             tombstones.map(claim.retention()::plus).orElse(Duration.ZERO).toMillis(),
             answer.status(),
@@ -188,7 +208,7 @@ final class RedisStore implements GatewayStore {
             RENEW,
             claim.id(),
             claim.owner(),
-            claim.fingerprint().value(),
+            String.join(" ", claim.fingerprint().values()),
             claim.lease().toMillis(),
             unansweredLife(claim));
     return text(result, 0).equals("held");
@@ -215,12 +235,21 @@ final class RedisStore implements GatewayStore {
             result -> Set.of("claimed", "stored").contains(text((List<?>) result, 0)));
   }
 
+  private static byte[] script(String text) {
+    return bytes(PRELUDE + text);
+  }
+
   private static byte[] bytes(Object value) {
     return value instanceof byte[] bytes ? bytes : value.toString().getBytes(UTF_8);
   }
 
   private static String text(List<?> result, int index) {
     return new String((byte[]) result.get(index), UTF_8);
+  }
+
+  @Override
+  public Optional<String> fault() {
+    return redis.fault();
   }
 
   @Override

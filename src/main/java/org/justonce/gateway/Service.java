@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.Log;
@@ -21,12 +20,19 @@ final class Service implements AutoCloseable {
   private final RouteFigures figures;
   private final Duration admissionWait;
   private final Semaphore places;
+  private final Semaphore streams;
   private final AtomicBoolean failing = new AtomicBoolean();
 
-  Service(Route route, ServiceClient client, RouteFigures figures, Duration admissionWait) {
+  Service(
+      Route route,
+      ServiceClient client,
+      RouteFigures figures,
+      Duration admissionWait,
+      Semaphore streams) {
     this.route = route;
     this.client = client;
     this.figures = figures;
+    this.streams = streams;
     this.admissionWait = admissionWait;
     this.places = new Semaphore(route.maxConcurrent(), true);
   }
@@ -40,20 +46,43 @@ final class Service implements AutoCloseable {
   }
 
   /**
-   * Does the work in one of the route's places, so that a slow service cannot take all threads. As
-   * many requests as there are places may wait for one.
+   * Takes one of the route's places, so that a slow service cannot take all threads. As many
+   * requests as there are places may wait for one.
    *
    * @throws ProblemException 503 {@code overloaded}
    */
-  <T> T admit(Supplier<T> work) {
+  Place admit() {
     if (!takePlace()) {
       throw new ProblemException(
           IdempotencyProblem.OVERLOADED, "Too many requests are waiting for this service.");
     }
-    try {
-      return work.get();
-    } finally {
-      places.release();
+    return new Place();
+  }
+
+  static ProblemException tooManyStreams() {
+    return new ProblemException(
+        IdempotencyProblem.OVERLOADED,
+        "This node has justonce.gateway.max-streams uploads, downloads and event streams open.");
+  }
+
+  /** The right of one request to a thread. */
+  final class Place implements AutoCloseable {
+
+    private Semaphore taken = places;
+
+    /** Trades it for one of the node's streams, which may last; false if all are taken. */
+    boolean becomeStream() {
+      if (!streams.tryAcquire()) {
+        return false;
+      }
+      taken.release();
+      taken = streams;
+      return true;
+    }
+
+    @Override
+    public void close() {
+      taken.release();
     }
   }
 
@@ -68,10 +97,10 @@ final class Service implements AutoCloseable {
   }
 
   /** Sends the request to the service. The first of several failures in a row is logged. */
-  StoredAnswer send(ServiceRequest request) throws NoAnswerException {
+  ServiceResponse send(ServiceRequest request) throws NoAnswerException {
     long begun = System.nanoTime();
     try {
-      StoredAnswer answer = client.send(route.url(), request);
+      ServiceResponse answer = client.send(route.url(), request);
       if (failing.compareAndSet(true, false)) {
         LOG.info("The service of " + route + " answers again");
       }
@@ -88,7 +117,9 @@ final class Service implements AutoCloseable {
 
   /** Sends the request to the login check. */
   StoredAnswer check(URI authUrl, ServiceRequest request) throws NoAnswerException {
-    return client.send(authUrl, request);
+    try (ServiceResponse response = client.send(authUrl, request)) {
+      return response.whole().orElse(response.head());
+    }
   }
 
   @Override

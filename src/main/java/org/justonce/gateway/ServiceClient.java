@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Objects;
+import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -20,16 +18,14 @@ import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
-import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.CharCodingConfig;
 import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.justonce.gateway.NoAnswerException.Kind;
-import org.justonce.idempotency.StoredAnswer;
 
 /**
  * The connections of one route. Sends each request once and as it is: no redirect is followed, no
@@ -39,6 +35,10 @@ final class ServiceClient implements AutoCloseable {
 
   private static final String CONNECTED = "org.justonce.connected";
   private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
+
+  /** A stream may be silent for this much longer than the route's timeout. */
+  private static final Duration MORE_SILENCE = Duration.ofSeconds(30);
+
   private static final int MOST_HEADERS = 400;
   private static final int LONGEST_HEADER = 32_000;
 
@@ -52,19 +52,19 @@ final class ServiceClient implements AutoCloseable {
   private final ScheduledExecutorService deadlines;
   private final CloseableHttpClient http;
 
-  /** Takes answers of up to so many bytes. */
+  /** Keeps bodies of up to so many bytes. */
   ServiceClient(Route route, int maxBytes, ScheduledExecutorService deadlines) {
     this.route = route;
     this.maxBytes = maxBytes;
     this.deadlines = deadlines;
     HttpClientBuilder builder =
         HttpClients.custom()
-            .setConnectionManager(connections(route).build())
+            .setConnectionManager(connections().build())
             .setDefaultRequestConfig(
                 RequestConfig.custom()
                     .setProtocolUpgradeEnabled(false)
                     .setAuthenticationEnabled(false)
-                    .setResponseTimeout(Timeout.DISABLED)
+                    .setResponseTimeout(Timeout.of(route.timeout().plus(MORE_SILENCE)))
                     .build())
             .disableAutomaticRetries()
             .disableRedirectHandling()
@@ -86,9 +86,9 @@ final class ServiceClient implements AutoCloseable {
     this.http = builder.build();
   }
 
-  private static PoolingHttpClientConnectionManagerBuilder connections(Route route) {
+  private static PoolingHttpClientConnectionManagerBuilder connections() {
     return PoolingHttpClientConnectionManagerBuilder.create()
-        .setMaxConnPerRoute(route.maxConcurrent())
+        .setMaxConnPerRoute(Integer.MAX_VALUE)
         .setMaxConnTotal(Integer.MAX_VALUE)
         .setConnectionFactory(
             ManagedHttpClientConnectionFactory.builder()
@@ -113,55 +113,34 @@ final class ServiceClient implements AutoCloseable {
   }
 
   /**
-   * Sends the request, and waits for the whole answer for up to the route's timeout.
+   * Sends the request, and waits for the head of the response. The route's timeout runs on for its
+   * body.
    *
    * @param server of which scheme, host and port count
    */
-  StoredAnswer send(URI server, ServiceRequest request) throws NoAnswerException {
+  ServiceResponse send(URI server, ServiceRequest request) throws NoAnswerException {
     HttpUriRequestBase call = new HttpUriRequestBase(request.method(), server);
     call.setPath(request.target());
     request.headers().forEach(header -> call.addHeader(header.name(), header.value()));
-    if (request.body().length > 0) {
-      call.setEntity(new ByteArrayEntity(request.body(), null));
-    }
+
     HttpClientContext context = HttpClientContext.create();
     Future<?> deadline =
         deadlines.schedule(call::cancel, route.timeout().toMillis(), TimeUnit.MILLISECONDS);
-    StoredAnswer head = null;
-    try (ClassicHttpResponse response =
-        http.executeOpen(new HttpHost(call.getScheme(), call.getAuthority()), call, context)) {
-      head = new StoredAnswer(response.getCode(), headers(response), new byte[0]);
-      byte[] body = body(response);
-      if (body.length > maxBytes) {
-        // or closing it would read the rest
-        call.cancel();
-        throw new NoAnswerException(
-            Kind.TOO_LARGE, head, new IOException("more than " + maxBytes + " bytes"));
+    try {
+      if (request.body().length() > 0) {
+        call.setEntity(new InputStreamEntity(request.body().open(), request.body().length(), null));
       }
-      return new StoredAnswer(head.status(), head.headers(), body);
+      return new ServiceResponse(
+          call,
+          http.executeOpen(new HttpHost(call.getScheme(), call.getAuthority()), call, context),
+          deadline,
+          maxBytes);
     } catch (IOException | RuntimeException e) {
+      deadline.cancel(false);
       Kind sent = call.isCancelled() ? Kind.TIMEOUT : Kind.BROKEN;
       throw new NoAnswerException(
-          context.getAttribute(CONNECTED) == null ? Kind.UNREACHABLE : sent, head, e);
-    } finally {
-      deadline.cancel(false);
+          context.getAttribute(CONNECTED) == null ? Kind.UNREACHABLE : sent, e);
     }
-  }
-
-  private static List<StoredAnswer.Header> headers(ClassicHttpResponse response) {
-    return Stream.of(response.getHeaders())
-        .map(one -> new StoredAnswer.Header(one.getName(), Objects.toString(one.getValue(), "")))
-        .toList();
-  }
-
-  /** One byte more than the limit, if there are more. */
-  private byte[] body(ClassicHttpResponse response) throws IOException {
-    return response.getEntity() == null
-        ? new byte[0]
-        : response
-            .getEntity()
-            .getContent()
-            .readNBytes((int) Math.min(maxBytes + 1L, Integer.MAX_VALUE));
   }
 
   @Override

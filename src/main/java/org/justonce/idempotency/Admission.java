@@ -128,7 +128,7 @@ class Admission {
     return new ProblemException(
         Problem.of(
                 IdempotencyProblem.KEY_REUSED,
-                "This key was used with another method, path, query or body.")
+                "This key was used with another method, path, query or body. If this is a retry, send the first request unchanged: under a new key it would run again.")
             .withStatus(reusedStatus));
   }
 }

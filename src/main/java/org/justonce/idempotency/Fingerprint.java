@@ -21,6 +21,9 @@ public record Fingerprint(List<String> values) {
 
   private static final String VERSION = "v1:";
 
+  /** Of what a body says, whatever its bytes. A request that has no such value is another one. */
+  private static final String OF_CONTENT = "c1:";
+
   /** As it is stored. */
   public Fingerprint(String value) {
     this(List.of(value));
@@ -39,6 +42,11 @@ public record Fingerprint(List<String> values) {
     return new Fingerprint(VERSION + HexFormat.of().formatHex(digest.digest()));
   }
 
+  /** The value for a request that is known by a digest of its content. */
+  static String ofContent(String method, String rawPath, String rawQuery, byte[] content) {
+    return OF_CONTENT + of(method, rawPath, rawQuery, content).value().substring(VERSION.length());
+  }
+
   /** What is stored. */
   public String value() {
     return values.get(0);
@@ -54,12 +62,15 @@ public record Fingerprint(List<String> values) {
    * requests look different.
    */
   boolean isComparableTo(Fingerprint other) {
-    return other.values.stream().anyMatch(value -> inVersionOf(value).isPresent());
+    return value().startsWith(OF_CONTENT)
+        || other.values.stream().anyMatch(value -> inVersionOf(value).isPresent());
   }
 
   /** As the release stores it that has stored the other value; empty if this one does not know. */
   Optional<String> inVersionOf(String stored) {
-    return values.stream().filter(value -> version(value).equals(version(stored))).findFirst();
+    return values.contains(stored)
+        ? Optional.of(stored)
+        : values.stream().filter(value -> version(value).equals(version(stored))).findFirst();
   }
 
   private static String version(String value) {

@@ -29,7 +29,7 @@ public enum IdempotencyProblem implements ProblemType {
       409,
       "The idempotency key was already used for another request",
       "This key was used before with another method, path, query or body.",
-      "Use a new key for a new request. A retry must repeat the first request byte for byte.",
+      "Use a new key for a new request. A retry must repeat the first request byte for byte. Never give a retry a new key: it would run again.",
       KeyAction.ROTATE),
   REQUEST_IN_PROGRESS(
       "idempotency-request-in-progress",

@@ -3,6 +3,7 @@ package org.justonce.idempotency;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.CallContext;
@@ -36,6 +37,21 @@ public class KeyRules {
    */
   public Optional<KeyClaim> claimOf(
       HttpServletRequest request, String scope, byte[] body, boolean required) {
+    return claimOf(request, scope, List.of(), Optional.of(body), required);
+  }
+
+  /**
+   * The same for a request that is known by its content.
+   *
+   * @param contents digests, any of which tells a retry; the first is stored
+   * @param body as received, for records that were stored by their bytes
+   */
+  public Optional<KeyClaim> claimOf(
+      HttpServletRequest request,
+      String scope,
+      List<byte[]> contents,
+      Optional<byte[]> body,
+      boolean required) {
     ProtectedOperation operation =
         new ProtectedOperation(
             "gateway", Idempotent.Hold.LEASED, required, Optional.empty(), Optional.empty());
@@ -46,12 +62,14 @@ public class KeyRules {
     }
     RecordId key = new RecordId(scope, IdempotencyKey.require(fields).value());
     CallContext.current().tenant(key.tenant()).key(key.key());
-    Fingerprint fingerprint =
-        fingerprints.of(
-            request.getMethod(), request.getRequestURI(), request.getQueryString(), body);
+    String method = request.getMethod();
+    String path = request.getRequestURI();
+    String query = request.getQueryString();
+    List<String> values = new ArrayList<>();
+    contents.forEach(content -> values.add(Fingerprint.ofContent(method, path, query, content)));
+    body.ifPresent(bytes -> values.addAll(fingerprints.of(method, path, query, bytes).values()));
     return Optional.of(
-        operations.claim(
-            operation, key, fingerprint, request.getMethod(), request.getRequestURI()));
+        operations.claim(operation, key, new Fingerprint(List.copyOf(values)), method, path));
   }
 
   /** Tells operators of a refusal, if it is about what the key was used for before. */

@@ -59,14 +59,23 @@ final class SettingRules {
 
   /** The same for the routes of the gateway. */
   private static final Map<String, Rule> OF_ROUTES =
-      Map.of(
-          "URL", URL,
-          "AUTH_HEADER", matching(HEADER, "a header's name"),
-          "SECRET", TOKEN,
-          "TIMEOUT", duration(MILLISECOND, "PT10M"),
-          "DELIVERY", oneOf("at-least-once", "at-most-once"),
-          "KEY_REQUIRED", TRUTH,
-          "MAX_CONCURRENT", atLeast(1));
+      Map.ofEntries(
+          Map.entry("URL", URL),
+          Map.entry("AUTH_HEADER", matching(HEADER, "a header's name")),
+          Map.entry("SECRET", TOKEN),
+          Map.entry("TIMEOUT", duration(MILLISECOND, "PT10M")),
+          Map.entry("DELIVERY", oneOf("at-least-once", "at-most-once")),
+          Map.entry("KEY_REQUIRED", TRUTH),
+          Map.entry("MAX_CONCURRENT", atLeast(1)),
+          Map.entry(
+              "HARMLESS_STATUSES",
+              matching(
+                  "none|[45][0-9]{2}( *, *[45][0-9]{2})*",
+                  "none, or statuses from 400 to 599, separated by commas")),
+          Map.entry("FINGERPRINT_HEADERS", TEXT),
+          Map.entry("OPEN_PATHS", TEXT),
+          Map.entry("REPLAY_COOKIES", TRUTH),
+          Map.entry("MAX_REQUEST_BYTES", atLeast(1)));
 
   private static final Pattern OF_A_ROUTE =
       Pattern.compile(
@@ -189,6 +198,7 @@ final class SettingRules {
         matching("rediss?(-sentinel|-cluster)?://\\S+", "a URL such as redis://127.0.0.1:6379")
             .secret(),
         "gateway.redis.url");
+    add(atLeast(1), "gateway.max-streams");
     add(atLeast(0), "gateway.redis.replicas");
     add(TEXT, "gateway.redis.sentinel-password");
   }

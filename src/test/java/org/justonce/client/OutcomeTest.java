@@ -60,6 +60,9 @@ class OutcomeTest {
           Map.entry("replayed-303", page(303).replayed()),
           Map.entry("replayed-404", page(404).replayed()),
           Map.entry("replayed-later", problem(409, "try-later", true, "reuse").replayed()),
+          Map.entry("doubted-504", page(504).with("Justonce-Effect", "unknown")),
+          Map.entry("doubted-409", page(409).with("Justonce-Effect", "unknown")),
+          Map.entry("doubted-422", page(422).with("Justonce-Effect", "unknown")),
           Map.entry("page-301", page(301)),
           Map.entry("page-303", page(303)),
           Map.entry("page-404", page(404)),
@@ -242,5 +245,15 @@ class OutcomeTest {
         .hasToString(
             "REFUSED under key %s after 2 tries: 409 insufficient-inventory",
             replay.key().orElseThrow());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "doubted-504 doubted-409 created, DONE, 3",
+    "doubted-504 replayed-422, UNKNOWN, 2",
+    "doubted-422, UNKNOWN, 1"
+  })
+  void onlyASuccessSettlesWhatTheGatewayDoubts(String answers, Kind kind, int tries) {
+    assertEnds(answers, kind, tries);
   }
 }

@@ -43,11 +43,11 @@ record XmlFile(Path path, Document document) {
     }
   }
 
-  /** The server's files, the adapter's left out. */
+  /** The server's files, the adapter's folder left out. */
   static List<XmlFile> ofServer() {
     try (Stream<Path> files = Files.list(Path.of("liberty"))) {
       return files
-          .filter(path -> path.toString().endsWith(".xml") && !path.endsWith("artemis.rar.xml"))
+          .filter(path -> path.toString().endsWith(".xml"))
           .sorted()
           .map(XmlFile::read)
           .toList();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -46,9 +47,14 @@ class GatewaySettingsTest {
                 "Justonce-Client",
                 Optional.empty(),
                 Duration.ofSeconds(30),
+                Optional.empty(),
                 false,
+                32,
+                Set.of(401, 403, 425, 429),
+                List.of(),
+                List.of(),
                 false,
-                32));
+                100 << 20));
   }
 
   @Test

@@ -10,6 +10,8 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.idempotency.Fingerprint;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.KeyClaim;
@@ -56,6 +58,22 @@ abstract class GatewayStoreContract {
         .containsOnly(CLAIMED, RUNNING)
         .containsOnlyOnce(CLAIMED);
     assertThat(store().claim(claim(key, OTHER))).isEqualTo(new ClaimResult.Running(true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"v1:first", "c1:content v1:other", "c1:headers c1:content v1:other"})
+  void aRetryKnowsItsKeyByAnyValueOfItsFingerprint(String first) {
+    KeyClaim earlier = claim(key, new Fingerprint(List.of(first.split(" ", -1))));
+    KeyClaim retry = claim(key, new Fingerprint(List.of("c1:headers", "c1:content", "v1:first")));
+    store().claim(earlier);
+    assertThat(store().claim(retry)).isEqualTo(RUNNING);
+    store().renew(List.of(earlier.ending()));
+
+    assertThat(store().claim(retry)).isEqualTo(CLAIMED);
+    assertThat(
+            store()
+                .claim(claim(key, new Fingerprint(List.of("c1:other", "c1:content", "v1:first")))))
+        .isEqualTo(new ClaimResult.Running(true));
   }
 
   @Test

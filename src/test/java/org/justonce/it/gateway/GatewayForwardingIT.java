@@ -3,6 +3,7 @@ package org.justonce.it.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -188,5 +189,40 @@ class GatewayForwardingIT {
     assertThat(service.seen(id).get(0).header("X-Api-Key")).isNull();
     assertThat(bookAs(key).status()).isEqualTo(401);
     assertThat(service.checks(id).get(0).header("Authorization")).isNull();
+  }
+
+  @Test
+  void theGatewayCountsAsAHop() {
+    for (String left : List.of("0", "3")) {
+      acme.call("OPTIONS", "/gateway/shop/" + id, null)
+          .header("Max-Forwards", left)
+          .header("Via", "1.0 edge")
+          .send();
+    }
+
+    assertThat(service.seen(id))
+        .singleElement()
+        .returns("2", seen -> seen.header("Max-Forwards"))
+        .returns(List.of("1.0 edge", "1.1 justonce"), seen -> seen.headers().get("Via"));
+  }
+
+  @Test
+  void aPreflightNeedsNoLoginAndCarriesNothingElse() {
+    Answer verdict =
+        site.as(null)
+            .call("OPTIONS", "/gateway/shop/" + id, "{}".getBytes(UTF_8))
+            .header("Origin", "https://shop.example")
+            .header("Access-Control-Request-Method", "POST")
+            .header("X-HTTP-Method-Override", "DELETE")
+            .send();
+
+    assertThat(verdict.status()).isEqualTo(201);
+    assertThat(verdict.body()).isEmpty();
+    assertThat(Stream.of("Location", "Access-Control-Allow-Origin", "Access-Control-Allow-Headers"))
+        .allMatch(name -> verdict.header(name).isEmpty());
+    assertThat(service.seen(id))
+        .singleElement()
+        .returns("", BackService.Seen::body)
+        .returns(null, seen -> seen.header("X-HTTP-Method-Override"));
   }
 }

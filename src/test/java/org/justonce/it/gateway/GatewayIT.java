@@ -68,12 +68,12 @@ class GatewayIT {
     Metrics before = Metrics.of(site);
     Answer first = keyed("shop").send();
     Answer again = keyed("shop").send();
-    Answer other = book("shop", "{ }").key(id).send();
+    Answer other = book("shop", "[]").key(id).send();
 
     assertThat(List.of(first, again)).extracting(Answer::status).containsOnly(201);
     assertThat(List.of(first, again)).extracting(Answer::isReplay).containsExactly(false, true);
     assertThat(again.body()).isEqualTo(first.body());
-    for (String stored : List.of("Content-Type", "Location", "ETag")) {
+    for (String stored : List.of("Content-Type", "Location", "ETag", "X-Booking")) {
       assertThat(again.headers(stored)).hasSize(1).isEqualTo(first.headers(stored));
     }
     assertThat(again.headers("Set-Cookie")).isEmpty();
@@ -196,7 +196,7 @@ class GatewayIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {409, 429, 500})
+  @ValueSource(ints = {400, 404, 409, 422, 429, 500})
   void aRefusedRetryLeavesAnUnknownKeyToItsRequest(int status) {
     keyed("shop").header("X-Do", "drop").send();
     await().until(() -> keyed("shop").header("X-Do", "status " + status).send().code().isEmpty());
@@ -226,10 +226,9 @@ class GatewayIT {
     assertThat(service.seen(id)).hasSize(2);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"cut", "stream " + (GatewayGrounds.MOST_BYTES + 1)})
-  void anAnswerThatIsNotWholeIsRefusedAndItsRequestNeverRunsAgain(String fault) {
-    Answer first = keyed("shop").header("X-Do", fault).send();
+  @Test
+  void anAnswerThatIsNotWholeIsRefusedAndItsRequestNeverRunsAgain() {
+    Answer first = keyed("shop").header("X-Do", "cut").send();
     Answer again = keyed("shop").send();
     assertThat(first.summary()).isEqualTo("502 service-answer-lost");
     assertThat(first.json().getString("detail")).contains("status 201");
@@ -240,7 +239,7 @@ class GatewayIT {
   }
 
   @Test
-  void bodiesPassUpToTheirLimitsAndAreRefusedBeyond() {
+  void requestsPassUpToTheirLimitAndResponsesBeyondTheirs() {
     Api acme = site.as(GatewayGrounds.ACME);
     String path = "/gateway/shop/" + id;
     int most = GatewayGrounds.MOST_BYTES;
@@ -255,8 +254,8 @@ class GatewayIT {
                 .body())
         .hasSize(most);
     assertThat(service.seen(id).get(0).body()).hasSize(most);
-    assertThat(acme.get(path).header("X-Do", "stream " + (most + 1)).send().summary())
-        .isEqualTo("502 service-answer-lost");
+    assertThat(acme.get(path).header("X-Do", "stream " + (most + 1)).send().body())
+        .hasSize(most + 1);
   }
 
   @Test

@@ -98,6 +98,7 @@ public final class BackService implements AutoCloseable {
     headers.add("Content-Type", "application/x-booking");
     headers.add("Location", url("/api/bookings/" + number));
     headers.add("ETag", "\"" + number + "\"");
+    headers.add("X-Booking", String.valueOf(number));
     headers.add("Set-Cookie", "a=1");
     headers.add("Set-Cookie", "b=2");
     headers.add("Set-Cookie", "justonce-console=forged");
@@ -119,6 +120,18 @@ public final class BackService implements AutoCloseable {
         exchange.getResponseBody().write(body);
         exchange.getResponseBody().flush();
         throw new IOException("closes the connection");
+      }
+      case "events", "broken-events" -> {
+        headers.set("Content-Type", "text/event-stream");
+        exchange.sendResponseHeaders(200, 0);
+        exchange.getResponseBody().write("data: 1\n\n".getBytes(UTF_8));
+        exchange.getResponseBody().flush();
+        gate(order[1]).join();
+        if (order[0].startsWith("broken")) {
+          throw new IOException("closes the connection");
+        }
+        exchange.getResponseBody().write("data: 2\n\n".getBytes(UTF_8));
+        exchange.close();
       }
       case "drop" -> throw new IOException("closes the connection");
       default -> answer(exchange, Integer.parseInt(order[1]), body);

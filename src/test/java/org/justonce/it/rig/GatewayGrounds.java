@@ -13,14 +13,15 @@ public record GatewayGrounds(Site site, BackService service) {
   /**
    * The routes: {@code shop} with the defaults and a secret; {@code once} sends nothing twice and
    * demands keys; {@code hasty} and {@code hasty-once} wait three seconds; {@code narrow} has one
-   * place; {@code own} asks the service's login check; nobody listens at {@code gone}.
+   * place; {@code own} asks the service's login check; {@code tuned} has the rarer settings; nobody
+   * listens at {@code gone}.
    */
   static GatewayGrounds start(TestBed bed) {
     BackService service = bed.keep(new BackService());
     PostgresDatabase database = bed.postgres().create("gateway");
     String routes = "justonce.gateway.routes.";
     ServerSetup setup = ServerSetup.postgres("gateway", bed.testArchive(), database);
-    for (String route : List.of("shop", "once", "hasty", "hasty-once", "narrow", "own")) {
+    for (String route : List.of("shop", "once", "hasty", "hasty-once", "narrow", "own", "tuned")) {
       setup =
           setup
               .with(routes + route + ".url", service.url("/api/"))
@@ -35,6 +36,11 @@ public record GatewayGrounds(Site site, BackService service) {
             .with(routes + "narrow.max-concurrent", "1")
             .with(routes + "own.auth-url", service.url("/me"))
             .with(routes + "own.auth-header", "X-User")
+            .with(routes + "own.open-paths", "POST /login/*")
+            .with(routes + "tuned.delivery", "at-most-once")
+            .with(routes + "tuned.harmless-statuses", "503")
+            .with(routes + "tuned.fingerprint-headers", "X-Account")
+            .with(routes + "tuned.replay-cookies", "true")
             .with(routes + "gone.url", "http://127.0.0.1:" + Ports.free())
             .with(routes + "gone.delivery", "at-most-once")
             .with("justonce.idempotency.tombstones", "P30D")

@@ -160,6 +160,10 @@ public final class RedisProcess implements AutoCloseable {
             .build());
   }
 
+  public int port() {
+    return port;
+  }
+
   /** With the password. */
   public String url(String scheme) {
     return scheme + "://" + IN_URL + "127.0.0.1:" + port;

@@ -24,7 +24,7 @@ public final class TcpProxy implements AutoCloseable {
   private static final int BUFFER = 8192;
 
   private final int port = Ports.free();
-  private final int target;
+  private volatile int target;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private ServerSocket listener;
   private boolean held;
@@ -234,5 +234,10 @@ public final class TcpProxy implements AutoCloseable {
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** For new connections; those that are open stay where they are. */
+  public void leadTo(int other) {
+    target = other;
   }
 }

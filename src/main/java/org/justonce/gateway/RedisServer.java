@@ -1,0 +1,73 @@
+package org.justonce.gateway;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import redis.clients.jedis.BuilderFactory;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * What one server says about itself.
+ *
+ * @param info the fields of INFO
+ * @param fsync its {@code appendfsync}; empty if CONFIG is not permitted
+ */
+record RedisServer(Map<String, String> info, String fsync) {
+
+  static RedisServer behind(Connection connection) {
+    Map<String, String> info = new HashMap<>();
+    BuilderFactory.STRING
+        .build(connection.executeCommand(Protocol.Command.INFO))
+        .lines()
+        .map(line -> line.split(":", 2))
+        .filter(field -> field.length == 2)
+        .forEach(field -> info.put(field[0], field[1]));
+    try {
+      return new RedisServer(
+          info,
+          BuilderFactory.STRING_MAP
+              .build(
+                  connection.executeCommand(
+                      new CommandArguments(Protocol.Command.CONFIG).add("GET").add("appendfsync")))
+              .getOrDefault("appendfsync", ""));
+    } catch (JedisDataException e) {
+      return new RedisServer(info, "");
+    }
+  }
+
+  boolean isReplica() {
+    return "slave".equals(info.get("role"));
+  }
+
+  /** Whether a change is on disk only after WAITAOF, which Redis has from 7.2. */
+  boolean needsWaitForDisk() {
+    return hasAof()
+        && (fsync.isEmpty() || fsync.equals("everysec"))
+        && !info.getOrDefault("redis_version", "0.").matches("([0-6]|7\\.[01])\\..*");
+  }
+
+  private boolean hasAof() {
+    return "1".equals(info.get("aof_enabled"));
+  }
+
+  /** Why it takes no keys, or could forget some. */
+  Optional<String> fault() {
+    long limit = Long.parseLong(info.getOrDefault("maxmemory", "0"));
+    if (isReplica()) {
+      return Optional.of("Redis is a read-only replica");
+    }
+    if (limit > 0 && !"noeviction".equals(info.get("maxmemory_policy"))) {
+      return Optional.of("Redis could forget keys: set its maxmemory-policy to noeviction");
+    }
+    if (limit > 0 && Long.parseLong(info.getOrDefault("used_memory", "0")) > limit) {
+      return Optional.of("Redis is full");
+    }
+    return hasAof() && (fsync.isEmpty() || fsync.equals("always") || needsWaitForDisk())
+        ? Optional.empty()
+        : Optional.of(
+            "Redis can forget keys in a crash, and their requests run again: set appendonly yes and appendfsync always");
+  }
+}

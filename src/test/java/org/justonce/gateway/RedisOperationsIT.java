@@ -1,0 +1,127 @@
+package org.justonce.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.gateway.GatewayStoreContract.CLAIMED;
+import static org.justonce.gateway.GatewayStoreContract.FIRST;
+import static org.justonce.gateway.GatewayStoreContract.RUNNING;
+import static org.justonce.gateway.GatewayStoreContract.claim;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.idempotency.IdempotencyStore.ClaimResult;
+import org.justonce.idempotency.RecordId;
+import org.justonce.it.rig.RedisProcess;
+import org.justonce.it.rig.TcpProxy;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.MigrateParams;
+
+/** A real Redis as operators set it up and change it. */
+@Tag("proof")
+@Tag("not-per-server")
+class RedisOperationsIT {
+
+  private final RecordId key = new RecordId("acme", "key");
+
+  private static RedisStore open(String url) {
+    return new RedisStore(RedisSettings.of(url, Optional.empty(), 0), Optional.empty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"appendonly, yes", "appendfsync, always"})
+  void oneThatCouldForgetKeysWorksAndIsReported(String setting, String safe) {
+    try (RedisProcess redis = RedisProcess.start(setting + " no");
+        RedisStore store = open(redis.url("redis"))) {
+      assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
+      assertThat(store.fault().orElseThrow()).contains("can forget keys");
+
+      redis.ask(operator -> operator.configSet(setting, safe));
+      assertThat(store.fault()).isEmpty();
+    }
+  }
+
+  @Test
+  void oneThatSyncsEverySecondIsWaitedForOrReported() {
+    try (RedisProcess redis = RedisProcess.start("appendfsync everysec");
+        RedisStore store = open(redis.url("redis"))) {
+      boolean canWait = redis.ask(Jedis::commandList).contains("waitaof");
+
+      assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
+
+      assertThat(redis.ask(operator -> operator.info("commandstats")).contains("waitaof"))
+          .isEqualTo(canWait);
+      assertThat(store.fault().isEmpty()).isEqualTo(canWait);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INFO", "HMGET", "EVAL"})
+  void aForbiddenCommandIsNamed(String command) {
+    try (RedisProcess redis = RedisProcess.start("user gateway on >secret ~* +@all -" + command);
+        RedisStore store = open("redis://gateway:secret@127.0.0.1:" + redis.port())) {
+      assertThatThrownBy(() -> store.claim(claim(key, FIRST)))
+          .isInstanceOf(StoreDownException.class)
+          .message()
+          .containsIgnoringCase(command);
+    }
+  }
+
+  @Test
+  void aSwitchOverBehindOneAddressIsFollowed() {
+    try (RedisProcess former = RedisProcess.start();
+        RedisProcess next = former.startReplica();
+        TcpProxy address = TcpProxy.to(former.port());
+        RedisStore store =
+            open(former.url("redis").replace(":" + former.port(), ":" + address.port()))) {
+      assertThat(store.fault()).isEmpty();
+      next.ask(Jedis::replicaofNoOne);
+      former.ask(operator -> operator.replicaof("127.0.0.1", next.port()));
+      address.leadTo(next.port());
+
+      assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
+    }
+  }
+
+  @Test
+  void aKeyIsFollowedWhileItsSlotMoves() {
+    List<RedisProcess> nodes = RedisProcess.startCluster(2);
+    try (RedisStore store = open(nodes.get(0).url("redis-cluster"))) {
+      store.claim(claim(key, FIRST));
+      int owner = nodes.get(0).ask(Jedis::dbSize) > 0 ? 0 : 1;
+      RedisProcess from = nodes.get(owner);
+      RedisProcess to = nodes.get(1 - owner);
+      String[] names = from.ask(redis -> redis.keys("*")).toArray(String[]::new);
+      int slot = from.ask(redis -> redis.clusterKeySlot(names[0])).intValue();
+      String target = to.ask(Jedis::clusterMyId);
+      to.ask(redis -> redis.clusterSetSlotImporting(slot, from.ask(Jedis::clusterMyId)));
+      from.ask(redis -> redis.clusterSetSlotMigrating(slot, target));
+      from.ask(
+          redis ->
+              redis.migrate(
+                  "127.0.0.1",
+                  to.port(),
+                  10_000,
+                  new MigrateParams().auth(RedisProcess.PASSWORD),
+                  names));
+
+      CompletableFuture<ClaimResult> retry =
+          CompletableFuture.supplyAsync(() -> store.claim(claim(key, FIRST)));
+      await()
+          .until(
+              () ->
+                  retry.isDone() || to.ask(redis -> redis.info("errorstats")).contains("TRYAGAIN"));
+      to.ask(redis -> redis.clusterSetSlotNode(slot, target));
+
+      assertThat(retry.join()).isEqualTo(RUNNING);
+    } finally {
+      nodes.forEach(RedisProcess::close);
+    }
+  }
+}

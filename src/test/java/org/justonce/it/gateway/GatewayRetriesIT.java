@@ -1,0 +1,141 @@
+package org.justonce.it.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.client.JustonceClient;
+import org.justonce.client.Outcome;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.GatewayGrounds;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Which request is a retry, and what it gets when the service may have acted. */
+@ExtendWith(TestBedExtension.class)
+@Tag("landing")
+class GatewayRetriesIT {
+
+  private final String id = UUID.randomUUID().toString();
+  private final Site site;
+  private final BackService service;
+
+  GatewayRetriesIT(TestBed bed) {
+    this.site = bed.gateway().site();
+    this.service = bed.gateway().service();
+  }
+
+  private Call keyed(String route, String body) {
+    return site.as(GatewayGrounds.ACME).post("/gateway/" + route + "/" + id, body).key(id);
+  }
+
+  private Answer answered(String route, int status) {
+    return keyed(route, "{}").header("X-Do", "status " + status).send();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"once, 500", "once, 503", "once, 524", "once, 408", "tuned, 500", "tuned, 429"})
+  void atMostOnceNeverRunsAgainAfterAnError(String route, int status) {
+    Answer first = answered(route, status);
+
+    assertThat(first.status()).isEqualTo(status);
+    assertThat(first.header("Justonce-Effect")).contains("unknown");
+    assertThat(answered(route, 201).summary()).isEqualTo("503 effect-unknown");
+    assertThat(service.seen(id)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"once, 401", "once, 429", "tuned, 503"})
+  void aHarmlessStatusFreesTheKey(String route, int status) {
+    assertThat(answered(route, status).header("Justonce-Effect")).isEmpty();
+    assertThat(keyed(route, "[]").send().status()).isEqualTo(201);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"504, 409", "500, 422", "503, 404"})
+  void aRejectionAfterAnErrorIsNotStoredAndTheClientKeepsItsDoubt(int error, int rejection) {
+    answered("shop", error);
+
+    Outcome outcome =
+        JustonceClient.builder()
+            .deadline(Duration.ofSeconds(2))
+            .build()
+            .send(
+                HttpRequest.newBuilder(site.server().uri("/gateway/shop/" + id))
+                    .header("Authorization", "Bearer " + GatewayGrounds.ACME)
+                    .header("Content-Type", "application/json")
+                    .header("X-Do", "status " + rejection)
+                    .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                    .build(),
+                id);
+
+    assertThat(outcome.kind()).isEqualTo(Outcome.Kind.UNKNOWN);
+    assertThat(keyed("shop", "{}").header("Prefer", "wait=30").send().status()).isEqualTo(201);
+  }
+
+  @Test
+  void jsonThatIsEncodedAnewIsTheSameRequestBeforeAndAfterItsResponse() {
+    keyed("shop", "{\"a\":1,\"b\":2}").header("X-Do", "drop").send();
+
+    assertThat(keyed("shop", "{\"b\":2,\"a\":1}").send().status()).isEqualTo(201);
+    assertThat(keyed("shop", "{ \"a\":1, \"b\":2 }").send().isReplay()).isTrue();
+    assertThat(site.acme().post(Api.ORDERS, "{}").key(id).send().summary())
+        .isEqualTo("409 idempotency-key-reused");
+  }
+
+  @Test
+  void aHeaderThatTheRouteNamesTellsRequestsApartAndItsCookiesAreReplayed() {
+    keyed("tuned", "{}").header("X-Account", "a").send();
+
+    assertThat(
+            Stream.of(keyed("tuned", "{}").header("X-Account", "b"), keyed("tuned", "{}"))
+                .map(call -> call.send().summary()))
+        .containsOnly("409 idempotency-key-reused");
+    assertThat(keyed("tuned", "{}").header("x-account", "a").send().headers("Set-Cookie"))
+        .containsExactly("a=1", "b=2");
+    assertThat(service.seen(id)).hasSize(1);
+  }
+
+  @Test
+  void theFirstCallerGetsAResponseThatIsTooLargeToStore() {
+    int bytes = 3 * GatewayGrounds.MOST_BYTES;
+
+    assertThat(keyed("shop", "{}").header("X-Do", "stream " + bytes).send().body()).hasSize(bytes);
+    assertThat(keyed("shop", "{}").send().summary()).isEqualTo("502 service-answer-lost");
+    assertThat(service.seen(id)).hasSize(1);
+  }
+
+  @Test
+  void anOpenPathNeedsNoLoginAndReplaysOnlyForTheSameCredentials() {
+    String path = "/gateway/own/login/" + id;
+    Api anybody = site.as(null);
+
+    assertThat(anybody.post(path, "{}").key(id).header("Justonce-Client", "bob").send().status())
+        .isEqualTo(201);
+    assertThat(anybody.post(path, "{}").key(id).send().isReplay()).isTrue();
+    assertThat(site.as("bob.1").post(path, "{}").key(id).send().status()).isEqualTo(409);
+    assertThat(anybody.get(path).send().status()).isEqualTo(401);
+    assertThat(anybody.post("/gateway/own/logins/" + id, "{}").send().status()).isEqualTo(401);
+    assertThat(service.seen(id))
+        .singleElement()
+        .returns(null, seen -> seen.header("Justonce-Client"));
+  }
+
+  @Test
+  void theStartWarnsOfARouteWhoseDeliveryIsNotChosen() {
+    assertThat(site.server().log())
+        .contains("Choose justonce.gateway.routes.shop.delivery")
+        .doesNotContain("routes.once.delivery");
+  }
+}

@@ -1,0 +1,208 @@
+package org.justonce.it.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.BrokerProcess;
+import org.justonce.it.rig.Metrics;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** What the gateway needs of its server: streams, paths as they are sent, and time to finish. */
+@Tag("proof")
+@Tag("not-per-server")
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class StreamsContract {
+
+  private static final String KEY = "key-for-streams";
+  private static final String FIRST = "data: 1\n\n";
+
+  private final BackService service = new BackService();
+  private final BrokerProcess broker;
+  private final Api api;
+  private String id;
+  final Site site;
+
+  StreamsContract(TestBed bed, ServerKind kind, UnaryOperator<ServerSetup> more) {
+    String name = "streams_" + kind.name().toLowerCase(Locale.ROOT);
+    PostgresDatabase database = bed.postgres().create(name);
+    ServerSetup setup =
+        ServerSetup.postgres(name, TestArchive.product(), database)
+            .with("justonce.gateway.routes.shop.url", service.url("/api"))
+            .with("justonce.gateway.routes.shop.max-concurrent", "1")
+            .with("justonce.gateway.max-streams", "2");
+    broker = bed.keep(BrokerProcess.startAsEmbedded(setup));
+    site =
+        new Site(
+            bed.launch(
+                more.apply(
+                    setup
+                        .withBroker("remote")
+                        .with("justonce.broker.port", String.valueOf(broker.port()))),
+                kind),
+            database.rows());
+    site.server().awaitReady();
+    ApiKeys.add(site.rows(), KEY, "acme", "gateway");
+    api = site.as(KEY);
+  }
+
+  @BeforeEach
+  void awaitNoStreams() {
+    id = UUID.randomUUID().toString();
+    await().until(() -> Metrics.of(site).value("justonce_gateway_streams") == 0);
+  }
+
+  @AfterEach
+  void letTheServiceGoOn() {
+    service.release(id);
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+    broker.close();
+    service.close();
+  }
+
+  private String path() {
+    return "/gateway/shop/" + id;
+  }
+
+  /** Behind its first event. */
+  private InputStream listen(String method, String kind, HttpClient.Version version)
+      throws IOException, InterruptedException {
+    InputStream events =
+        HttpClient.newBuilder()
+            .version(version)
+            .build()
+            .send(
+                HttpRequest.newBuilder(site.server().uri(path()))
+                    .method(method, HttpRequest.BodyPublishers.noBody())
+                    .timeout(Duration.ofMinutes(1))
+                    .header("Authorization", "Bearer " + KEY)
+                    .header("Idempotency-Key", id)
+                    .header("X-Do", kind + " " + id)
+                    .build(),
+                HttpResponse.BodyHandlers.ofInputStream())
+            .body();
+    assertThat(events.readNBytes(FIRST.length())).asString(UTF_8).isEqualTo(FIRST);
+    return events;
+  }
+
+  @ParameterizedTest
+  @Timeout(90)
+  @EnumSource(HttpClient.Version.class)
+  void aStreamThatBreaksOffDoesNotLookWhole(HttpClient.Version version) throws Exception {
+    try (InputStream events = listen("GET", "broken-events", version)) {
+      service.release(id);
+
+      assertThatThrownBy(events::readAllBytes).isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void streamsHaveALimitAndHoldUpNothingElse() throws Exception {
+    try (InputStream one = listen("GET", "events", HttpClient.Version.HTTP_1_1);
+        InputStream other = listen("GET", "events", HttpClient.Version.HTTP_1_1)) {
+      assertThat(api.get(path()).header("X-Do", "events " + id).send().summary())
+          .isEqualTo("503 overloaded");
+      assertThat(api.get(path()).header("X-Do", "stream 10").send().body()).hasSize(10);
+      assertThat(api.post(path(), "{}").header("X-Do", "stream 2000000").send().body())
+          .hasSize(2_000_000);
+      assertThat(site.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
+
+      service.release(id);
+      assertThat(one).hasContent("data: 2\n\n");
+      assertThat(other).hasContent("data: 2\n\n");
+    }
+  }
+
+  @Test
+  void eventsForAKeyComeLiveAndAreReplayedWholeToACallerThatLeft() throws Exception {
+    listen("POST", "events", HttpClient.Version.HTTP_1_1).close();
+    service.release(id);
+
+    assertThat(api.post(path()).key(id).header("Prefer", "wait=30").send().text())
+        .isEqualTo(FIRST + "data: 2\n\n");
+    assertThat(service.seen(id)).hasSize(1);
+  }
+
+  @Test
+  void anEncodedSlashReachesTheServiceAndLeadsNowhereElse() {
+    assertThat(api.get(path() + "/2026%2F17").send().status()).isEqualTo(201);
+    for (String way :
+        List.of(
+            "/..%2Fa",
+            "/..%2F..%2F..%2Fapi/v1/admin/orders",
+            "%2F%2E%2E%2F%2E%2E%2F%2E%2E%2FWEB-INF/web.xml")) {
+      assertThat(site.as(Api.OPERATOR).get(path() + way).send().status()).as(way).isIn(400, 404);
+    }
+    assertThat(service.seen(id))
+        .extracting(BackService.Seen::target)
+        .containsExactly("/api/" + id + "/2026%2F17");
+  }
+
+  /** Last, since it ends the server. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void sigtermLetsARunningRequestFinish() {
+    CompletableFuture<Answer> running =
+        api.post(path(), "{}").key(id).header("X-Do", "wait " + id).sendAsync();
+    await().until(() -> service.seen(id).size() == 1);
+
+    CompletableFuture<Void> stopped = CompletableFuture.runAsync(site.server()::stop);
+    await().during(Duration.ofSeconds(8)).failFast(running::isDone).until(() -> !running.isDone());
+    assertThat(
+            api.post("/gateway/shop/late", "{}")
+                .sendAsync()
+                .handle((late, failure) -> failure == null ? late.summary() : "no connection")
+                .join())
+        .doesNotContain("overloaded", "201");
+    service.release(id);
+
+    assertThat(running.join().status()).isEqualTo(201);
+    stopped.join();
+    assertThat(
+            site.rows().run("SELECT status FROM idempotency_record WHERE idempotency_key = ?", id))
+        .containsExactly("201");
+  }
+}

@@ -1,0 +1,11 @@
+package org.justonce.it.gateway;
+
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.TestBed;
+
+class StreamsOnPayaraIT extends StreamsContract {
+
+  StreamsOnPayaraIT(TestBed bed) {
+    super(bed, ServerKind.PAYARA, setup -> setup);
+  }
+}
