@@ -310,11 +310,10 @@
         <targetPath>sql</targetPath>
         <excludes>
           <exclude>library/**</exclude>
-          <exclude>sdk/**</exclude>
         </excludes>
       </resource>
       <resource>
-        <directory>sql/sdk</directory>
+        <directory>sql/library</directory>
         <targetPath>META-INF/justonce</targetPath>
       </resource>
       <resource>
@@ -545,7 +544,7 @@
         <version>3.1.0</version>
         <executions>
           <execution>
-            <id>adapter</id>
+            <id>parts</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
@@ -553,6 +552,7 @@
             <configuration>
               <target>
                 <zip destfile="${liberty-config}/artemis-rar/adapter.jar" basedir="${project.build.outputDirectory}" includes="org/justonce/adapter/**"/>
+                <ant antfile="src/library/build.xml" target="schemas"/>
               </target>
             </configuration>
           </execution>

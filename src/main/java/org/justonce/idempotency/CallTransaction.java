@@ -17,9 +17,11 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Database;
 import org.justonce.platform.HeadStart;
 import org.justonce.platform.Log;
+import org.justonce.platform.MixedResources;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.SetupException;
 import org.justonce.platform.StoreFailure;
 
 /**
@@ -140,6 +142,12 @@ class CallTransaction {
         rollBack();
         return false;
       }
+      MixedResources.requireNoMoreThan(1);
+    } catch (SetupException e) {
+      rollBack();
+      throw new ProblemException(
+          CommonProblem.INTERNAL_ERROR,
+          "The server is not set up to commit this operation safely. Its log says what to change.");
     } catch (OperationNotWrittenException e) {
       throw operationFailed(e);
     } catch (PersistenceException e) {
@@ -223,9 +231,9 @@ class CallTransaction {
       failFast.storeFailed();
     }
     LOG.warn(
-        "Lost the database connection during a commit; a retry with the same key finds out what happened",
+        "A commit failed, or the database connection was lost during it; a retry with the same key finds out what happened",
         cause);
     return new ProblemException(
-        IdempotencyProblem.OUTCOME_UNKNOWN, "The database connection was lost during the commit.");
+        IdempotencyProblem.OUTCOME_UNKNOWN, "The database did not confirm the commit.");
   }
 }

@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.justonce.platform.Sha256;
 
 /**
@@ -45,6 +47,21 @@ public record Fingerprint(List<String> values) {
   /** The value for a request that is known by a digest of its content. */
   static String ofContent(String method, String rawPath, String rawQuery, byte[] content) {
     return OF_CONTENT + of(method, rawPath, rawQuery, content).value().substring(VERSION.length());
+  }
+
+  /** The same for a multipart body, for which a client chooses another boundary at each attempt. */
+  Fingerprint withoutBoundary(
+      String method, String rawPath, String rawQuery, byte[] body, String boundary) {
+    MessageDigest parts = Sha256.digest();
+    for (String part :
+        ("\r\n" + new String(body, StandardCharsets.ISO_8859_1))
+            .split(Pattern.quote("\r\n--" + boundary), -1)) {
+      frame(parts, part.getBytes(StandardCharsets.ISO_8859_1));
+    }
+    return new Fingerprint(
+        Stream.concat(
+                Stream.of(ofContent(method, rawPath, rawQuery, parts.digest())), values.stream())
+            .toList());
   }
 
   /** What is stored. */

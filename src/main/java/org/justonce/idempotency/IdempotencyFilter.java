@@ -10,7 +10,11 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
+import jakarta.ws.rs.ext.Providers;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.KeyHeader;
@@ -29,8 +33,12 @@ import org.justonce.platform.RequestBody;
 @Priority(Priorities.USER)
 public class IdempotencyFilter implements ContainerRequestFilter {
 
+  private static final Pattern BOUNDARY =
+      Pattern.compile("(?i)multipart/.*?;\\s*boundary=\"?([^\";]+)");
+
   @Context private HttpServletRequest request;
   @Context private ResourceInfo routed;
+  @Context private Providers providers;
 
   @Inject private FailFastSwitch failFast;
   @Inject private Outcomes outcomes;
@@ -52,6 +60,7 @@ public class IdempotencyFilter implements ContainerRequestFilter {
     try {
       failFast.requireOpen();
       body.read(context, request);
+      RequestBody.parseWith(providers, request);
       admit(context, operation);
     } catch (ProblemException e) {
       ApiOutcome.of(e.problem().type()).ifPresent(outcomes::count);
@@ -69,15 +78,24 @@ public class IdempotencyFilter implements ContainerRequestFilter {
         new RecordId(CallerTenant.keyScope(request), IdempotencyKey.require(fields).value());
     CallContext.current().tenant(key.tenant()).key(key.key());
     String path = rawPath();
-    Fingerprint fingerprint =
-        fingerprints.of(
-            context.getMethod(), path, request.getQueryString(), RequestBody.received(context));
+    Fingerprint fingerprint = fingerprint(context, path);
     admission
         .admit(
             request,
             operation,
             operations.claim(operation, key, fingerprint, context.getMethod(), path))
         .ifPresent(answer -> replay(context, answer));
+  }
+
+  private Fingerprint fingerprint(ContainerRequestContext context, String path) {
+    byte[] received = RequestBody.received(context);
+    String query = request.getQueryString();
+    Fingerprint ofBytes = fingerprints.of(context.getMethod(), path, query, received);
+    Matcher multipart =
+        BOUNDARY.matcher(Objects.toString(context.getHeaderString("Content-Type"), ""));
+    return multipart.lookingAt()
+        ? ofBytes.withoutBoundary(context.getMethod(), path, query, received, multipart.group(1))
+        : ofBytes;
   }
 
   private void replay(ContainerRequestContext context, StoredAnswer answer) {

@@ -131,7 +131,7 @@ public class IdempotencyRecords {
     database.connect();
     Query query =
         entityManager.createNativeQuery(
-            sql + " FETCH FIRST " + limit + " ROWS ONLY" + database.withoutWaiting());
+            database.exact(sql.toString()) + database.firstRows(limit) + database.withoutWaiting());
     for (int i = 0; i < values.size(); i++) {
       query.setParameter(i + 1, values.get(i));
     }

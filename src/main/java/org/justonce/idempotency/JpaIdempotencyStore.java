@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
 import org.justonce.platform.HeadStart;
@@ -254,14 +255,11 @@ class JpaIdempotencyStore implements IdempotencyStore {
                     .thenComparing(claim -> claim.id().key()))
             .toList();
     int[] renewed =
-        database.executeBatch(
-            "UPDATE idempotency_record SET lease_until = "
-                + database.nowPlusSeconds()
-                + " WHERE "
-                + database.unlocked(
-                    "idempotency_record",
-                    "tenant, idempotency_key",
-                    "tenant = ? AND idempotency_key = ? AND owner = ?"),
+        database.updateUnlocked(
+            "idempotency_record",
+            "tenant, idempotency_key",
+            "lease_until = " + database.nowPlusSeconds(),
+            "tenant = ? AND idempotency_key = ? AND owner = ?",
             ordered.stream()
                 .map(
                     claim ->

@@ -11,6 +11,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import org.justonce.platform.RequestBody;
 
 /**
  * Whatever happened to a protected call, nothing of it is left when its request ends but its time.
@@ -26,7 +27,7 @@ public class ProtectedCallGuard implements Filter {
       throws IOException, ServletException {
     long arrived = System.nanoTime();
     try {
-      chain.doFilter(request, response);
+      chain.doFilter(RequestBody.keptIn((HttpServletRequest) request), response);
     } finally {
       calls.end((HttpServletRequest) request);
       timer.ended(

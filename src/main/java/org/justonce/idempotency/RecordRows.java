@@ -56,7 +56,7 @@ final class RecordRows {
 
   /** The columns that {@link StandingRecord#of} takes. */
   static Optional<Object[]> standing(Database database, RecordId id) {
-    return first(database, STANDING, id);
+    return first(database, new SqlQuery<>(database.exact(STANDING.sql()), STANDING.reader()), id);
   }
 
   /** Whether the record is there and has this owner. */

@@ -8,14 +8,17 @@ import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.MessageEntities;
 import org.justonce.platform.Database;
 import org.justonce.platform.Guest;
 import org.justonce.platform.Log;
+import org.justonce.platform.SetupException;
 import org.justonce.platform.StoreFailure;
 
 /**
@@ -63,7 +66,7 @@ public class JustonceStartCheck {
 
   private Optional<StartReport> findings() {
     if (!database.hasUnit()) {
-      throw new IllegalStateException(StartReport.NO_UNIT);
+      throw new SetupException(StartReport.NO_UNIT);
     }
     try {
       return Optional.of(look());
@@ -86,7 +89,10 @@ public class JustonceStartCheck {
     }
     TableCheck check = new TableCheck(probes);
     return new StartReport(
-        tables.stream().flatMap(table -> check.gaps(table).stream()).toList(),
+        Stream.concat(
+                InnoDbCheck.ofSession(probes, ZoneId.systemDefault()).stream(),
+                tables.stream().flatMap(table -> check.gaps(table).stream()))
+            .toList(),
         tables.containsAll(OF_MESSAGES) ? entities.missing() : List.of(),
         users,
         ListedClasses.missingIn(host.get().applications()));

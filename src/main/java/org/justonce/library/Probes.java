@@ -26,4 +26,10 @@ class Probes implements TableCheck.Questions {
   public boolean hasRows(String query) {
     return !database.read(new SqlQuery<>(query, row -> true)).isEmpty();
   }
+
+  @Override
+  public TableShape shape(String table) {
+    String kind = database.kind();
+    return database.inspect(connection -> TableShape.of(connection, kind, table));
+  }
 }

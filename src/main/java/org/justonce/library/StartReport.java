@@ -1,6 +1,7 @@
 package org.justonce.library;
 
 import java.util.List;
+import org.justonce.platform.SetupException;
 
 /**
  * What an application lacks.
@@ -31,7 +32,7 @@ record StartReport(
    */
   void requireNothingMissing() {
     if (!gaps.isEmpty() || !missingEntities.isEmpty() || !missingProviders.isEmpty()) {
-      throw new IllegalStateException(text());
+      throw new SetupException(text());
     }
   }
 
@@ -53,7 +54,7 @@ record StartReport(
           .append(String.join(", ", usersOfMessages))
           .append(".\n");
     }
-    if (!gaps.isEmpty()) {
+    if (gaps.stream().anyMatch(gap -> !gap.remedy().isEmpty())) {
       text.append(
           "If your application creates its tables while it starts, let the bean PeriodicWork"
               + " depend on your bean in ejb-jar.xml, or set justonce.db.start.check=false.\n"

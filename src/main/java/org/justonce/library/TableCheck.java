@@ -3,6 +3,7 @@ package org.justonce.library;
 import static java.util.stream.Collectors.joining;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,11 +18,14 @@ final class TableCheck {
   /** The database. */
   interface Questions {
 
-    /** {@code postgresql} or {@code derby}. */
+    /** As the files of its DDL are named. */
     String kind();
 
     /** Whether the query has a result; throws with the database's failure among the causes. */
     boolean hasRows(String query);
+
+    /** Of a table that exists. */
+    TableShape shape(String table);
   }
 
   /**
@@ -32,10 +36,11 @@ final class TableCheck {
    */
   record Gap(String what, List<String> remedy) {}
 
-  /** SQLStates of PostgreSQL and Derby, whose schema comes into being with its first table. */
-  private static final Set<String> NO_TABLE = Set.of("42P01", "42X05", "42Y07");
+  /** SQLStates of all databases. Derby's schema comes into being with its first table. */
+  private static final Set<String> NO_TABLE =
+      Set.of("42P01", "42X05", "42Y07", "42S02", "42S03", "42S04");
 
-  private static final Set<String> NO_COLUMN = Set.of("42703", "42X04");
+  private static final Set<String> NO_COLUMN = Set.of("42703", "42X04", "42S22");
 
   private final Questions database;
 
@@ -61,10 +66,49 @@ final class TableCheck {
           .map(column -> withoutColumn(name, column))
           .toList();
     }
+    List<Gap> gaps = new ArrayList<>(InnoDbCheck.ofTable(database, table));
     if (!table.inserts().isEmpty() && !database.hasRows("SELECT 1 FROM " + name)) {
-      return List.of(new Gap("The table " + name + " lacks its row.", table.inserts()));
+      gaps.add(new Gap("The table " + name + " lacks its row.", table.inserts()));
     }
-    return List.of();
+    TableShape shape = database.shape(name);
+    for (Column column : table.columns()) {
+      int width = shape.widths().get(column.name());
+      if (width > 0 && width < column.width()) {
+        gaps.add(
+            new Gap(
+                "The column %s.%s is too narrow: it must be %s."
+                    .formatted(name, column.name(), column.type()),
+                widening(name, column)));
+      }
+    }
+    for (List<String> key : table.uniqueKeys()) {
+      if (!shape.uniqueKeys().contains(Set.copyOf(key))) {
+        String columns = "(" + String.join(", ", key) + ")";
+        gaps.add(
+            new Gap(
+                "The table " + name + " lacks a unique key on " + columns + ".",
+                List.of("ALTER TABLE " + name + " ADD UNIQUE " + columns)));
+      }
+    }
+    return gaps;
+  }
+
+  /** Derby cannot turn a VARCHAR into a CLOB. */
+  private List<String> widening(String table, Column column) {
+    List<String> steps;
+    if (InnoDbCheck.appliesTo(database)) {
+      steps = List.of("ALTER TABLE %1$s MODIFY " + column.definition().replace(" PRIMARY KEY", ""));
+    } else if (column.type().endsWith("LOB")) {
+      steps =
+          List.of(
+              "ALTER TABLE %1$s ADD COLUMN wider %3$s",
+              "UPDATE %1$s SET wider = CAST(%2$s AS %3$s)",
+              "ALTER TABLE %1$s DROP COLUMN %2$s",
+              "RENAME COLUMN %1$s.wider TO %2$s");
+    } else {
+      steps = List.of("ALTER TABLE %1$s ALTER COLUMN %2$s SET DATA TYPE %3$s");
+    }
+    return steps.stream().map(step -> step.formatted(table, column.name(), column.type())).toList();
   }
 
   private static Gap withoutColumn(String table, Column column) {

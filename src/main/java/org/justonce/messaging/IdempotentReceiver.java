@@ -7,8 +7,8 @@ import jakarta.inject.Inject;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.transaction.Transactional;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -18,6 +18,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.Outcomes;
 import org.justonce.platform.PostponedChanges;
+import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoreFailure;
 import org.justonce.platform.TraceContext;
 
@@ -94,42 +95,76 @@ public class IdempotentReceiver {
   @Transactional(Transactional.TxType.NEVER)
   public void receive(
       String consumer, Message message, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
+    receiving(
+        consumer,
+        message,
+        () -> {
+          Delivery delivery = read(consumer, message);
+          CallContext.current().message(delivery.messageId());
+          Delivery withoutSender =
+              new Delivery(consumer, MessageOrigin.of(message).id(), delivery.body());
+          take(
+              () ->
+                  !withoutSender.equals(delivery) && inbox.hasTaken(withoutSender)
+                      ? withoutSender
+                      : delivery,
+              known -> apply(known, effect),
+              known -> {
+                onDuplicate.accept(known);
+                failures.forget(delivery);
+              });
+        });
+  }
+
+  /** Reads a string from a message. */
+  public interface Reader {
+    String read(Message message) throws JMSException;
+  }
+
+  /**
+   * The same for a message of any type, also one without a {@code JMSMessageID}.
+   *
+   * @param id 1 to 255 characters, the same whenever the message is sent
+   * @param fingerprint tells another message under the same id; it is the delivery's body
+   */
+  @Transactional(Transactional.TxType.NEVER)
+  public void receive(
+      String consumer, Message message, Reader id, Reader fingerprint, Consumer<Delivery> effect) {
+    receiving(
+        consumer,
+        message,
+        () -> {
+          Delivery delivery =
+              new Delivery(
+                  consumer,
+                  UsableParts.id(id.read(message)),
+                  Objects.requireNonNull(fingerprint.read(message), "The fingerprint is null."));
+          CallContext.current().message(delivery.messageId());
+          List<SqlChange> forgetting =
+              List.of(MessageFailures.forgetting(consumer, identity(message)));
+          Consumer<Delivery> forget = any -> database.executeTogether(forgetting);
+          take(() -> delivery, effect.andThen(forget), forget);
+        });
+  }
+
+  private interface Reception {
+    void run() throws JMSException;
+  }
+
+  private void receiving(String consumer, Message message, Reception reception) {
     CallContext.ofMessage(
-            traceField(message, TraceContext.PARENT), traceField(message, TraceContext.STATE))
-        .run(() -> receiveInContext(consumer, message, effect, onDuplicate));
-  }
-
-  /** What cannot be read is none: a trace is no reason to fail. */
-  private static String traceField(Message message, String name) {
-    try {
-      return message.getStringProperty(name);
-    } catch (JMSException | RuntimeException e) {
-      return null;
-    }
-  }
-
-  private void receiveInContext(
-      String consumer, Message message, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
-    int deliveryCount = 1;
-    try {
-      deliveryCount = message.getIntProperty(DELIVERY_COUNT);
-      Delivery delivery = read(consumer, message);
-      CallContext.current().message(delivery.messageId());
-      Delivery withoutSender =
-          new Delivery(consumer, MessageOrigin.of(message).id(), delivery.body());
-      take(
-          () ->
-              !withoutSender.equals(delivery) && inbox.hasTaken(withoutSender)
-                  ? withoutSender
-                  : delivery,
-          known -> apply(known, effect),
-          known -> {
-            onDuplicate.accept(known);
-            failures.forget(delivery);
-          });
-    } catch (JMSException | RuntimeException e) {
-      throw failed(consumer, message, deliveryCount, e);
-    }
+            UsableParts.traceField(message, TraceContext.PARENT),
+            UsableParts.traceField(message, TraceContext.STATE))
+        .run(
+            () -> {
+              int deliveryCount = 1;
+              try {
+                deliveryCount = message.getIntProperty(DELIVERY_COUNT);
+                reception.run();
+              } catch (JMSException | RuntimeException e) {
+                throw failed(consumer, message, deliveryCount, e);
+              }
+            });
   }
 
   /** Earlier failures are forgotten in a round trip of the effect, if it takes the statement. */
@@ -159,7 +194,13 @@ public class IdempotentReceiver {
             failed.name(),
             deliveryCount,
             innermostCause(failure).getClass().getSimpleName());
-    LOG.warn(told.getMessage());
+    // other reasons may quote the sender
+    LOG.warn(
+        told.getMessage()
+            + faultOf(message)
+                .filter(fault -> failure instanceof UnusableMessageException)
+                .map(": "::concat)
+                .orElse(""));
     LOG.trace(told.getMessage(), failure);
     return told;
   }
@@ -226,41 +267,18 @@ public class IdempotentReceiver {
    * @throws JMSException or a {@link RuntimeException} when it has no usable id or no text
    */
   static Delivery read(String consumer, Message message) throws JMSException {
-    return new Delivery(consumer, messageId(message), text(message));
+    return new Delivery(consumer, UsableParts.messageId(message), UsableParts.text(message));
   }
 
   /** Why a message cannot be received at all; empty if it has a usable id and a text. */
   public static Optional<String> faultOf(Message message) {
     try {
-      messageId(message);
-      text(message);
+      UsableParts.messageId(message);
+      UsableParts.text(message);
       return Optional.empty();
     } catch (JMSException | RuntimeException e) {
       return Optional.of(reason(e));
     }
-  }
-
-  private static String messageId(Message message) throws JMSException {
-    String id = MessageOrigin.of(message).inboxId();
-    if (id == null || id.isBlank()) {
-      throw new UnusableMessageException("The message has no id.");
-    }
-    if (!MessageIdentity.isUsable(id)) {
-      throw new UnusableMessageException(
-          "The message id is too long, starts or ends with a space, or contains control"
-              + " characters.");
-    }
-    return id;
-  }
-
-  private static String text(Message message) throws JMSException {
-    String text =
-        MessageText.of(message)
-            .orElseThrow(() -> new UnusableMessageException("The message is not a text message."));
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-      throw new UnusableMessageException("The message's text contains broken Unicode.");
-    }
-    return text;
   }
 
   /** One that cannot be read at all shares its name with the others of the kind. */

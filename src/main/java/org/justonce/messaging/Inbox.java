@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.justonce.platform.Database;
+import org.justonce.platform.MixedResources;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.Outcomes;
+import org.justonce.platform.SetupException;
 import org.justonce.platform.Sha256;
 
 /**
@@ -21,6 +23,8 @@ import org.justonce.platform.Sha256;
  */
 @ApplicationScoped
 public class Inbox {
+
+  private static final int MOST_ROUNDS = 10;
 
   @PersistenceContext(name = "justonce/EntityManager")
   private EntityManager entityManager;
@@ -63,7 +67,14 @@ public class Inbox {
    */
   @Transactional(Transactional.TxType.REQUIRED)
   public <T> Optional<T> once(Delivery delivery, Supplier<T> effect) {
-    return isFirst(delivery) ? Optional.of(effect.get()) : Optional.empty();
+    if (!isFirst(delivery)) {
+      return Optional.empty();
+    }
+    // a listener's own session may be there already: what it has received comes again
+    int before = MixedResources.count();
+    T result = effect.get();
+    MixedResources.requireNoMoreThan(before);
+    return Optional.of(result);
   }
 
   /**
@@ -72,9 +83,13 @@ public class Inbox {
    */
   @Transactional(Transactional.TxType.REQUIRED)
   public void once(Delivery delivery, Runnable effect, Runnable onDuplicate) {
-    if (isFirst(delivery)) {
-      effect.run();
-    } else {
+    if (once(
+            delivery,
+            () -> {
+              effect.run();
+              return true;
+            })
+        .isEmpty()) {
       onDuplicate.run();
     }
   }
@@ -97,7 +112,11 @@ public class Inbox {
   private boolean isFirst(Delivery delivery) {
     String bodyHash = Sha256.hex(delivery.body());
     List<String> known = List.of();
-    while (known.isEmpty()) {
+    for (int round = 0; known.isEmpty(); round++) {
+      if (round == MOST_ROUNDS) {
+        throw new SetupException(
+            "The inbox cannot read a row that it has. Set the isolation level of the data source to read committed.");
+      }
       if (insert(delivery, bodyHash)) {
         committed.accept(MessageOutcome.PROCESSED);
         return true;

@@ -30,6 +30,7 @@ public class MessageFailure {
   @Column(name = "delivery_count")
   private int deliveryCount;
 
+  @Column(length = 1024)
   private String reason;
 
   @Column(name = "failed_at")

@@ -129,8 +129,8 @@ public class MessageQueries {
     }
     database.connect();
     sql.append(" ORDER BY ").append(instant);
-    sql.append(" DESC, m.consumer, m.message_id, m.body_hash FETCH FIRST ").append(limit);
-    sql.append(" ROWS ONLY").append(database.withoutWaiting());
+    sql.append(" DESC, m.consumer, m.message_id, m.body_hash");
+    sql.append(database.firstRows(limit)).append(database.withoutWaiting());
     Query query = entityManager.createNativeQuery(sql.toString());
     for (int i = 0; i < values.size(); i++) {
       query.setParameter(i + 1, values.get(i));

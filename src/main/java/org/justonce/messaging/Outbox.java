@@ -59,11 +59,38 @@ public class Outbox {
   @Transactional(Transactional.TxType.MANDATORY)
   public void append(
       String stream, int sequence, String type, Instant occurredAt, JsonObject data) {
-    WaitingEvent event = event(stream, sequence, type, occurredAt, data);
+    persist(event(stream, sequence, type, occurredAt, data));
+  }
+
+  /**
+   * As {@link #append}, for another destination than {@code justonce.outbox.topic}. The event names
+   * it in its field {@code destination}.
+   *
+   * @param destination {@code queue:} or {@code topic:}, and its name at the broker
+   * @throws IllegalArgumentException for another form
+   */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public void appendTo(
+      String destination,
+      String stream,
+      int sequence,
+      String type,
+      Instant occurredAt,
+      JsonObject data) {
+    persist(event(stream, sequence, type, occurredAt, data).boundFor(destination));
+  }
+
+  private void persist(WaitingEvent event) {
     relay.afterCommit(Optional.empty());
     entityManager.persist(
         new OutboxEvent(
-            event.id(), stream, sequence, type, event.payload(), event.traceContext(), occurredAt));
+            event.id(),
+            event.stream(),
+            event.sequence(),
+            event.type(),
+            event.payload(),
+            event.traceContext(),
+            event.createdAt()));
   }
 
   /**

@@ -189,19 +189,15 @@ class OutboxClaims {
   }
 
   private int[] claimHeads(String owner, Duration duration, List<List<WaitingEvent>> streams) {
-    String claim =
-        "UPDATE outbox SET claimed_by = ?, claimed_until = "
-            + database.nowPlus(duration)
-            + " WHERE "
-            + database.unlocked(
-                "outbox",
-                "id",
-                """
-                id = ? AND sent_at IS NULL AND parked_at IS NULL
-                  AND (claimed_until IS NULL OR claimed_until <= %s)"""
-                    .formatted(database.now()));
-    return database.executeBatch(
-        claim, streams.stream().map(stream -> new Object[] {owner, stream.get(0).id()}).toList());
+    return database.updateUnlocked(
+        "outbox",
+        "id",
+        "claimed_by = ?, claimed_until = " + database.nowPlus(duration),
+        """
+        id = ? AND sent_at IS NULL AND parked_at IS NULL
+          AND (claimed_until IS NULL OR claimed_until <= %s)"""
+            .formatted(database.now()),
+        streams.stream().map(stream -> new Object[] {owner, stream.get(0).id()}).toList());
   }
 
   /**

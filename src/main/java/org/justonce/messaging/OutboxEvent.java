@@ -5,12 +5,13 @@ import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import jakarta.persistence.UniqueConstraint;
 import java.time.Instant;
 import org.justonce.platform.InstantConverter;
 
 /** An event to be told to others, written in the transaction of what it tells. */
 @Entity
-@Table(name = "outbox")
+@Table(name = "outbox", uniqueConstraints = @UniqueConstraint(columnNames = {"stream", "sequence"}))
 public class OutboxEvent {
 
   @Id private String id;
@@ -21,9 +22,11 @@ public class OutboxEvent {
 
   private String type;
 
+  /** Definitions such as this one are for applications that let JPA generate their tables. */
+  @Column(columnDefinition = "TEXT")
   private String payload;
 
-  @Column(name = "trace_context")
+  @Column(name = "trace_context", length = 568)
   private String traceContext;
 
   @Column(name = "created_at")

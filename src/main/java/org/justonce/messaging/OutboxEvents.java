@@ -93,7 +93,8 @@ public class OutboxEvents {
   private List<StoredEvent> read(String sql, String end, List<Object> values, int limit) {
     database.connect();
     Query query =
-        entityManager.createNativeQuery(sql + " FETCH FIRST " + limit + " ROWS ONLY" + end);
+        entityManager.createNativeQuery(
+            database.exact(sql.toString()) + database.firstRows(limit) + end);
     for (int i = 0; i < values.size(); i++) {
       query.setParameter(i + 1, values.get(i));
     }
@@ -205,8 +206,8 @@ public class OutboxEvents {
         entityManager.createNativeQuery(
             """
             SELECT e.id FROM outbox e WHERE e.stream = ? AND e.sent_at IS NULL%s
-            ORDER BY e.sequence FETCH FIRST 1 ROWS ONLY"""
-                .formatted(condition));
+            ORDER BY e.sequence%s"""
+                .formatted(condition, database.firstRows(1)));
     for (int i = 0; i < values.length; i++) {
       query.setParameter(i + 1, values[i]);
     }

@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.justonce.platform.TraceContext;
 
 /**
@@ -33,6 +35,9 @@ public record WaitingEvent(
     String traceContext,
     Instant createdAt) {
 
+  private static final Pattern DESTINATION =
+      Pattern.compile("\\{\"destination\":\"(queue|topic):([!-~&&[^\"\\\\]]{1,255})\",");
+
   /** One whose age does not matter. */
   public WaitingEvent(
       String id, String stream, int sequence, String type, String payload, String traceContext) {
@@ -44,9 +49,27 @@ public record WaitingEvent(
     return Optional.ofNullable(traceContext).map(TraceContext::ofStored);
   }
 
-  /** As a message to a topic. */
+  /**
+   * The same with a destination of its own. It stands in the payload, so that tables of earlier
+   * releases hold it.
+   */
+  WaitingEvent boundFor(String destination) {
+    String field = "{\"destination\":\"" + destination + "\",";
+    if (!DESTINATION.matcher(field).matches()) {
+      throw new IllegalArgumentException(
+          "A destination is queue:<name> or topic:<name>, not " + destination);
+    }
+    return new WaitingEvent(
+        id, stream, sequence, type, field + payload.substring(1), traceContext, createdAt);
+  }
+
+  /** As a message to its own destination, else to the topic. */
   public OutgoingMessage to(String topic, String duplicateId) {
-    return new OutgoingMessage(topic, true, duplicateId, null, properties(), payload);
+    Matcher own = DESTINATION.matcher(payload);
+    return own.lookingAt()
+        ? new OutgoingMessage(
+            own.group(2), own.group(1).equals("topic"), duplicateId, null, properties(), payload)
+        : new OutgoingMessage(topic, true, duplicateId, null, properties(), payload);
   }
 
   /** Of its message, for selectors and traces. */

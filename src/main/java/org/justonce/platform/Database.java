@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * The statements that JPA cannot say, on the connection of the current transaction, and the meaning
@@ -102,15 +103,27 @@ public class Database extends DatabaseSql {
    * @throws PersistenceException when the database fails
    */
   public int[] executeBatch(String change, List<Object[]> rows) {
+    return run(connection -> SqlDialect.executeBatch(connection, change, rows));
+  }
+
+  /**
+   * As {@link #executeBatch}, for an UPDATE of one row each that passes over a row which another
+   * transaction has locked. Derby waits for it.
+   *
+   * @param key the columns of a unique key, separated by commas
+   * @param rows the values of the assignments, then those of the condition
+   */
+  public int[] updateUnlocked(
+      String table, String key, String assignments, String condition, List<Object[]> rows) {
     return run(
-        connection -> {
-          try (var statement = connection.prepareStatement(change)) {
-            for (Object[] values : rows) {
-              SqlDialect.bind(statement, values).addBatch();
-            }
-            return statement.executeBatch();
-          }
-        });
+        connection ->
+            dialect(connection)
+                .updateUnlocked(connection, table, key, assignments, condition, rows));
+  }
+
+  /** Asks about the connection itself, which must not be kept. Transaction: mandatory. */
+  public <T> T inspect(Function<Connection, T> question) {
+    return run(question::apply);
   }
 
   /**
@@ -241,39 +254,11 @@ public class Database extends DatabaseSql {
     return run(
         connection -> {
           try (Statement statement = connection.createStatement();
-              ResultSet time =
-                  statement.executeQuery("VALUES (" + dialect(connection).now() + ")")) {
+              ResultSet time = statement.executeQuery(dialect(connection).askTime())) {
             time.next();
             return time.getTimestamp(1).toInstant();
           }
         });
-  }
-
-  /** What the failure means: the first of its SQL causes that is no mere defect decides. */
-  public StoreFailure classify(Throwable thrown) {
-    return SqlFailures.classify(thrown);
-  }
-
-  /**
-   * Whether the database answers, but can write nothing now: its disk is full, or it is read-only.
-   */
-  public boolean takesNoWrites(Throwable thrown) {
-    return SqlFailures.hasState(thrown, SqlDialect::takesNoWrites);
-  }
-
-  /**
-   * Whether the failure says nothing against the work that has met it: the database can write
-   * nothing now, or has ended the work at a time limit that an administrator has set.
-   */
-  public boolean isNoFaultOfTheWork(Throwable thrown) {
-    return takesNoWrites(thrown) || SqlFailures.hasState(thrown, SqlDialect::isTimeLimit);
-  }
-
-  /**
-   * Whether the database has refused values: too long, of a wrong form, or against a constraint.
-   */
-  public boolean refusesValues(Throwable thrown) {
-    return SqlFailures.hasState(thrown, state -> state.startsWith("22") || state.startsWith("23"));
   }
 
   @Override

@@ -3,16 +3,19 @@ package org.justonce.platform;
 import java.time.Duration;
 import java.util.List;
 
-/** Which database a {@link Database} is, and the pieces of SQL in which they differ. */
+/** Which database a {@link Database} is, and in what they differ: pieces of SQL, and failures. */
 public abstract class DatabaseSql {
 
   DatabaseSql() {}
 
   abstract SqlDialect dialect();
 
-  /** {@code postgresql} or {@code derby}. Transaction: mandatory. */
+  /**
+   * {@code postgresql}, {@code derby}, {@code h2}, {@code mariadb} or {@code mysql}. Transaction:
+   * mandatory.
+   */
   public String kind() {
-    return dialect() instanceof DerbyDialect ? "derby" : "postgresql";
+    return dialect().kind();
   }
 
   /** Whether it answers over a network. Transaction: mandatory. */
@@ -90,13 +93,52 @@ public abstract class DatabaseSql {
 
   /**
    * SQL for a condition of an UPDATE: also that nobody else has the row locked. So a row whose
-   * owner is paused, or gone with its host, holds up no other. On Derby such a row is waited for.
-   * Transaction: mandatory.
+   * owner is paused, or gone with its host, holds up no other. On Derby, MariaDB and MySQL such a
+   * row is waited for. Transaction: mandatory.
    *
    * @param key the columns of a unique key, separated by commas
    * @param condition true for one row at most
    */
   public String unlocked(String table, String key, String condition) {
     return dialect().unlocked(table, key, condition);
+  }
+
+  /**
+   * The query, with fractions of a second in its {@code CURRENT_TIMESTAMP}. Transaction: mandatory.
+   */
+  public String exact(String query) {
+    return dialect().exact(query);
+  }
+
+  /** SQL for the end of a query that gives at most so many rows. Transaction: mandatory. */
+  public String firstRows(int limit) {
+    return dialect().firstRows(limit);
+  }
+
+  /** What the failure means: the first of its SQL causes that is no mere defect decides. */
+  public StoreFailure classify(Throwable thrown) {
+    return SqlFailures.classify(thrown);
+  }
+
+  /**
+   * Whether the database answers, but can write nothing now: its disk is full, or it is read-only.
+   */
+  public boolean takesNoWrites(Throwable thrown) {
+    return SqlFailures.hasState(thrown, SqlDialect::takesNoWrites);
+  }
+
+  /**
+   * Whether the failure says nothing against the work that has met it: the database can write
+   * nothing now, or has ended the work at a time limit that an administrator has set.
+   */
+  public boolean isNoFaultOfTheWork(Throwable thrown) {
+    return takesNoWrites(thrown) || SqlFailures.hasState(thrown, SqlDialect::isTimeLimit);
+  }
+
+  /**
+   * Whether the database has refused values: too long, of a wrong form, or against a constraint.
+   */
+  public boolean refusesValues(Throwable thrown) {
+    return SqlFailures.hasState(thrown, state -> state.startsWith("22") || state.startsWith("23"));
   }
 }

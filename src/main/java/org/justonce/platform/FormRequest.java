@@ -11,14 +11,19 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -33,7 +38,7 @@ import java.util.regex.Pattern;
  */
 final class FormRequest extends HttpServletRequestWrapper {
 
-  private static final String ATTRIBUTE = "org.justonce.form";
+  static final String ATTRIBUTE = "org.justonce.form";
 
   /** The decoder takes signs and the digits of other scripts for digits. */
   private static final Pattern NO_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
@@ -59,6 +64,40 @@ final class FormRequest extends HttpServletRequestWrapper {
     request.setAttribute(ATTRIBUTE, this);
   }
 
+  /** One whose body, of any type, has been read. */
+  FormRequest(HttpServletRequest request, byte[] decoded) {
+    this(request, decoded.length);
+    this.received = decoded;
+    this.decoded = decoded;
+  }
+
+  /**
+   * The form that the server has consumed because a filter has asked for a parameter, encoded anew;
+   * else no bytes.
+   */
+  static byte[] consumedOf(HttpServletRequest request) {
+    if (!isForm(request.getContentType()) || request.getAttribute(ATTRIBUTE) != null) {
+      return new byte[0];
+    }
+    Map<String, List<String>> ofQuery = new HashMap<>();
+    addPairs(Objects.toString(request.getQueryString(), ""), StandardCharsets.UTF_8, ofQuery);
+    Charset charset = charsetOf(request);
+    StringJoiner pairs = new StringJoiner("&");
+    new TreeMap<>(request.getParameterMap())
+        .forEach(
+            (name, values) -> {
+              List<String> ofForm = new ArrayList<>(List.of(values));
+              ofQuery.getOrDefault(name, List.of()).forEach(ofForm::remove);
+              ofForm.forEach(
+                  value ->
+                      pairs.add(
+                          URLEncoder.encode(name, charset)
+                              + "="
+                              + URLEncoder.encode(value, charset)));
+            });
+    return pairs.toString().getBytes(StandardCharsets.US_ASCII);
+  }
+
   private static boolean hasJersey() {
     try {
       Class.forName(
@@ -81,6 +120,9 @@ final class FormRequest extends HttpServletRequestWrapper {
     if (request.getAttribute(ATTRIBUTE) instanceof FormRequest wrapped) {
       wrapped.decoded = decoded;
       wrapped.parameters = null;
+    }
+    if (request.getAttribute(ReadRequest.ATTRIBUTE) instanceof ReadRequest wrapped) {
+      wrapped.wasRead(decoded);
     }
   }
 
@@ -112,7 +154,7 @@ final class FormRequest extends HttpServletRequestWrapper {
 
   @Override
   public ServletInputStream getInputStream() throws IOException {
-    if (!form) {
+    if (!form && received == null) {
       return super.getInputStream();
     }
 
@@ -124,7 +166,7 @@ final class FormRequest extends HttpServletRequestWrapper {
 
   @Override
   public BufferedReader getReader() throws IOException {
-    return form
+    return form || received != null
         ? new BufferedReader(new InputStreamReader(new Body(), charset()))
         : super.getReader();
   }
@@ -140,11 +182,15 @@ final class FormRequest extends HttpServletRequestWrapper {
         addPairs(getQueryString(), StandardCharsets.UTF_8, values);
       }
       addPairs(new String(pairs(), charset()), charset(), values);
-      Map<String, String[]> arrays = new LinkedHashMap<>();
-      values.forEach((name, list) -> arrays.put(name, list.toArray(String[]::new)));
-      parameters = Collections.unmodifiableMap(arrays);
+      parameters = asParameters(values);
     }
     return parameters;
+  }
+
+  static Map<String, String[]> asParameters(Map<String, List<String>> values) {
+    Map<String, String[]> arrays = new LinkedHashMap<>();
+    values.forEach((name, list) -> arrays.put(name, list.toArray(String[]::new)));
+    return Collections.unmodifiableMap(arrays);
   }
 
   @Override
@@ -184,7 +230,11 @@ final class FormRequest extends HttpServletRequestWrapper {
   }
 
   private Charset charset() {
-    String name = getCharacterEncoding();
+    return charsetOf(this);
+  }
+
+  static Charset charsetOf(HttpServletRequest request) {
+    String name = request.getCharacterEncoding();
     try {
       return name == null ? StandardCharsets.UTF_8 : Charset.forName(name);
     } catch (IllegalArgumentException e) {

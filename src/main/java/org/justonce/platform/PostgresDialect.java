@@ -21,6 +21,11 @@ class PostgresDialect extends SqlDialect {
 
   private final PostgresClaims claims = new PostgresClaims();
 
+  @Override
+  String kind() {
+    return "postgresql";
+  }
+
   /** What the last ANALYZE or VACUUM has found; negative before the first. */
   @Override
   OptionalLong estimatedRows(Connection connection, String table) throws SQLException {
@@ -78,27 +83,6 @@ class PostgresDialect extends SqlDialect {
   }
 
   @Override
-  String withoutWaiting() {
-    return "";
-  }
-
-  /** Each statement sees the database as it was when it began. */
-  @Override
-  String ofOneMoment() {
-    return "";
-  }
-
-  @Override
-  boolean hasSnapshots() {
-    return true;
-  }
-
-  @Override
-  boolean sortsBeforeLimit() {
-    return false;
-  }
-
-  @Override
   boolean returnsChangedRows() {
     return true;
   }
@@ -120,12 +104,6 @@ class PostgresDialect extends SqlDialect {
     List<Object> values = new ArrayList<>();
     changes.forEach(change -> values.addAll(change.values()));
     return values;
-  }
-
-  @Override
-  String unlocked(String table, String key, String condition) {
-    return "(%2$s) = (SELECT %2$s FROM %1$s WHERE %3$s FOR UPDATE SKIP LOCKED)"
-        .formatted(table, key, condition);
   }
 
   /** One round trip: the driver sends the statements together. */
@@ -199,8 +177,14 @@ class PostgresDialect extends SqlDialect {
     return claims.byUpdate(connection, update, wait, values);
   }
 
+  /**
+   * With its target named, a table that has lost its key fails, and does not take everything twice.
+   */
   private String ifAbsent(String insert) {
-    return insert + " ON CONFLICT DO NOTHING";
+    return insert
+        + " ON CONFLICT "
+        + ClaimedTable.of(insert).map(table -> "(" + table.key + ") ").orElse("")
+        + "DO NOTHING";
   }
 
   /**

@@ -4,6 +4,7 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.ext.Providers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,22 @@ public class RequestBody {
   @ConfigProperty(name = LIMIT, defaultValue = DEFAULT_LIMIT)
   private int maxBytes;
 
+  /**
+   * The request, such that an operation still finds its body and form in it after {@link #read}.
+   */
+  public static HttpServletRequest keptIn(HttpServletRequest request) {
+    return request.getAttribute(FormRequest.ATTRIBUTE) == null || ReadRequest.isMultipart(request)
+        ? new ReadRequest(request)
+        : request;
+  }
+
+  /** Lets such a request have the parts of a multipart body, too. */
+  public static void parseWith(Providers providers, HttpServletRequest request) {
+    if (request.getAttribute(ReadRequest.ATTRIBUTE) instanceof ReadRequest kept) {
+      kept.parseWith(providers);
+    }
+  }
+
   /** The largest body that is taken, in bytes. */
   public int maxBytes() {
     return maxBytes;
@@ -56,7 +73,12 @@ public class RequestBody {
       return;
     }
     byte[] received = read(request.getEntityStream());
-    requireWhole(request, received.length);
+    byte[] consumed = received.length == 0 ? FormRequest.consumedOf(servletRequest) : new byte[0];
+    if (consumed.length > 0) {
+      received = consumed;
+    } else {
+      requireWhole(request, received.length);
+    }
     byte[] decoded = decode(request, received);
     request.setProperty(PROPERTY, received);
     request.setEntityStream(new ByteArrayInputStream(decoded));

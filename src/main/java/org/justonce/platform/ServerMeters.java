@@ -25,10 +25,11 @@ public class ServerMeters implements Meters {
 
   private final ConcurrentMap<MetricID, LongAdder> unshown = new ConcurrentHashMap<>();
   private MetricRegistry registry;
+  private boolean wasAsked;
 
   /** Whether the server has MicroProfile Metrics for this application. */
   public boolean isAvailable() {
-    return registries.isResolvable();
+    return registries.isResolvable() && registry() != null;
   }
 
   @Override
@@ -57,9 +58,15 @@ public class ServerMeters implements Meters {
     return unshown.computeIfAbsent(new MetricID(what.getName(), tags), any -> new LongAdder());
   }
 
+  /** Null on a Payara whose metrics are switched off: it has the bean, and fails to make it. */
   private synchronized MetricRegistry registry() {
-    if (registry == null) {
-      registry = registries.get();
+    if (!wasAsked) {
+      wasAsked = true;
+      try {
+        registry = registries.get();
+      } catch (RuntimeException e) {
+        Log.of(ServerMeters.class).info("The server has no registry for the metrics of Justonce");
+      }
     }
     return registry;
   }

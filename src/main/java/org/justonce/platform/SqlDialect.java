@@ -58,14 +58,26 @@ public abstract class SqlDialect {
   /** The dialect of the database behind the connection. */
   public static SqlDialect of(Connection connection) throws SQLException {
     String product = connection.getMetaData().getDatabaseProductName();
-    if (product.equals("PostgreSQL")) {
-      return new PostgresDialect();
-    }
-    if (product.equals("Apache Derby")) {
-      return new DerbyDialect();
-    }
-    throw new IllegalStateException("not a supported database: " + product);
+    return switch (product) {
+      case "PostgreSQL" -> new PostgresDialect();
+      case "Apache Derby" -> new DerbyDialect();
+      case "H2" -> new H2Dialect();
+      // each has a driver that also serves the other
+      case "MariaDB", "MySQL" ->
+          new MySqlDialect(
+              connection.getMetaData().getDatabaseProductVersion().contains("MariaDB")
+                  ? "mariadb"
+                  : "mysql");
+      default ->
+          throw new SetupException(
+              "Justonce cannot start. It supports PostgreSQL, Derby, H2, MariaDB and MySQL, not "
+                  + product
+                  + ".");
+    };
   }
+
+  /** As {@link Database#kind}. */
+  abstract String kind();
 
   /**
    * What the migrations leave open: the types {@code timestamp}, {@code binary} and {@code text},
@@ -88,7 +100,9 @@ public abstract class SqlDialect {
   abstract String nowPlusSeconds();
 
   /** SQL for the end of a query that waits for no lock. */
-  abstract String withoutWaiting();
+  String withoutWaiting() {
+    return "";
+  }
 
   /** SQL for the end of a query that locks its rows until the transaction ends. */
   String locking() {
@@ -96,13 +110,19 @@ public abstract class SqlDialect {
   }
 
   /** As {@link Database#ofOneMoment}. */
-  abstract String ofOneMoment();
+  String ofOneMoment() {
+    return "";
+  }
 
   /** As {@link Database#hasSnapshots}. */
-  abstract boolean hasSnapshots();
+  boolean hasSnapshots() {
+    return true;
+  }
 
   /** As {@link Database#sortsBeforeLimit}. */
-  abstract boolean sortsBeforeLimit();
+  boolean sortsBeforeLimit() {
+    return false;
+  }
 
   /** As {@link Database#returnsChangedRows}. */
   boolean returnsChangedRows() {
@@ -115,7 +135,50 @@ public abstract class SqlDialect {
   }
 
   /** As {@link Database#unlocked}. */
-  abstract String unlocked(String table, String key, String condition);
+  String unlocked(String table, String key, String condition) {
+    return "(%2$s) = (SELECT %2$s FROM %1$s WHERE %3$s FOR UPDATE SKIP LOCKED)"
+        .formatted(table, key, condition);
+  }
+
+  /** As {@link Database#updateUnlocked}. */
+  int[] updateUnlocked(
+      Connection connection,
+      String table,
+      String key,
+      String assignments,
+      String condition,
+      List<Object[]> rows)
+      throws SQLException {
+    return executeBatch(
+        connection,
+        "UPDATE %s SET %s WHERE %s".formatted(table, assignments, unlocked(table, key, condition)),
+        rows);
+  }
+
+  static int[] executeBatch(Connection connection, String change, List<Object[]> rows)
+      throws SQLException {
+    try (var statement = connection.prepareStatement(change)) {
+      for (Object[] values : rows) {
+        bind(statement, values).addBatch();
+      }
+      return statement.executeBatch();
+    }
+  }
+
+  /** As {@link Database#firstRows}. */
+  String firstRows(int limit) {
+    return " FETCH FIRST " + limit + " ROWS ONLY";
+  }
+
+  /** As {@link Database#exact}. */
+  String exact(String query) {
+    return query;
+  }
+
+  /** A query for {@link #now}. */
+  String askTime() {
+    return "VALUES (" + now() + ")";
+  }
 
   /** As {@link Database#executeTogether}. */
   int executeTogether(Connection connection, List<SqlChange> changes) throws SQLException {
@@ -205,7 +268,22 @@ public abstract class SqlDialect {
     return statement;
   }
 
-  /** What a SQLState says, for both databases: they use disjoint codes. See [1] and [2]. */
+  /**
+   * The SQLState, or PostgreSQL's where that of H2, MariaDB or MySQL says too little; null for
+   * none.
+   */
+  static String stateOf(SQLException failure) {
+    return switch (failure.getErrorCode()) {
+      case 1062 -> DUPLICATE_KEY;
+      case 1205, 3572, 50200, 90131 -> LOCK_NOT_AVAILABLE;
+      case 1021, 1114 -> "53100";
+      case 1290, 1836, 90097 -> "25006";
+      case 1969, 3024 -> "57014";
+      default -> failure.getSQLState();
+    };
+  }
+
+  /** What a SQLState says, for all databases: they use disjoint codes. See [1] and [2]. */
   static StoreFailure classify(String sqlState) {
     if (LOCKS.contains(sqlState)) {
       return StoreFailure.BUSY;

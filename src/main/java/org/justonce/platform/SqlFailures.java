@@ -35,7 +35,7 @@ final class SqlFailures {
       for (SQLException e = t instanceof SQLException sql ? sql : null;
           e != null;
           e = e.getNextException()) {
-        if (e.getSQLState() != null && wanted.test(e.getSQLState())) {
+        if (e.getSQLState() != null && wanted.test(SqlDialect.stateOf(e))) {
           return true;
         }
       }
@@ -52,7 +52,7 @@ final class SqlFailures {
         return StoreFailure.UNAVAILABLE;
       }
       if (e.getSQLState() != null) {
-        StoreFailure failure = SqlDialect.classify(e.getSQLState());
+        StoreFailure failure = SqlDialect.classify(SqlDialect.stateOf(e));
         if (failure != StoreFailure.OTHER) {
           return failure;
         }

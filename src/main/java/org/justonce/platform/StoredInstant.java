@@ -3,6 +3,7 @@ package org.justonce.platform;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
 import java.util.Optional;
@@ -27,6 +28,9 @@ public final class StoredInstant {
 
   /** The instant of a column of a query, in whatever type the JPA provider has chosen for it. */
   public static Instant ofResult(Object column) {
+    if (column instanceof LocalDateTime local) {
+      return of(Timestamp.valueOf(local));
+    }
     return column instanceof TemporalAccessor time ? Instant.from(time) : of((Timestamp) column);
   }
 

@@ -211,7 +211,8 @@ abstract class IdempotencyRecordsContract {
       claim(owner);
       complete(owner);
     }
-    set("expires_at = (SELECT MAX(o.expires_at) FROM idempotency_record o)");
+    set(
+        "expires_at = (SELECT m.latest FROM (SELECT MAX(o.expires_at) AS latest FROM idempotency_record o) m)");
     assertThat(walk(null)).containsExactlyElementsOf(keys);
     assertThat(walk(StoredRecord.State.COMPLETED)).containsExactlyElementsOf(keys);
 

@@ -1,42 +1,6 @@
 package org.justonce.idempotency;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.idempotency.IdempotencyStoreContract.CLAIM_WAIT;
-import static org.justonce.idempotency.IdempotencyStoreContract.answer;
-import static org.justonce.idempotency.IdempotencyStoreContract.fingerprint;
-import static org.justonce.idempotency.IdempotencyStoreContract.leased;
-import static org.justonce.idempotency.IdempotencyStoreContract.store;
-
-import java.util.List;
-import java.util.UUID;
-import org.junit.jupiter.api.Test;
 import org.justonce.platform.OnPostgres;
-import org.justonce.platform.TestDatabase;
 
 @OnPostgres
-class LeasePostgresTest extends LeaseContract {
-
-  /** Whoever was about to answer it may have vanished in the middle of its commit. */
-  @Test
-  void aLockedRecordIsNotLostAndKeepsNoOtherLeaseFromBeingRenewed(TestDatabase database) {
-    KeyClaim locked = leased(new RecordId("a", UUID.randomUUID().toString()), fingerprint("1"));
-    KeyClaim other = leased(new RecordId("b", UUID.randomUUID().toString()), fingerprint("2"));
-    database.run(em -> store(em).claim(locked, CLAIM_WAIT));
-    database.run(em -> store(em).claim(other, CLAIM_WAIT));
-    database.execute("UPDATE idempotency_record SET lease_until = created_at");
-    database.rollBack(
-        em -> {
-          assertThat(store(em).complete(locked, answer(200, "x"))).isTrue();
-          List<KeyClaim> lost = database.commit(own -> store(own).renew(List.of(locked, other)));
-          assertThat(lost).isEmpty();
-          return null;
-        });
-    assertThat(
-            database.number(
-                "SELECT count(*) FROM idempotency_record WHERE lease_until > created_at"
-                    + " AND idempotency_key = '"
-                    + other.id().key()
-                    + "'"))
-        .isOne();
-  }
-}
+class LeasePostgresTest extends SkippingLeaseContract {}

@@ -25,7 +25,15 @@ abstract class TableCheckContract {
 
   abstract String kind();
 
-  private record Asked(String kind, DataSource database) implements TableCheck.Questions {
+  record Asked(String kind, DataSource database) implements TableCheck.Questions {
+    @Override
+    public TableShape shape(String table) {
+      try (Connection connection = database.getConnection()) {
+        return TableShape.of(connection, kind, table);
+      } catch (SQLException e) {
+        throw new PersistenceException(e);
+      }
+    }
 
     @Override
     public boolean hasRows(String query) {
@@ -39,14 +47,14 @@ abstract class TableCheckContract {
     }
   }
 
-  private List<Gap> gaps(DataSource database) {
+  List<Gap> gaps(DataSource database) {
     TableCheck check = new TableCheck(new Asked(kind(), database));
     return Stream.concat(OF_KEYS.stream(), OF_MESSAGES.stream())
         .flatMap(table -> check.gaps(table).stream())
         .toList();
   }
 
-  private static void run(DataSource database, List<String> statements) throws SQLException {
+  static void run(DataSource database, List<String> statements) throws SQLException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
       for (String sql : statements) {
@@ -55,7 +63,7 @@ abstract class TableCheckContract {
     }
   }
 
-  private static void mend(DataSource database, List<Gap> gaps) throws SQLException {
+  static void mend(DataSource database, List<Gap> gaps) throws SQLException {
     run(database, gaps.stream().flatMap(gap -> gap.remedy().stream()).toList());
   }
 
@@ -99,6 +107,37 @@ abstract class TableCheckContract {
   }
 
   @Test
+  void missingKeysAndNarrowColumnsAreNamedAndMended(DataSource database) throws SQLException {
+    run(
+        database,
+        gaps(database).stream()
+            .flatMap(gap -> gap.remedy().stream())
+            .map(
+                sql ->
+                    sql.replaceAll(
+                            ",\\s+CONSTRAINT (idempotency_record_pk|outbox_stream_sequence) [^)]*\\)",
+                            "")
+                        .replace(
+                            "KEY (consumer, message_id)", "KEY (consumer, message_id, body_hash)")
+                        .replaceFirst("payload +\\w+", "payload VARCHAR(255)")
+                        .replace("VARCHAR(1024)", "VARCHAR(255)"))
+            .toList());
+
+    List<Gap> gaps = gaps(database);
+
+    assertThat(gaps)
+        .map(gap -> gap.what().replaceFirst(": it must.*", ""))
+        .containsExactly(
+            "The table idempotency_record lacks a unique key on (tenant, idempotency_key).",
+            "The table inbox lacks a unique key on (consumer, message_id).",
+            "The column message_failure.reason is too narrow",
+            "The column outbox.payload is too narrow",
+            "The table outbox lacks a unique key on (stream, sequence).");
+    mend(database, gaps);
+    assertThat(gaps(database)).isEmpty();
+  }
+
+  @Test
   void aTableFromBeforeRequestsWereKeptIsComplete(DataSource database) throws SQLException {
     mend(database, gaps(database));
     run(database, List.of("ALTER TABLE idempotency_record DROP COLUMN first_request"));
@@ -112,6 +151,11 @@ abstract class TableCheckContract {
     TableCheck check =
         new TableCheck(
             new TableCheck.Questions() {
+              @Override
+              public TableShape shape(String table) {
+                throw down;
+              }
+
               @Override
               public String kind() {
                 return kind;

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
 import jakarta.jms.JMSRuntimeException;
+import jakarta.json.JsonValue;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -88,6 +92,26 @@ class RelayTest {
               outbox.append("placed-%03d".formatted(i), "order-" + i, 1);
               outbox.append("paid-%03d".formatted(i), "order-" + i, 2);
             });
+  }
+
+  @Test
+  void anEventGoesToTheDestinationThatItNames(TestDatabase database) {
+    WaitingEvent plain = Outbox.event("a", 1, "test", Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
+    outbox.append("e1", "a", 1);
+    outbox.append("e2", "a", 2);
+    database.execute(
+        "UPDATE outbox SET payload = '"
+            + plain.boundFor("queue:billing").payload()
+            + "' WHERE id = 'e1'");
+
+    try (JMSContext jms = broker.factory().createContext();
+        JMSConsumer billing = jms.createConsumer(jms.createQueue("billing"))) {
+      relay.run();
+      assertThat(billing.receiveBody(String.class, 60_000))
+          .startsWith("{\"destination\":\"queue:billing\",\"id\":");
+    }
+    assertThat(received(1)).containsExactly("e2");
+    assertThatThrownBy(() -> plain.boundFor("billing")).hasMessageContaining("queue:<name>");
   }
 
   @Test

@@ -7,18 +7,20 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.apache.derby.jdbc.EmbeddedDataSource;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * Gives test methods the database that their class names by {@link OnDerby} or {@link OnPostgres}:
- * one {@link TestDatabase} for a class, or an empty {@link DataSource} for each parameter. JUnit
- * closes the databases; one PostgreSQL server serves the whole run.
+ * Gives test methods the database that their class names by {@link OnDerby} or its like: one {@link
+ * TestDatabase} for a class, or an empty {@link DataSource} for each parameter. JUnit closes the
+ * databases; one PostgreSQL server serves the whole run.
  */
 class DatabaseParameter implements ParameterResolver {
 
@@ -72,19 +74,64 @@ class DatabaseParameter implements ParameterResolver {
         .computeIfAbsent(
             owner,
             key ->
-                new TestDatabase(
-                    emptyDatabase(context),
-                    isPostgres(context) ? POSTGRES_LOCK_WAITS : DERBY_LOCK_WAITS),
+                new TestDatabase(emptyDatabase(context), kind(context), lockWaits(kind(context))),
             TestDatabase.class);
   }
 
-  private static boolean isPostgres(ExtensionContext context) {
-    return context.getRequiredTestClass().isAnnotationPresent(OnPostgres.class);
+  private static String kind(ExtensionContext context) {
+    Class<?> outermost =
+        context.getEnclosingTestClasses().isEmpty()
+            ? context.getRequiredTestClass()
+            : context.getEnclosingTestClasses().get(0);
+    return Map.of(
+            OnPostgres.class,
+            "postgresql",
+            OnH2.class,
+            "h2",
+            OnMariaDb.class,
+            "mariadb",
+            OnMySql.class,
+            "mysql")
+        .entrySet()
+        .stream()
+        .filter(one -> outermost.isAnnotationPresent(one.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse("derby");
+  }
+
+  private static String lockWaits(String kind) {
+    return switch (kind) {
+      case "postgresql" -> POSTGRES_LOCK_WAITS;
+      case "derby" -> DERBY_LOCK_WAITS;
+      // an insert that waits shows no blocker
+      case "h2" ->
+          "SELECT COUNT(*) FROM information_schema.sessions WHERE blocker_id IS NOT NULL OR executing_statement LIKE 'INSERT%'";
+      case "mariadb" ->
+          "SELECT variable_value FROM information_schema.global_status WHERE variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS'";
+      default -> "SELECT COUNT(*) FROM performance_schema.data_lock_waits";
+    };
+  }
+
+  private static DataSource h2(String name) {
+    JdbcDataSource dataSource = new JdbcDataSource();
+    dataSource.setURL("jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=10000");
+    return dataSource;
   }
 
   private static DataSource emptyDatabase(ExtensionContext context) {
     String name = "t" + UUID.randomUUID().toString().replace("-", "");
-    return isPostgres(context) ? postgres(context, name) : derby(name);
+    return switch (kind(context)) {
+      case "postgresql" -> postgres(context, name);
+      case "derby" -> derby(name);
+      case "h2" -> h2(name);
+      default ->
+          context
+              .getRoot()
+              .getStore(SPACE)
+              .computeIfAbsent(kind(context), MySqlServer::new, MySqlServer.class)
+              .create(name);
+    };
   }
 
   private static DataSource postgres(ExtensionContext context, String name) {

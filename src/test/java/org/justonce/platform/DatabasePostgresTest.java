@@ -1,6 +1,7 @@
 package org.justonce.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -19,5 +20,19 @@ class DatabasePostgresTest extends DatabaseContract {
           assertThat(em.createNativeQuery("SHOW lock_timeout").getSingleResult()).isEqualTo("7s");
           return null;
         });
+  }
+
+  @Test
+  void anInboxThatHasLostItsKeyTakesNothing(TestDatabase tables) {
+    assertThatThrownBy(
+            () ->
+                tables.rollBack(
+                    em -> {
+                      new Database(em).execute("ALTER TABLE inbox DROP CONSTRAINT inbox_pk");
+                      return new Database(em)
+                          .insertIfAbsent(
+                              "INSERT INTO inbox (consumer, message_id, body_hash, received_at) VALUES ('a', 'b', 'c', now())");
+                    }))
+        .hasMessageContaining("no unique or exclusion constraint");
   }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Table;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -43,8 +41,7 @@ abstract class SdkSchemaContract {
           "CREATE INDEX later ON outbox (sent_at)",
           "DROP INDEX inbox_received");
 
-  /** The file that another application runs. */
-  abstract Path ddl();
+  abstract String kind();
 
   /** Queries whose rows say all about a table; each has the table's name as its one parameter. */
   abstract List<String> queries();
@@ -56,11 +53,7 @@ abstract class SdkSchemaContract {
   void theTablesAreThoseOfTheMigrations(DataSource migrated, DataSource another)
       throws SQLException, IOException {
     SchemaMigration.migrate(migrated, false);
-    Path tombstones = Path.of(ddl().toString().replace(".sql", "-tombstones.sql"));
-    for (String statement :
-        (Files.readString(ddl()) + Files.readString(tombstones)).split(";\\s*")) {
-      execute(another, statement);
-    }
+    TestDatabase.createLibraryTables(another, kind());
     Set<String> tables = tablesOfTheLayers(migrated);
     assertThat(tables).hasSizeGreaterThanOrEqualTo(4);
     tables.add("idempotency_tombstone");

@@ -1,6 +1,5 @@
 package org.justonce.platform;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
@@ -8,8 +7,8 @@ import java.util.Locale;
 class SdkSchemaDerbyTest extends SdkSchemaContract {
 
   @Override
-  Path ddl() {
-    return Path.of("sql/sdk/derby.sql");
+  String kind() {
+    return "derby";
   }
 
   @Override

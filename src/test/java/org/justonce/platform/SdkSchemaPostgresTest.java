@@ -1,14 +1,13 @@
 package org.justonce.platform;
 
-import java.nio.file.Path;
 import java.util.List;
 
 @OnPostgres
 class SdkSchemaPostgresTest extends SdkSchemaContract {
 
   @Override
-  Path ddl() {
-    return Path.of("sql/sdk/postgresql.sql");
+  String kind() {
+    return "postgresql";
   }
 
   @Override

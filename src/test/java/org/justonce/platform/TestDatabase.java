@@ -3,10 +3,14 @@ package org.justonce.platform;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Persistence;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,13 +34,19 @@ public final class TestDatabase implements AutoCloseable {
   private final EntityManagerFactory unit;
 
   /**
-   * Migrates the database, without development data.
+   * Migrates the database, without development data; one that only the library supports gets its
+   * tables.
    *
    * @param lockWaits a query for the number of transactions that wait for a lock
    */
-  TestDatabase(DataSource dataSource, String lockWaits) {
+  TestDatabase(DataSource dataSource, String kind, String lockWaits) {
     this.lockWaits = lockWaits;
-    SchemaMigration.migrate(dataSource, false);
+    boolean isMigrated = kind.equals("derby") || kind.equals("postgresql");
+    if (isMigrated) {
+      SchemaMigration.migrate(dataSource, false);
+    } else {
+      createLibraryTables(dataSource, kind);
+    }
 
     PoolableConnectionFactory factory =
         new PoolableConnectionFactory(new DataSourceConnectionFactory(dataSource), null);
@@ -46,6 +56,11 @@ public final class TestDatabase implements AutoCloseable {
     factory.setPool(connections);
     this.pool = new PoolingDataSource<>(connections);
     this.unit = persistenceUnit(pool);
+    if (!isMigrated) {
+      // the effect of the contracts
+      execute(
+          "CREATE TABLE product (sku VARCHAR(64) PRIMARY KEY, available BIGINT CHECK (available >= 0), currency CHAR(3), moved BIGINT, name VARCHAR(255), price_minor BIGINT CHECK (price_minor >= 0), withdrawn_at TIMESTAMP NULL)");
+    }
   }
 
   /**
@@ -142,6 +157,23 @@ public final class TestDatabase implements AutoCloseable {
     try {
       pool.close();
     } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /** Runs the files that the library's users run. */
+  public static void createLibraryTables(DataSource dataSource, String kind) {
+    try (Connection connection = dataSource.getConnection();
+        Statement statement = connection.createStatement()) {
+      for (String part : List.of("keys", "messages", "tombstones")) {
+        for (String sql :
+            Files.readString(Path.of("sql/library", kind + "-" + part + ".sql"))
+                .strip()
+                .split(";", 0)) {
+          statement.execute(sql);
+        }
+      }
+    } catch (IOException | SQLException e) {
       throw new AssertionError(e);
     }
   }

@@ -22,7 +22,7 @@ public final class VirtualClock implements AutoCloseable {
   private final AtomicLong aheadSeconds = new AtomicLong();
 
   public VirtualClock(DataSource empty) {
-    database = new TestDatabase(shifted(DataSource.class, empty), "VALUES (0)");
+    database = new TestDatabase(shifted(DataSource.class, empty), "derby", "VALUES (0)");
   }
 
   /** By two seconds or more: the application ignores a smaller difference. */

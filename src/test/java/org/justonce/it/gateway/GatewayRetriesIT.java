@@ -138,4 +138,19 @@ class GatewayRetriesIT {
         .contains("Choose justonce.gateway.routes.shop.delivery")
         .doesNotContain("routes.once.delivery");
   }
+
+  @Test
+  void aKeyThatTheLastReleaseHasStoredByItsBytesStillMatches() {
+    Api acme = site.as(GatewayGrounds.ACME);
+    acme.post("/gateway/tuned/released", "{ }").key(id).send();
+    site.rows()
+        .run(
+            "UPDATE idempotency_record SET fingerprint = ? WHERE idempotency_key = ?",
+            "v1:da81be3350b58c4c39637a6056cfda227e1137fd8be2823f719ab9d1ca6f7fe9",
+            id);
+
+    assertThat(acme.post("/gateway/tuned/released", "{ }").key(id).send().isReplay()).isTrue();
+    assertThat(acme.post("/gateway/tuned/released", "[]").key(id).send().json().getString("detail"))
+        .contains("If this is a retry");
+  }
 }

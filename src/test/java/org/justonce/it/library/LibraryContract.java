@@ -37,7 +37,7 @@ import org.justonce.it.rig.WildFlyHome;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class LibraryContract {
+abstract class LibraryContract implements FormCases {
 
   private static final String NOTES = "/notes/api/notes";
   private static final String UNPROTECTED = NOTES + "/unprotected";
@@ -113,6 +113,11 @@ abstract class LibraryContract {
     return new Call(
             server.http(), server.uri(path), method, HttpRequest.BodyPublishers.ofString(body))
         .header("Content-Type", "application/json");
+  }
+
+  @Override
+  public Call post(String path, String body) {
+    return call("POST", "/notes/api" + path, body);
   }
 
   private Call write(String text) {

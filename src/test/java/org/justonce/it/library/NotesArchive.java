@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.zip.ZipFile;
 import org.example.notes.NotesApplication;
+import org.example.notes.StampResource;
+import org.example.notes.Stamps;
 import org.example.notes.listing.ForgetfulApplication;
 import org.jboss.shrinkwrap.api.Filters;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -71,6 +74,10 @@ final class NotesArchive {
             .addPackage(NotesApplication.class.getPackage())
             .addClasses(more)
             .addAsResource(new StringAsset(persistence), "META-INF/persistence.xml");
+    if (server == ServerKind.PAYARA) {
+      // Jersey takes an interface with a path for a second resource
+      archive.deleteClasses(Stamps.class, StampResource.class);
+    }
     return export(archive, server, name);
   }
 
@@ -83,7 +90,8 @@ final class NotesArchive {
   private static Path export(WebArchive archive, ServerKind server, String name)
       throws IOException {
     Path war =
-        Files.createDirectories(ServerFolder.ofTests().resolve("notes-for-" + server))
+        Files.createDirectories(
+                ServerFolder.ofTests().resolve("notes-for-" + server + "-" + UUID.randomUUID()))
             .resolve(name + ".war");
     archive.as(ZipExporter.class).exportTo(war.toFile(), true);
     return war;

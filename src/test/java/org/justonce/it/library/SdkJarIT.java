@@ -100,6 +100,7 @@ class SdkJarIT {
           .map(entry -> entry.getName())
           .filter(name -> !name.endsWith("/") && !name.endsWith(".class"))
           .filter(name -> !name.startsWith("META-INF/maven/"))
+          .filter(name -> !name.matches(".*(-keys|-messages|(h2|mariadb|mysql)-tombstones)\\.sql"))
           .forEach(others::add);
     }
     assertThat(others)

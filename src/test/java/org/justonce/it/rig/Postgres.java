@@ -45,7 +45,11 @@ public final class Postgres implements AutoCloseable {
   private static Postgres start(EmbeddedPostgres.Builder builder) {
     try {
       EmbeddedPostgres server =
-          builder.setServerConfig("max_connections", "300").setPGStartupWait(LONGEST_START).start();
+          builder
+              .setServerConfig("max_connections", "300")
+              .setServerConfig("max_prepared_transactions", "20")
+              .setPGStartupWait(LONGEST_START)
+              .start();
       PostgresDatabase.createUser(server.getPostgresDatabase());
       return new Postgres(server);
     } catch (IOException e) {

@@ -1,0 +1,76 @@
+package org.justonce.library;
+
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.justonce.library.TableCheck.Gap;
+import org.justonce.library.TableCheck.Questions;
+
+/**
+ * Finds the settings of MariaDB and MySQL, several of them defaults, under which an effect could be
+ * lost or doubled.
+ */
+final class InnoDbCheck {
+
+  private InnoDbCheck() {}
+
+  static boolean appliesTo(Questions database) {
+    return Set.of("mariadb", "mysql").contains(database.kind());
+  }
+
+  static List<Gap> ofTable(Questions database, TableDefinition table) {
+    if (!appliesTo(database)) {
+      return List.of();
+    }
+    String create = table.statements().get(0);
+    String collation = create.substring(create.lastIndexOf(' ') + 1);
+    String ofTable =
+        " WHERE table_schema = DATABASE() AND table_name = '" + table.name() + "' AND ";
+    boolean isWrong =
+        database.hasRows("SELECT 1 FROM information_schema.tables" + ofTable + "engine <> 'InnoDB'")
+            || database.hasRows(
+                "SELECT 1 FROM information_schema.columns"
+                    + ofTable
+                    + "collation_name <> '"
+                    + collation
+                    + "'");
+    return isWrong
+        ? List.of(
+            new Gap(
+                "The table %s needs InnoDB for transactions, and %s to tell abc from ABC."
+                    .formatted(table.name(), collation),
+                List.of(
+                    "ALTER TABLE %s ENGINE InnoDB, CONVERT TO CHARACTER SET utf8mb4 COLLATE %s"
+                        .formatted(table.name(), collation))))
+        : List.of();
+  }
+
+  /** For a JVM in this time zone. */
+  static List<Gap> ofSession(Questions database, ZoneId zone) {
+    if (!appliesTo(database)) {
+      return List.of();
+    }
+    String isolation =
+        database.kind().equals("mariadb") ? "@@tx_isolation" : "@@transaction_isolation";
+    Map<String, String> demands =
+        Map.of(
+            isolation + " = 'READ-COMMITTED'",
+            "Set the isolation level of the data source to read committed.",
+            "@@sql_mode LIKE '%STRICT_%'",
+            "Add STRICT_TRANS_TABLES to sql_mode, or long ids are cut.",
+            "NOT @@innodb_rollback_on_timeout",
+            "Switch innodb_rollback_on_timeout off.",
+            "IF(@@time_zone = 'SYSTEM', @@system_time_zone, @@time_zone) IN ('UTC', '+00:00')",
+            "Set time_zone to '+00:00', at the server or by the driver's sessionVariables.",
+            String.valueOf(zone.normalized().equals(ZoneOffset.UTC)),
+            "Start the JVM with -Duser.timezone=UTC.");
+    return demands.keySet().stream()
+        .filter(demand -> !database.hasRows("SELECT 1 FROM DUAL WHERE " + demand))
+        .map(demands::get)
+        .sorted()
+        .map(remedy -> new Gap(remedy, List.of()))
+        .toList();
+  }
+}

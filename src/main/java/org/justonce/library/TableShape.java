@@ -1,0 +1,64 @@
+package org.justonce.library;
+
+import jakarta.persistence.PersistenceException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A table as the database has it. Names are in lower case.
+ *
+ * @param widths of its columns, in characters or bytes; 0 or less for any
+ * @param uniqueKeys that hold for all rows at once
+ */
+record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys) {
+
+  private static final String KEYS_ON_POSTGRES =
+      """
+      SELECT i.indexrelid::text AS index_name, a.attname AS column_name
+      FROM pg_index i JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey[0:i.indnkeyatts - 1])
+      WHERE i.indrelid = to_regclass('%s') AND i.indisunique AND i.indisvalid AND i.indimmediate
+        AND i.indpred IS NULL AND i.indexprs IS NULL""";
+
+  /** Of the table that a statement with this name finds. */
+  static TableShape of(Connection connection, String kind, String table) {
+    try (Statement statement = connection.createStatement()) {
+      ResultSetMetaData columns =
+          statement.executeQuery("SELECT * FROM " + table + " WHERE 1 = 0").getMetaData();
+      Map<String, Integer> widths = new HashMap<>();
+      for (int i = 1; i <= columns.getColumnCount(); i++) {
+        widths.put(columns.getColumnName(i).toLowerCase(Locale.ROOT), columns.getPrecision(i));
+      }
+      Map<String, Set<String>> keys = new HashMap<>();
+      try (ResultSet parts =
+          switch (kind) {
+            case "postgresql" -> statement.executeQuery(KEYS_ON_POSTGRES.formatted(table));
+            case "mariadb", "mysql" ->
+                statement.executeQuery(
+                    "SELECT index_name, column_name FROM information_schema.statistics WHERE table_schema = DATABASE() AND non_unique = 0 AND sub_part IS NULL AND table_name = '"
+                        + table
+                        + "'");
+            default ->
+                connection
+                    .getMetaData()
+                    .getIndexInfo(
+                        null, columns.getSchemaName(1), columns.getTableName(1), true, true);
+          }) {
+        while (parts.next()) {
+          keys.computeIfAbsent(parts.getString("index_name"), any -> new HashSet<>())
+              .add(String.valueOf(parts.getString("column_name")).toLowerCase(Locale.ROOT));
+        }
+      }
+      return new TableShape(widths, Set.copyOf(keys.values()));
+    } catch (SQLException e) {
+      throw new PersistenceException(e);
+    }
+  }
+}

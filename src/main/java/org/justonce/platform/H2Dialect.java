@@ -1,0 +1,85 @@
+package org.justonce.platform;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The SQL of H2, from 2.2. Its clock stands still within a transaction. */
+final class H2Dialect extends PlainDialect {
+
+  @Override
+  String kind() {
+    return "h2";
+  }
+
+  @Override
+  public boolean isRemote() {
+    return false;
+  }
+
+  @Override
+  String now() {
+    return "CURRENT_TIMESTAMP";
+  }
+
+  @Override
+  String nowPlus(Duration duration) {
+    return "DATEADD(MILLISECOND, " + duration.toMillis() + ", CURRENT_TIMESTAMP)";
+  }
+
+  @Override
+  String nowPlusSeconds() {
+    return "DATEADD(SECOND, ?, CURRENT_TIMESTAMP)";
+  }
+
+  @Override
+  boolean sortsBeforeLimit() {
+    return true;
+  }
+
+  /** An insert alone does not wait properly for a row that is being changed or deleted. */
+  @Override
+  int insertIfAbsent(Connection connection, String insert, Object... values) throws SQLException {
+    Optional<SqlChange> row = ClaimedTable.rowOf(insert, values);
+    return row.isPresent() && exists(connection, row.get(), " FOR UPDATE")
+        ? 0
+        : super.insertIfAbsent(connection, insert, values);
+  }
+
+  @Override
+  Claim claimByInsert(Connection connection, String insert, Duration wait, Object... values)
+      throws SQLException {
+    return within(wait, connection, () -> insertIfAbsent(connection, insert, values));
+  }
+
+  @Override
+  Claim claimByUpdate(Connection connection, String update, Duration wait, Object... values)
+      throws SQLException {
+    return within(wait, connection, () -> update(connection, update, values));
+  }
+
+  private static Claim within(Duration wait, Connection connection, Claiming claim)
+      throws SQLException {
+    long usualMs = numbers(connection, "SELECT LOCK_TIMEOUT()").get(0);
+    update(connection, "SET LOCK_TIMEOUT " + wait.toMillis());
+    try {
+      return outcome(claim);
+    } finally {
+      update(connection, "SET LOCK_TIMEOUT " + usualMs);
+    }
+  }
+
+  @Override
+  int[] updateUnlocked(
+      Connection connection,
+      String table,
+      String key,
+      String assignments,
+      String condition,
+      List<Object[]> rows)
+      throws SQLException {
+    return lockAndUpdate(connection, table, assignments, condition, rows);
+  }
+}

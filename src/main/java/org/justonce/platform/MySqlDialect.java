@@ -1,0 +1,147 @@
+package org.justonce.platform;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The SQL of MariaDB and MySQL, on InnoDB at read committed.
+ *
+ * <p>An INSERT that waits for a rival inherits a gap lock when the rival rolls back. That blocks
+ * other keys, and two such inserts deadlock [1]. So no insert of a key waits: a locking read waits
+ * before it, and a named lock keeps rivals out in between.
+ *
+ * <p>Source: [1] MySQL reference manual, "Locks Set by Different SQL Statements in InnoDB".
+ */
+final class MySqlDialect extends PlainDialect {
+
+  private final String kind;
+
+  MySqlDialect(String kind) {
+    this.kind = kind;
+  }
+
+  @Override
+  String kind() {
+    return kind;
+  }
+
+  @Override
+  public boolean isRemote() {
+    return true;
+  }
+
+  @Override
+  String now() {
+    return "CURRENT_TIMESTAMP(6)";
+  }
+
+  @Override
+  String nowPlus(Duration duration) {
+    return now() + " + INTERVAL " + duration.toMillis() + "000 MICROSECOND";
+  }
+
+  @Override
+  String nowPlusSeconds() {
+    return now() + " + INTERVAL ? SECOND";
+  }
+
+  @Override
+  String exact(String query) {
+    return query.replace("CURRENT_TIMESTAMP", now());
+  }
+
+  @Override
+  String askTime() {
+    return "SELECT " + now();
+  }
+
+  @Override
+  String firstRows(int limit) {
+    return " LIMIT " + limit;
+  }
+
+  @Override
+  boolean sortsBeforeLimit() {
+    return true;
+  }
+
+  /** It cannot pass over a row within an UPDATE. */
+  @Override
+  String unlocked(String table, String key, String condition) {
+    return condition;
+  }
+
+  @Override
+  int[] updateUnlocked(
+      Connection connection,
+      String table,
+      String key,
+      String assignments,
+      String condition,
+      List<Object[]> rows)
+      throws SQLException {
+    return lockAndUpdate(connection, table, assignments, condition, rows);
+  }
+
+  @Override
+  int insertIfAbsent(Connection connection, String insert, Object... values) throws SQLException {
+    return insertInTurn(connection, true, insert, values);
+  }
+
+  /** The shortest lock timeout is a second; for less it does not wait at all. */
+  @Override
+  Claim claimByInsert(Connection connection, String insert, Duration wait, Object... values)
+      throws SQLException {
+    return wait.toSeconds() == 0
+        ? outcome(() -> insertInTurn(connection, false, insert, values))
+        : within(wait, connection, () -> insertInTurn(connection, true, insert, values));
+  }
+
+  private int insertInTurn(Connection connection, boolean waits, String insert, Object... values)
+      throws SQLException {
+    Optional<SqlChange> row = ClaimedTable.rowOf(insert, values);
+    if (row.isEmpty()) {
+      return super.insertIfAbsent(connection, insert, values);
+    }
+    // or two replays would take each other for a running request
+    if (!waits && exists(connection, row.get(), "")) {
+      return 0;
+    }
+    String turn = Sha256.hex(connection.getCatalog() + row.get());
+    if (numbers(
+                connection,
+                "SELECT GET_LOCK(?, %s)".formatted(waits ? "@@innodb_lock_wait_timeout" : "0"),
+                turn)
+            .get(0)
+        != 1) {
+      throw new SQLException("Another transaction is inserting this key", LOCK_NOT_AVAILABLE);
+    }
+    try {
+      return exists(connection, row.get(), waits ? " FOR UPDATE" : " FOR UPDATE NOWAIT")
+          ? 0
+          : super.insertIfAbsent(connection, insert, values);
+    } finally {
+      numbers(connection, "SELECT RELEASE_LOCK(?)", turn);
+    }
+  }
+
+  @Override
+  Claim claimByUpdate(Connection connection, String update, Duration wait, Object... values)
+      throws SQLException {
+    return within(wait, connection, () -> update(connection, update, values));
+  }
+
+  private static Claim within(Duration wait, Connection connection, Claiming claim)
+      throws SQLException {
+    long usualSeconds = numbers(connection, "SELECT @@innodb_lock_wait_timeout").get(0);
+    update(connection, "SET innodb_lock_wait_timeout = " + Math.max(1, wait.toSeconds()));
+    try {
+      return outcome(claim);
+    } finally {
+      update(connection, "SET innodb_lock_wait_timeout = " + usualSeconds);
+    }
+  }
+}

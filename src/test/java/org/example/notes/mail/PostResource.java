@@ -1,0 +1,105 @@
+package org.example.notes.mail;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import java.util.Collections;
+import java.util.Enumeration;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.messaging.Delivery;
+import org.justonce.messaging.DeliveryFailedException;
+import org.justonce.messaging.IdempotentReceiver;
+import org.justonce.messaging.Inbox;
+
+/** Keeps a note and sends it by JMS, in one transaction. */
+@Path("post")
+@RequestScoped
+public class PostResource {
+
+  private static final String QUEUE = "justonce.orders";
+
+  @PersistenceContext private EntityManager entityManager;
+  @Inject private Inbox inbox;
+  @Inject private IdempotentReceiver receiver;
+
+  private static JMSContext connect() {
+    try {
+      return InitialContext.<ConnectionFactory>doLookup("jms/justonce").createContext();
+    } catch (NamingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @POST
+  @Idempotent
+  @Transactional
+  public void send(String text) {
+    keepAndSend(text);
+  }
+
+  @POST
+  @Path("inbox")
+  public void sendOnce(String text) {
+    inbox.once(new Delivery("post", text, text), () -> keepAndSend(text), () -> {});
+  }
+
+  private void keepAndSend(String text) {
+    keep(text);
+    try (JMSContext jms = connect()) {
+      jms.createProducer()
+          .setDisableMessageID(true)
+          .setProperty("note", text)
+          .send(jms.createQueue(QUEUE), jms.createObjectMessage(text));
+    }
+  }
+
+  private void keep(String text) {
+    entityManager
+        .createNativeQuery("INSERT INTO note (id, text) VALUES (gen_random_uuid(), ?)")
+        .setParameter(1, text)
+        .executeUpdate();
+  }
+
+  /** How many messages with this text wait. */
+  @GET
+  @Path("{text}")
+  public String waiting(@PathParam("text") String text) throws JMSException {
+    try (JMSContext jms = connect()) {
+      Enumeration<?> messages =
+          jms.createBrowser(jms.createQueue(QUEUE), "note = '" + text + "'").getEnumeration();
+      return String.valueOf(Collections.list(messages).size());
+    }
+  }
+
+  /** Takes the next one: first as if it were a text with an id, then by what it has. */
+  @POST
+  @Path("take")
+  public void take(String text) {
+    Message message;
+    try (JMSContext jms = connect()) {
+      message = jms.createConsumer(jms.createQueue(QUEUE), "note = '" + text + "'").receive(10_000);
+    }
+    try {
+      receiver.receive("taker", message, delivery -> keep("misread"));
+    } catch (DeliveryFailedException e) {
+      receiver.receive(
+          "taker",
+          message,
+          one -> one.getStringProperty("note"),
+          one -> one.getBody(String.class),
+          delivery -> keep("took " + delivery.body()));
+    }
+  }
+}

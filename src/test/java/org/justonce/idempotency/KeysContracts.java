@@ -1,0 +1,26 @@
+package org.justonce.idempotency;
+
+import org.junit.jupiter.api.Nested;
+
+/** All contracts of this layer, for a database that only the library supports. */
+@SuppressWarnings("ClassCanBeStatic") // JUnit runs inner classes only
+abstract class KeysContracts {
+
+  @Nested
+  class Races extends SharedClaimRaceContract {}
+
+  @Nested
+  class Switch extends FailFastSwitchContract {}
+
+  @Nested
+  class Lists extends IdempotencyRecordsContract {}
+
+  @Nested
+  class Store extends IdempotencyStoreContract {}
+
+  @Nested
+  class Renewals extends SkippingLeaseContract {}
+
+  @Nested
+  class Purges extends RecordPurgeContract {}
+}

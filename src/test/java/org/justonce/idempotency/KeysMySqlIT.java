@@ -1,0 +1,6 @@
+package org.justonce.idempotency;
+
+import org.justonce.platform.OnMySql;
+
+@OnMySql
+class KeysMySqlIT extends KeysContracts {}

@@ -1,0 +1,121 @@
+package org.justonce.idempotency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.idempotency.IdempotencyStoreContract.CLAIM_WAIT;
+import static org.justonce.idempotency.IdempotencyStoreContract.answer;
+import static org.justonce.idempotency.IdempotencyStoreContract.claimAndComplete;
+import static org.justonce.idempotency.IdempotencyStoreContract.fingerprint;
+import static org.justonce.idempotency.IdempotencyStoreContract.inTransaction;
+import static org.justonce.idempotency.IdempotencyStoreContract.store;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.justonce.idempotency.IdempotencyStore.ClaimResult;
+import org.justonce.platform.Rivals;
+
+/** On a database that serves several nodes. */
+abstract class SharedClaimRaceContract extends ClaimRaceContract {
+
+  /** The first is still inside its transaction when the rival has its result. */
+  @Test
+  void aRivalOfARunningRequestLearnsWithinTheClaimWaitThatItRuns() {
+    database()
+        .commit(
+            em -> {
+              KeyClaim claim = inTransaction(key(), fingerprint("first"));
+              store(em).claim(claim, CLAIM_WAIT);
+              assertThat(claimElsewhere("first")).isInstanceOf(ClaimResult.Running.class);
+              assertThat(claimElsewhere("other")).isEqualTo(new ClaimResult.Running(false));
+              store(em).complete(claim, answer(200, "x"));
+              assertThat(claimElsewhere("first")).isInstanceOf(ClaimResult.Running.class);
+              return null;
+            });
+    assertThat(claimElsewhere("first")).isInstanceOf(ClaimResult.Completed.class);
+  }
+
+  @Test
+  void aRivalOfARequestThatTakesOverAnExpiredKeyLearnsThatItRuns() {
+    database()
+        .run(
+            em ->
+                claimAndComplete(em, inTransaction(key(), fingerprint("first")), answer(200, "x")));
+    database().execute("UPDATE idempotency_record SET expires_at = created_at");
+    database()
+        .rollBack(
+            em -> {
+              store(em).claim(inTransaction(key(), fingerprint("first")), CLAIM_WAIT);
+              assertThat(claimElsewhere("first")).isInstanceOf(ClaimResult.Running.class);
+              return null;
+            });
+  }
+
+  ClaimResult claimElsewhere(String request) {
+    return Rivals.result(
+        rivals()
+            .start(
+                () ->
+                    database()
+                        .rollBack(
+                            rival ->
+                                store(rival)
+                                    .claim(
+                                        inTransaction(key(), fingerprint(request)), CLAIM_WAIT))));
+  }
+
+  @Test
+  void retriesThatWaitForAFirstThatRollsBackNeitherDeadlockNorBlockOtherKeys() {
+    CountDownLatch connected = new CountDownLatch(3);
+    Callable<ClaimResult> retry =
+        () ->
+            database()
+                .commit(
+                    em -> {
+                      KeyClaim claim = inTransaction(key(), fingerprint("first"));
+                      store(em).find(key());
+                      connected.countDown();
+                      ClaimResult result = store(em).claim(claim, Duration.ofSeconds(30));
+                      if (result instanceof ClaimResult.Claimed) {
+                        KeyClaim neighbour =
+                            inTransaction(
+                                new RecordId("acme", key().key() + "0"), fingerprint("first"));
+                        assertThat(
+                                database()
+                                    .<ClaimResult>rollBack(
+                                        other -> store(other).claim(neighbour, CLAIM_WAIT)))
+                            .isEqualTo(result);
+                        store(em).complete(claim, answer(200, "x"));
+                      }
+                      return result;
+                    });
+    List<Future<ClaimResult>> retries =
+        database()
+            .rollBack(
+                em -> {
+                  store(em).claim(inTransaction(key(), fingerprint("first")), CLAIM_WAIT);
+                  List<Future<ClaimResult>> waiting =
+                      Stream.generate(() -> rivals().start(retry)).limit(3).toList();
+                  await()
+                      .during(Duration.ofMillis(300))
+                      .until(() -> connected.getCount() == 0 && database().someoneWaitsForALock());
+                  return waiting;
+                });
+
+    assertThat(retries.stream().map(one -> Rivals.result(one).getClass().getSimpleName()))
+        .containsExactlyInAnyOrder("Claimed", "Completed", "Completed");
+  }
+
+  @Test
+  void keysThatLookAlikeAreDifferent() {
+    for (String tenant : List.of("abc", "ABC", "\u00e4bc", "abc ")) {
+      KeyClaim claim = inTransaction(new RecordId(tenant, key().key()), fingerprint("first"));
+      assertThat(database().<ClaimResult>commit(em -> store(em).claim(claim, CLAIM_WAIT)))
+          .isInstanceOf(ClaimResult.Claimed.class);
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package org.justonce.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.justonce.platform.TestDatabase;
+
+/** On a database that can pass over locked rows. */
+abstract class SkippingOutboxClaimsContract extends OutboxClaimsContract {
+
+  /** As by a relay whose node was paused, or has vanished, in the middle of its claim. */
+  @Test
+  void aHeadThatIsLockedKeepsNoOtherStreamFromBeingClaimed(TestDatabase database) {
+    OutboxRows outbox = new OutboxRows(database);
+    outbox.append("e1", "a", 1);
+    outbox.append("e2", "b", 1);
+    database.rollBack(
+        em -> {
+          Duration claim = Duration.ofMinutes(10);
+          assertThat(new OutboxClaims(em).claim("paused", claim, OutboxClaims.START, 1).streams())
+              .hasSize(1);
+          assertThat(outbox.claimed("other", claim, 100)).containsExactly(List.of("e2"));
+          return null;
+        });
+    assertThat(outbox.claimed("other", Duration.ofMinutes(10), 100)).containsExactly(List.of("e1"));
+  }
+}

@@ -1,0 +1,113 @@
+package org.justonce.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.mysql.cj.jdbc.MysqlDataSource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import javax.sql.DataSource;
+import org.justonce.it.rig.JdbcRows;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.ProcessEnd;
+import org.justonce.it.rig.ServerFolder;
+import org.mariadb.jdbc.MariaDbDataSource;
+
+/**
+ * The machine's {@code mariadbd}, or the {@code mysqld} that {@code justonce.test.mysqld} names,
+ * with its defaults, on loopback.
+ */
+public final class MySqlServer implements AutoCloseable {
+
+  private final String kind;
+  private final int port = Ports.free();
+  private final Process process;
+
+  /** Of {@code mariadb} or {@code mysql}. */
+  public MySqlServer(String kind) {
+    this.kind = kind;
+    try {
+      Path folder =
+          Files.createTempDirectory(Files.createDirectories(ServerFolder.ofTests()), kind)
+              .toAbsolutePath();
+      String mysqld = System.getProperty("justonce.test.mysqld", "mysqld");
+      Process install =
+          kind.equals("mariadb")
+              ? start(
+                  folder,
+                  "mariadb-install-db",
+                  "--auth-root-authentication-method=normal",
+                  "--skip-test-db")
+              : start(folder, mysqld, "--initialize-insecure");
+      assertThat(install.onExit().join().exitValue()).as("see " + folder).isZero();
+      process =
+          start(
+              folder,
+              kind.equals("mariadb") ? "mariadbd" : mysqld,
+              "--bind-address=127.0.0.1",
+              "--port=" + port,
+              "--socket=socket",
+              "--loose-mysqlx=OFF",
+              "--default-time-zone=+00:00",
+              "--innodb-lock-wait-timeout=10");
+      await("see " + folder)
+          .atMost(Duration.ofMinutes(2))
+          .failFast(() -> !process.isAlive())
+          .ignoreExceptions()
+          .untilAsserted(() -> source("mysql").getConnection().close());
+    } catch (IOException e) {
+      throw new UncheckedIOException(kind + " has to be installed", e);
+    }
+  }
+
+  private static Process start(Path folder, String program, String... options) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                program,
+                "--no-defaults",
+                "--datadir=" + folder.resolve("data"),
+                "--user=" + System.getProperty("user.name")));
+    command.addAll(List.of(options));
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+        .start();
+  }
+
+  /** An empty database, at read committed. */
+  public DataSource create(String name) {
+    new JdbcRows(source("mysql")).run("CREATE DATABASE " + name);
+    return source(name);
+  }
+
+  public String url(String database) {
+    return "jdbc:%s://127.0.0.1:%d/%s?user=root".formatted(kind, port, database);
+  }
+
+  private DataSource source(String database) {
+    if (kind.equals("mysql")) {
+      MysqlDataSource source = new MysqlDataSource();
+      source.setUrl(
+          url(database)
+              + "&sslMode=DISABLED&sessionVariables=transaction_isolation='READ-COMMITTED'");
+      return source;
+    }
+    try {
+      return new MariaDbDataSource(url(database) + "&transactionIsolation=READ-COMMITTED");
+    } catch (SQLException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    ProcessEnd.kill(process);
+  }
+}

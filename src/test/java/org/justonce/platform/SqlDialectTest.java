@@ -1,0 +1,30 @@
+package org.justonce.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import org.junit.jupiter.api.Test;
+
+class SqlDialectTest {
+
+  private static <T> T giving(Class<T> type, Object result) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            SqlDialectTest.class.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, arguments) -> result));
+  }
+
+  @Test
+  void anotherDatabaseGetsOneLine() {
+    Connection other =
+        giving(Connection.class, giving(DatabaseMetaData.class, "HSQL Database Engine"));
+
+    assertThatThrownBy(() -> SqlDialect.of(other))
+        .hasMessageEndingWith("PostgreSQL, Derby, H2, MariaDB and MySQL, not HSQL Database Engine.")
+        .satisfies(thrown -> assertThat(thrown.getStackTrace()).isEmpty());
+  }
+}

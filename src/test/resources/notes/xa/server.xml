@@ -1,0 +1,41 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<server>
+  <featureManager>
+    <feature>restfulWS-3.1</feature>
+    <feature>servlet-6.0</feature>
+    <feature>jsonb-3.0</feature>
+    <feature>cdi-4.0</feature>
+    <feature>persistence-3.1</feature>
+    <feature>enterpriseBeansLite-4.0</feature>
+    <feature>concurrent-3.0</feature>
+    <feature>mpConfig-3.1</feature>
+    <feature>messagingServer-3.0</feature>
+    <feature>messagingClient-3.0</feature>
+  </featureManager>
+
+  <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${justonce.http.port}" httpsPort="-1"/>
+  <webApplication location="notes.war"/>
+
+  <messagingEngine>
+    <queue id="justonce.orders"/>
+  </messagingEngine>
+  <wasJmsEndpoint id="InboundJmsCommsEndpoint" enabled="false"/>
+  <jmsConnectionFactory jndiName="jms/justonce">
+    <properties.wasJms/>
+  </jmsConnectionFactory>
+
+  <jdbcDriver id="postgresql">
+    <library>
+      <fileset dir="${server.config.dir}/lib/jdbc" includes="postgres*.jar"/>
+    </library>
+  </jdbcDriver>
+  <dataSource jndiName="jdbc/notes" type="javax.sql.XADataSource" jdbcDriverRef="postgresql">
+    <properties.postgresql serverName="127.0.0.1" portNumber="${justonce.db.port}" databaseName="${justonce.db.name}"
+                           user="${justonce.db.user}" password="${justonce.db.password}"/>
+  </dataSource>
+  <!-- with this one, a protected operation cannot send -->
+  <dataSource jndiName="jdbc/justonce" type="javax.sql.ConnectionPoolDataSource" jdbcDriverRef="postgresql">
+    <properties.postgresql serverName="127.0.0.1" portNumber="${justonce.db.port}" databaseName="${justonce.db.name}"
+                           user="${justonce.db.user}" password="${justonce.db.password}"/>
+  </dataSource>
+</server>
