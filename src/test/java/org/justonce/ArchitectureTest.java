@@ -346,6 +346,7 @@ class ArchitectureTest {
             "org.flywaydb.core.",
             "com.github.benmanes.caffeine.",
             "org.apache.commons.csv.",
+            "org.apache.commons.io.",
             "org.dhatim.fastexcel.",
             "org.mozilla.universalchardet.",
             "org.primefaces.",
