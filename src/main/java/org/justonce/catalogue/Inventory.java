@@ -5,15 +5,12 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.justonce.platform.Database;
-import org.justonce.platform.EarlyQuery;
-import org.justonce.platform.HeadStart;
 import org.justonce.platform.SqlChange;
 
 /** The stock rows, always locked in the order of their skus, so that no two callers deadlock. */
@@ -21,15 +18,13 @@ import org.justonce.platform.SqlChange;
 public class Inventory {
 
   private Database database;
-  private HeadStart headStart;
 
   /** For the container. */
   public Inventory() {}
 
   @Inject
-  Inventory(Database database, HeadStart headStart) {
+  Inventory(Database database) {
     this.database = database;
-    this.headStart = headStart;
   }
 
   /**
@@ -61,9 +56,7 @@ public class Inventory {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public Map<String, Product> lockToReserve(Map<String, Integer> quantities) {
-    if (!database.returnsChangedRows()) {
-      return lock(quantities.keySet());
-    }
+
     SortedMap<String, Product> locked = new TreeMap<>();
     for (String sku : new TreeSet<>(quantities.keySet())) {
       lockByTaking(sku, quantities.get(sku)).forEach(product -> locked.put(sku, product));
@@ -71,28 +64,9 @@ public class Inventory {
     return locked;
   }
 
-  /**
-   * The beginning of {@link #lockToReserve} for these pieces, for a {@link HeadStart}.
-   *
-   * @param quantities by sku, at least one, each above 0
-   */
-  public static EarlyQuery<Product> takingEarly(Map<String, Integer> quantities) {
-    String first = Collections.min(quantities.keySet());
-    return takingEarly(first, quantities.get(first));
-  }
-
-  private static EarlyQuery<Product> takingEarly(String sku, int quantity) {
-    return new EarlyQuery<>(
-        Product.TAKING_EARLY,
-        List.of(quantity, sku, quantity),
-        SqlChange.of("UPDATE product SET available = available + ? WHERE sku = ?", quantity, sku));
-  }
-
   /** One that has too few pieces is locked all the same. */
   private List<Product> lockByTaking(String sku, int quantity) {
-    List<Product> early = headStart.take(takingEarly(sku, quantity));
-    List<Product> taken =
-        early.isEmpty() ? database.read(Product.TAKING, quantity, sku, quantity) : early;
+    List<Product> taken = database.tryReturning(Product.TAKING, quantity, sku, quantity);
     taken.forEach(product -> product.release(quantity));
     return taken.isEmpty() ? database.lock(Product.BY_SKU, sku) : taken;
   }

@@ -8,7 +8,6 @@ import jakarta.persistence.Transient;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import org.justonce.platform.EarlyQuery;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
@@ -35,20 +34,6 @@ public class Product {
           """
           UPDATE product SET available = available - ? WHERE sku = ? AND available >= ?
           RETURNING sku, currency, price_minor, available, name, moved, withdrawn_at""",
-          Product::new);
-
-  /**
-   * As {@link #TAKING}, behind the claim of a key; finds none that another has locked, or has
-   * changed this very moment.
-   */
-  static final SqlQuery<Product> TAKING_EARLY =
-      new SqlQuery<>(
-          """
-          UPDATE product SET available = available - ?
-          WHERE ctid = (SELECT ctid FROM product WHERE sku = ? FOR NO KEY UPDATE SKIP LOCKED)
-            AND available >= ? AND %s
-          RETURNING sku, currency, price_minor, available, name, moved, withdrawn_at"""
-              .formatted(EarlyQuery.CLAIMED),
           Product::new);
 
   @Id private String sku;

@@ -15,7 +15,6 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Database;
-import org.justonce.platform.HeadStart;
 import org.justonce.platform.Log;
 import org.justonce.platform.MixedResources;
 import org.justonce.platform.NodeSingleton;
@@ -37,7 +36,6 @@ class CallTransaction {
   @Inject private IdempotencyStore store;
   @Inject private Database database;
   @Inject private FailFastSwitch failFast;
-  @Inject private HeadStart headStart;
 
   @Inject
   @ConfigProperty(name = "justonce.idempotency.claim-wait", defaultValue = "PT0.1S")
@@ -49,11 +47,9 @@ class CallTransaction {
    * one.
    *
    * @param look whether to look before, which is cheaper for a key that is answered
-   * @param offer of the operation, whose key must not be leased
    * @throws ProblemException 503 {@code busy} or {@code idempotency-unavailable}
    */
-  IdempotencyStore.ClaimResult claim(
-      KeyClaim claim, boolean look, Optional<HeadStart.Offer> offer) {
+  IdempotencyStore.ClaimResult claim(KeyClaim claim, boolean look) {
     try {
       transaction.begin();
       if (look) {
@@ -63,7 +59,7 @@ class CallTransaction {
           return answered.get();
         }
       }
-      IdempotencyStore.ClaimResult result = claimWith(offer, claim);
+      IdempotencyStore.ClaimResult result = store.claim(claim, claimWait);
       if (result instanceof IdempotencyStore.ClaimResult.Claimed && claim.isLeased()) {
         transaction.commit();
         transaction.begin();
@@ -82,27 +78,6 @@ class CallTransaction {
       }
       LOG.warn("Cannot store an idempotency key", e);
       throw unavailable();
-    }
-  }
-
-  /**
-   * The driver does not say which statement was refused. So the claim is tried again alone, unless
-   * the database is gone: what hinders the operation's query must neither keep a replay back nor
-   * count against the keys of all operations.
-   */
-  private IdempotencyStore.ClaimResult claimWith(Optional<HeadStart.Offer> offer, KeyClaim claim)
-      throws SystemException, NotSupportedException {
-    boolean takesQueryAlong = offer.isPresent() && headStart.offer(offer.get());
-    try {
-      return store.claim(claim, claimWait);
-    } catch (PersistenceException e) {
-      if (!takesQueryAlong || !headStart.mayBeOfTheQuery(e)) {
-        throw e;
-      }
-      LOG.trace("Could not claim an idempotency key together with its first query", e);
-      transaction.rollback();
-      transaction.begin();
-      return store.claim(claim, claimWait);
     }
   }
 

@@ -14,12 +14,14 @@ import java.util.function.Supplier;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
-import org.justonce.platform.HeadStart;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
 
-/** The records in the application's own database. */
+/**
+ * The records in the application's own database. Native SQL is for what JPA cannot say: the insert
+ * that loses without failing, short lock waits, and times counted from the database's clock.
+ */
 @NodeSingleton
 class JpaIdempotencyStore implements IdempotencyStore {
 
@@ -37,15 +39,6 @@ class JpaIdempotencyStore implements IdempotencyStore {
   private static final String NAMING_INSERT =
       INSERT.replace("(tenant,", "(first_request, tenant,").replace("VALUES (", "VALUES (?, ");
 
-  /** Up to the time of completion. */
-  private static final String COMPLETE =
-      """
-      UPDATE idempotency_record
-      SET state = 'COMPLETED', owner = NULL, lease_until = NULL, status = ?, headers = ?,
-        body = ?, completed_at =\s""";
-
-  private static final String OF_OWNER = " WHERE tenant = ? AND idempotency_key = ? AND owner = ?";
-
   /** No fingerprint. */
   private static final String NONE = "";
 
@@ -60,7 +53,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
 
   private Supplier<List<SqlChange>> postponed = List::of;
 
-  private Optional<HeadStart> headStart = Optional.empty();
+  private volatile RecordAccess records;
 
   /** For the container. */
   JpaIdempotencyStore() {}
@@ -69,11 +62,6 @@ class JpaIdempotencyStore implements IdempotencyStore {
   void takeFrom(PostponedChanges changes) {
     expectPostponed = changes::expect;
     postponed = changes::take;
-  }
-
-  @Inject
-  void claimWith(HeadStart start) {
-    headStart = Optional.of(start);
   }
 
   /** On the given entity manager. */
@@ -93,7 +81,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
     for (int round = 0; round < MAX_ROUNDS; round++) {
       Claim outcome = insert(claim, wait);
       if (outcome == Claim.LOST) {
-        Optional<StandingRecord> found = read(claim.id());
+        Optional<StandingRecord> found = records().read(claim.id());
         if (found.isEmpty()) {
           continue;
         }
@@ -133,9 +121,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
             claim.id().key(),
             claim.fingerprint().value(),
             claim.owner());
-    return headStart.isPresent()
-        ? headStart.get().claimByInsert(insert, wait, values)
-        : database.claimByInsert(insert, wait, values);
+    return database.claimByInsert(insert, wait, values);
   }
 
   private static Object[] behindRequest(KeyClaim claim, Object... values) {
@@ -155,12 +141,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
   @Override
   public Optional<ClaimResult.Completed> find(RecordId key) {
     database.connect();
-    return read(key).filter(StandingRecord::isAnswered).map(StandingRecord::completed);
-  }
-
-  /** Column by column, as they are now: an entity would stay as it was read first. */
-  private Optional<StandingRecord> read(RecordId key) {
-    return RecordRows.standing(database, key).map(StandingRecord::of);
+    return records().read(key).filter(StandingRecord::isAnswered).map(StandingRecord::completed);
   }
 
   /** States again, for the row as it is now, what {@link StandingRecord#against} has found. */
@@ -197,48 +178,31 @@ class JpaIdempotencyStore implements IdempotencyStore {
   @Override
   public boolean complete(KeyClaim claim, StoredAnswer answer) {
     entityManager.flush();
-    SqlChange record =
-        SqlChange.of(
-            COMPLETE + database.now() + expiryAnew(claim) + OF_OWNER,
-            answer.status(),
-            answer.headersAsText(),
-            answer.body(),
-            claim.id().tenant(),
-            claim.id().key(),
-            claim.owner());
-    boolean held = writeBehindPostponed(record) == 1;
+    List<SqlChange> ofOperation = postponed.get();
+    boolean held =
+        ofOperation.isEmpty() && !claim.isLeased()
+            ? records().complete(claim, answer)
+            : completeWith(ofOperation, claim, answer);
     if (held) {
       tombstones.set(claim);
     }
     return held;
   }
 
-  /** How many rows the last statement has changed. */
-  private int writeBehindPostponed(SqlChange last) {
-    List<SqlChange> changes = new ArrayList<>(postponed.get());
-    changes.add(last);
+  private boolean completeWith(List<SqlChange> ofOperation, KeyClaim claim, StoredAnswer answer) {
+    List<SqlChange> changes = new ArrayList<>(ofOperation);
+    changes.add(new RecordRows(database).completing(claim, answer));
     try {
-      return database.executeTogether(database.joined(changes));
+      return database.executeTogether(database.joined(changes)) == 1;
     } catch (PersistenceException e) {
-      throw changes.size() == 1 ? e : new OperationNotWrittenException(e);
+      throw ofOperation.isEmpty() ? e : new OperationNotWrittenException(e);
     }
-  }
-
-  /** A leased operation may run long; for the others the index on the expiry is left in peace. */
-  private String expiryAnew(KeyClaim claim) {
-    return claim.isLeased() ? ", expires_at = " + database.nowPlus(claim.retention()) : "";
   }
 
   @Override
   public boolean release(KeyClaim claim) {
-    return database.execute(
-            """
-            DELETE FROM idempotency_record
-            WHERE tenant = ? AND idempotency_key = ? AND owner = ?""",
-            claim.id().tenant(),
-            claim.id().key(),
-            claim.owner())
-        == 1;
+    database.connect();
+    return records().delete(claim);
   }
 
   /**
@@ -272,14 +236,17 @@ class JpaIdempotencyStore implements IdempotencyStore {
                 .toList());
     List<KeyClaim> lost = new ArrayList<>();
     for (int i = 0; i < renewed.length; i++) {
-      if (renewed[i] != 1 && !isOwners(ordered.get(i))) {
+      if (renewed[i] != 1 && !records().isHeldBy(ordered.get(i))) {
         lost.add(ordered.get(i));
       }
     }
     return lost;
   }
 
-  private boolean isOwners(KeyClaim claim) {
-    return RecordRows.isOwnedBy(database, claim.id(), claim.owner());
+  private RecordAccess records() {
+    if (records == null) {
+      records = RecordAccess.of(entityManager, database);
+    }
+    return records;
   }
 }

@@ -9,7 +9,6 @@ import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.EffectCheck;
 import org.justonce.platform.EffectCheck.OnFailure;
-import org.justonce.platform.HeadStart;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcomes;
 import org.justonce.platform.Pace;
@@ -83,8 +82,7 @@ class ProtectedCalls {
     call.attachTo(request);
     EffectCheck.expect(request, claim.isLeased() ? OnFailure.REPEATABLE : OnFailure.ROLLED_BACK);
     try {
-      return claim(
-          call, Optional.ofNullable((HeadStart.Offer) request.getAttribute(HeadStart.OFFER)));
+      return claim(call);
     } finally {
       if (!call.isClaimed()) {
         end(request);
@@ -99,9 +97,9 @@ class ProtectedCalls {
     }
   }
 
-  private ClaimResult claim(ProtectedCall call, Optional<HeadStart.Offer> offer) {
+  private ClaimResult claim(ProtectedCall call) {
     long asked = System.nanoTime();
-    ClaimResult result = transaction.claim(call.claim(), answered.mayHave(call.key()), offer);
+    ClaimResult result = transaction.claim(call.claim(), answered.mayHave(call.key()));
     if (result instanceof ClaimResult.Claimed) {
       call.claimed();
       running.claimed(call.claim());
@@ -191,7 +189,7 @@ class ProtectedCalls {
       record(call, refusal);
       return Optional.empty();
     }
-    ClaimResult result = transaction.claim(call.claim(), false, Optional.empty());
+    ClaimResult result = transaction.claim(call.claim(), false);
     if (result instanceof ClaimResult.Claimed) {
       record(call, refusal);
       return Optional.empty();

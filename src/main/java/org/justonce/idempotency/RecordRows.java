@@ -1,16 +1,18 @@
 package org.justonce.idempotency;
 
+import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlChange;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Reads one record by plain SQL, so that an application needs no entity of this layer.
+ * One record by plain SQL, so that an application needs no entity of this layer.
  *
  * <p>Transaction: mandatory.
  */
-final class RecordRows {
+record RecordRows(Database database) implements RecordAccess {
 
   private static final String OF_KEY =
       " FROM idempotency_record WHERE tenant = ? AND idempotency_key = ?";
@@ -47,21 +49,53 @@ final class RecordRows {
           "SELECT first_request" + OF_KEY + " AND first_request IS NOT NULL",
           row -> row.getString(1));
 
-  private RecordRows() {}
+  @Override
+  public Optional<StandingRecord> read(RecordId key) {
+    return first(database, new SqlQuery<>(database.exact(STANDING.sql()), STANDING.reader()), key)
+        .map(StandingRecord::of);
+  }
+
+  @Override
+  public boolean isHeldBy(KeyClaim claim) {
+    return !database.read(OF_OWNER, claim.id().tenant(), claim.id().key(), claim.owner()).isEmpty();
+  }
+
+  @Override
+  public boolean complete(KeyClaim claim, StoredAnswer answer) {
+    return database.executeTogether(List.of(completing(claim, answer))) == 1;
+  }
+
+  /** The retention of a leased key, whose operation may run long, counts from now. */
+  SqlChange completing(KeyClaim claim, StoredAnswer answer) {
+    return SqlChange.of(
+        """
+        UPDATE idempotency_record
+        SET state = 'COMPLETED', owner = NULL, lease_until = NULL, status = ?, headers = ?, body = ?,
+            completed_at =\s"""
+            + database.now()
+            + (claim.isLeased() ? ", expires_at = " + database.nowPlus(claim.retention()) : "")
+            + " WHERE tenant = ? AND idempotency_key = ? AND owner = ?",
+        answer.status(),
+        answer.headersAsText(),
+        answer.body(),
+        claim.id().tenant(),
+        claim.id().key(),
+        claim.owner());
+  }
+
+  @Override
+  public boolean delete(KeyClaim claim) {
+    return database.execute(
+            "DELETE" + OF_KEY + " AND owner = ?",
+            claim.id().tenant(),
+            claim.id().key(),
+            claim.owner())
+        == 1;
+  }
 
   /** Method and path of the request that has claimed the key; empty if they were not kept. */
   static Optional<String> request(Database database, RecordId id) {
     return first(database, REQUEST, id);
-  }
-
-  /** The columns that {@link StandingRecord#of} takes. */
-  static Optional<Object[]> standing(Database database, RecordId id) {
-    return first(database, new SqlQuery<>(database.exact(STANDING.sql()), STANDING.reader()), id);
-  }
-
-  /** Whether the record is there and has this owner. */
-  static boolean isOwnedBy(Database database, RecordId id, String owner) {
-    return !database.read(OF_OWNER, id.tenant(), id.key(), owner).isEmpty();
   }
 
   /** The body of the answer; empty without one. */

@@ -1,10 +1,10 @@
 package org.justonce.idempotency;
 
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
+import org.justonce.platform.StoredInstant;
 
 /**
  * A record as it stood when it was read.
@@ -33,7 +33,7 @@ record StandingRecord(
         (Integer) row[4],
         (String) row[5],
         (byte[]) row[6],
-        ((Timestamp) row[7]).toInstant());
+        StoredInstant.ofResult(row[7]));
   }
 
   /** Whether its retention is over. */

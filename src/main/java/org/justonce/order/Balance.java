@@ -118,11 +118,6 @@ public class Balance {
     return paidMinor != null ? paidMinor : isPaid ? totalMinor : 0;
   }
 
-  /** As its column has it: null for nothing, or for the total. */
-  Long storedPaidMinor() {
-    return paidMinor;
-  }
-
   /** What is still to be paid while the order waits. */
   long dueMinor() {
     return totalMinor - paidMinor(false);

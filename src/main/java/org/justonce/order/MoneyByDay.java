@@ -228,7 +228,7 @@ public class MoneyByDay {
    */
   public List<MoneyCheck> check() {
     database.connect();
-    awaitWritersOnDerby();
+    awaitWriters();
     Map<String, Map<MoneyFigure, MoneyCheck>> checks = new TreeMap<>();
     for (Object[] row : rows(CHECK + database.ofOneMoment(), Instant.EPOCH, END)) {
       String currency = (String) row[0];
@@ -258,11 +258,8 @@ public class MoneyByDay {
    * table. One of them may hold a product, which the writer that the check waits for is about to
    * change.
    */
-  private void awaitWritersOnDerby() {
-    if (!database.hasSnapshots()) {
-      database.execute("LOCK TABLE product IN SHARE MODE");
-      database.execute("LOCK TABLE customer_order IN SHARE MODE");
-    }
+  private void awaitWriters() {
+    database.holdStill("product", "customer_order");
   }
 
   private static MoneyCheck ofOrders(String currency, MoneyFigure figure, Object sum) {

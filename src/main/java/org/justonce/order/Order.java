@@ -119,7 +119,7 @@ public class Order {
     this.expiresAt = expiresAt;
   }
 
-  /** A copy of its row, without its lines, of which JPA knows nothing. */
+  /** A copy of its row, without its lines, for reading only. */
   Order(ResultSet row) throws SQLException {
     id = row.getString("id");
     tenant = row.getString("tenant");
@@ -162,23 +162,6 @@ public class Order {
             balance.takesParts() ? 1 : 0));
     lines.forEach(line -> inserts.add(line.insert(id)));
     return inserts;
-  }
-
-  /**
-   * The statement that writes what {@link #markPaid} and its event change, as JPA would. It fails
-   * if the row has another version, since the column takes no NULL.
-   */
-  SqlChange updateAfterPayment() {
-    return SqlChange.of(
-        """
-        UPDATE customer_order SET status = ?, paid_minor = ?, last_sequence = ?,
-          version = CASE WHEN version = ? THEN version + 1 END
-        WHERE id = ?""",
-        status.name(),
-        balance.storedPaidMinor(),
-        lastSequence,
-        version,
-        id);
   }
 
   /** Whether the command says what this order was placed for; until when matters not. */

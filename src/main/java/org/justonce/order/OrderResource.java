@@ -51,11 +51,11 @@ public class OrderResource {
    */
   @POST
   @Idempotent
-  @NewOrder
   @Consumes(MediaType.APPLICATION_JSON)
   public Response place(byte[] body) {
     PlaceResult result =
-        orders.placeLast(CallerTenant.require(request), NewOrderFilter.command(request, body));
+        orders.placeLast(
+            CallerTenant.require(request), PlaceOrder.read(RequestDocumentReader.required(body)));
     if (result instanceof PlaceResult.Placed placed) {
       return placed(Response.Status.CREATED, placed.order());
     }

@@ -19,9 +19,9 @@ import org.justonce.platform.StoredInstant;
  * The domain's transactions: lock, check, then change. A refusal is a result, and leaves all as it
  * was, so the transaction that carries it can be committed.
  *
- * <p>Locks are taken in one order everywhere: the order's row, then stock rows by sku; on Derby
- * {@linkplain ReservedPieces the stock rows first}. A lock that is not to be had in time is a
- * {@link PersistenceException}: 503 {@code busy} to a client, redelivery to a broker.
+ * <p>Locks are taken in one order everywhere: products by sku, then the order. A lock that is not
+ * to be had in time is a {@link PersistenceException}: 503 {@code busy} to a client, redelivery to
+ * a broker.
  */
 @Stateless
 public class OrderService {
@@ -116,18 +116,14 @@ public class OrderService {
    * unique index: one applies it, the other is refused. Every attempt to pay an order that exists
    * stands in its history.
    *
-   * <p>Transaction: required. For a callback or a message it must not have read the order by JPA
-   * before: the entity would not show the payment.
+   * <p>Transaction: required.
    *
    * @param tenant who must own the order; null when the door is trusted to name any
    * @param arrival how the fact came in; a door that keeps refused money has it recorded as
    *     unapplied
    */
   public PaymentResult markPaid(String tenant, PaymentFact fact, Arrival arrival) {
-    Optional<Order> order =
-        arrival.door().showsOrder()
-            ? orders.lock(tenant, fact.orderId())
-            : orders.lockCopy(tenant, fact.orderId());
+    Optional<Order> order = orders.lock(tenant, fact.orderId());
     Instant now = StoredInstant.now();
     PaymentResult result =
         order
@@ -147,7 +143,7 @@ public class OrderService {
    * @param claimedOrderId the order that it names, up to 255 characters; null when it names none
    */
   public void keepUnreadable(String provider, String claimedOrderId, Arrival arrival) {
-    Optional<Order> claimed = orders.lockCopy(null, claimedOrderId);
+    Optional<Order> claimed = orders.lock(null, claimedOrderId);
     Instant now = StoredInstant.now();
     payments.recordUnreadable(provider, claimedOrderId, arrival, now);
     outcomes.fire(PaymentOutcome.UNAPPLIED);

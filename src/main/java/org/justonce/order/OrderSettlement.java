@@ -30,19 +30,15 @@ class OrderSettlement {
     this.history = history;
   }
 
-  /**
-   * The insert of the payment decides whether the fact is new; only otherwise is it looked for.
-   *
-   * @param locked the entity where the door shows the order, else a copy
-   */
-  PaymentResult settle(Order locked, PaymentFact fact, Arrival arrival, Instant now) {
-    Optional<Refusal> refusal = locked.refusalToPay(fact);
+  /** The insert of the payment decides whether the fact is new; only otherwise is it looked for. */
+  PaymentResult settle(Order order, PaymentFact fact, Arrival arrival, Instant now) {
+    Optional<Refusal> refusal = order.refusalToPay(fact);
     Optional<PaymentLedger.Recorded> recorded =
         refusal.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
     if (recorded.isPresent()) {
-      return apply(locked, fact, recorded.get(), arrival, now);
+      return apply(order, fact, recorded.get(), arrival, now);
     }
-    Order order = orders.entity(locked);
+
     PaymentResult result =
         payments
             .find(fact)
@@ -61,24 +57,21 @@ class OrderSettlement {
   }
 
   private PaymentResult apply(
-      Order locked,
+      Order order,
       PaymentFact fact,
       PaymentLedger.Recorded recorded,
       Arrival arrival,
       Instant now) {
     Payment payment = recorded.payment();
-    boolean needsTheEntity = arrival.door().showsOrder() || recorded.hasMoneyBack();
-    Order order = needsTheEntity ? orders.entity(locked) : locked;
+
     if (recorded.hasMoneyBack()) {
       moneyBack.countWith(order, payment);
     }
     List<SqlChange> changes = new ArrayList<>(orders.settling(order, fact, now));
-    if (needsTheEntity) {
+    if (recorded.hasMoneyBack()) {
       moneyBack.join(order, payment, now);
-      orders.flush();
-    } else {
-      changes.add(order.updateAfterPayment());
     }
+    orders.flush();
     changes.add(history.applying(order.id(), fact, arrival, now));
     orders.write(changes);
     return new PaymentResult.Applied(

@@ -19,7 +19,6 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
-import org.justonce.platform.SqlQuery;
 
 /**
  * The order rows, and the events that tell of them. All methods join the caller's transaction. The
@@ -30,15 +29,6 @@ class OrderStore {
 
   /** Of statements: an order of six products needs as many. */
   private static final int MOST_TOGETHER = 9;
-
-  private static final SqlQuery<Order> COPY =
-      new SqlQuery<>(
-          """
-          SELECT id, tenant, status, last_sequence, version, created_at, expires_at, reference,
-                 metadata, adjustments, currency, total_minor, partial_payments, paid_minor,
-                 refunded_minor, disputed_minor, provider_wait
-          FROM customer_order WHERE id = ?""",
-          Order::new);
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -74,29 +64,10 @@ class OrderStore {
    * @param orderId null for none
    */
   Optional<Order> lock(String tenant, String orderId) {
-    return idToLock(orderId)
-        .map(id -> entityManager.find(Order.class, id, LockModeType.PESSIMISTIC_WRITE))
+    return Optional.ofNullable(
+            entityManager.find(
+                Order.class, known(orderId).orElse(""), LockModeType.PESSIMISTIC_WRITE))
         .filter(order -> tenant == null || order.belongsTo(tenant));
-  }
-
-  /**
-   * As {@link #lock}, but cheaper: a copy without its lines, of which JPA knows nothing. The
-   * transaction must not have read the order by JPA before.
-   */
-  Optional<Order> lockCopy(String tenant, String orderId) {
-    return idToLock(orderId)
-        .flatMap(id -> database.lock(COPY, id).stream().findFirst())
-        .filter(order -> tenant == null || order.belongsTo(tenant));
-  }
-
-  /** Derby holds the table for a writer even when it finds no row. */
-  private Optional<String> idToLock(String orderId) {
-    return known(orderId).or(() -> database.hasSnapshots() ? Optional.empty() : Optional.of(""));
-  }
-
-  /** The entity of a locked order, which may be an unchanged copy. */
-  Order entity(Order locked) {
-    return entityManager.contains(locked) ? locked : lock(null, locked.id()).orElseThrow();
   }
 
   /** The id as it is stored; empty when no order can have it. */

@@ -12,7 +12,6 @@ import java.util.Map;
 import org.justonce.application.Currencies;
 import org.justonce.application.CurrencyCode;
 import org.justonce.application.RequestDocument;
-import org.justonce.platform.AsciiClass;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
@@ -41,22 +40,12 @@ public record PlaceOrder(
     static Line read(RequestDocument document) {
       return new Line(document.text("sku"), document.int32("quantity"));
     }
-
-    private boolean isPlainlyValid() {
-      return sku != null
-          && !sku.isEmpty()
-          && sku.length() <= LONGEST_SKU
-          && VISIBLE.hasAll(sku)
-          && quantity >= 1
-          && quantity <= MOST_PIECES;
-    }
   }
 
   static final int MAX_LINES = 100;
 
   private static final int LONGEST_SKU = 64;
   private static final int MOST_PIECES = 1_000_000;
-  private static final AsciiClass VISIBLE = new AsciiClass("[!-~]");
 
   /** An order of which nothing else is said. */
   public PlaceOrder(String currency, List<Line> lines) {
@@ -75,29 +64,10 @@ public record PlaceOrder(
       lines.add(Line.read(line));
     }
     PlaceOrder command = new PlaceOrder(currency, List.copyOf(lines), OrderDetails.read(document));
-    if (!command.isPlainlyValid()) {
-      document.check(command);
-    }
+    document.check(command);
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return command;
-  }
-
-  /**
-   * Spares the usual order Bean Validation, the largest cost of reading it. True only if no
-   * constraint above is violated; false also for valid orders with unusual skus.
-   */
-  boolean isPlainlyValid() {
-    for (Line line : lines) {
-      if (!line.isPlainlyValid()) {
-        return false;
-      }
-    }
-    return currency != null
-        && CurrencyCode.Check.isKnown(currency)
-        && !lines.isEmpty()
-        && lines.size() <= MAX_LINES
-        && quantities().size() == lines.size();
   }
 
   /** How many pieces are wanted, by sku. */

@@ -13,8 +13,7 @@ import org.justonce.platform.SqlQuery;
  * The stock rows of whoever puts pieces of an order back. All methods join the caller's
  * transaction, and wait for rivals up to the database's lock timeout.
  *
- * <p>On Derby they must be locked before the order: a repeated placement reads the order while it
- * holds them, and there readers wait. Elsewhere they are locked last, and so held for less time.
+ * <p>They are locked before the order: a repeated placement reads the order while it holds them.
  */
 @ApplicationScoped
 class ReservedPieces {
@@ -42,22 +41,20 @@ class ReservedPieces {
   }
 
   /**
-   * On Derby, locks the products of an order that waits for its payment. Not by JPA, which would
-   * keep the order as it was before its lock.
+   * Locks the products of an order that waits for its payment. Not by JPA, which would keep the
+   * order as it was before its lock.
    */
   void lockBeforeOrder(String orderId) {
-    if (!database.hasSnapshots()) {
-      OrderStore.known(orderId)
-          .filter(id -> database.read(STATUS, id).contains(OrderStatus.INVENTORY_RESERVED))
-          .ifPresent(id -> inventory.lock(database.read(SKUS, id)));
-    }
+
+    OrderStore.known(orderId)
+        .filter(id -> database.read(STATUS, id).contains(OrderStatus.INVENTORY_RESERVED))
+        .ifPresent(id -> inventory.lock(database.read(SKUS, id)));
   }
 
-  /** On Derby, locks the products of lines that come back. */
+  /** Locks the products of lines that come back. */
   void lockBeforeOrder(List<PlaceOrder.Line> returned) {
-    if (!database.hasSnapshots()) {
-      inventory.lock(returned.stream().map(PlaceOrder.Line::sku).toList());
-    }
+
+    inventory.lock(returned.stream().map(PlaceOrder.Line::sku).toList());
   }
 
   /** Puts back all pieces of an order that the caller has locked. */

@@ -55,7 +55,7 @@ public class UnappliedPayments {
    */
   public boolean keepApart(PaymentFact fact, Arrival arrival) {
     Instant now = StoredInstant.now();
-    if (orders.lockCopy(null, fact.orderId()).isPresent()) {
+    if (orders.lock(null, fact.orderId()).isPresent()) {
       return false;
     }
     if (payments.recordUnapplied(fact, arrival, now, Payment.OTHER_APPLICATION)) {

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The statements that JPA cannot say, on the connection of the current transaction, and the meaning
@@ -193,6 +194,24 @@ public class Database extends DatabaseSql {
    */
   public <T> List<T> lock(SqlQuery<T> query, Object... values) {
     return read(new SqlQuery<>(query.sql() + dialect().locking(), query.reader()), values);
+  }
+
+  /**
+   * Runs an UPDATE that ends in {@code RETURNING}. A database without that changes nothing, and
+   * gives no rows. Transaction: mandatory.
+   */
+  public <T> List<T> tryReturning(SqlQuery<T> update, Object... values) {
+    return returnsChangedRows() ? read(update, values) : List.of();
+  }
+
+  /**
+   * On a database without snapshots, waits for the writers of these tables and keeps others out.
+   * Transaction: mandatory.
+   */
+  public void holdStill(String... tables) {
+    if (!hasSnapshots()) {
+      Stream.of(tables).forEach(table -> execute("LOCK TABLE " + table + " IN SHARE MODE"));
+    }
   }
 
   /** Whether the server has given it a persistence unit; Open Liberty starts without one. */

@@ -3,14 +3,11 @@ package org.justonce.platform;
 import java.util.List;
 
 /**
- * What an operation would ask PostgreSQL first, in a form that may run before the operation does:
- * see {@link HeadStart}.
+ * A query for a {@link HeadStart}.
  *
- * @param query waits for no row: as long as it runs, twins of the request do not learn whose key it
- *     is. It may change the rows that it finds
- * @param values of its parameters in their order
- * @param undo takes back what it has changed, if it has found a row
+ * @deprecated it is never sent
  */
+@Deprecated
 public record EarlyQuery<T>(SqlQuery<T> query, List<Object> values, SqlChange undo) {
 
   /**

@@ -5,8 +5,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Claims on PostgreSQL: statements that wait for a rival for a short time only. */
 final class PostgresClaims {
@@ -25,36 +23,6 @@ final class PostgresClaims {
       }
       throw e;
     }
-  }
-
-  /**
-   * The same. The query has the short limit, too: a loser must not wait for the query's table. So a
-   * timeout tells of a rival only if it names a row of the insert's own table.
-   */
-  Claim byInsertBefore(
-      Connection connection, SqlChange insert, Duration wait, SqlDialect.FollowingQuery query)
-      throws SQLException {
-    String both = insert.sql() + "; " + query.sql();
-    List<Object> values = new ArrayList<>(insert.values());
-    values.addAll(query.values());
-    try (var statement = connection.prepareStatement(limited(connection, both, wait))) {
-      Claim outcome = outcome(SqlDialect.bind(statement, values.toArray()));
-      statement.getMoreResults();
-      query.read(statement.getResultSet());
-      // Open Liberty keeps only a statement whose last result was reached
-      statement.getMoreResults();
-      return outcome;
-    } catch (SQLException e) {
-      if (isTimeout(e) && PostgresErrorContext.namesARowOf(tableOf(insert), e)) {
-        return Claim.HELD;
-      }
-      throw e;
-    }
-  }
-
-  /** The word behind INSERT INTO. */
-  private static String tableOf(SqlChange insert) {
-    return insert.sql().strip().split("[\\s(]+", 4)[2];
   }
 
   /** Where others wait already the row is not named, so any wait counts as one for the row. */

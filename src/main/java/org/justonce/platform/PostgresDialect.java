@@ -165,13 +165,6 @@ class PostgresDialect extends SqlDialect {
   }
 
   @Override
-  Claim claimByInsert(Connection connection, SqlChange insert, Duration wait, FollowingQuery query)
-      throws SQLException {
-    return claims.byInsertBefore(
-        connection, new SqlChange(ifAbsent(insert.sql()), insert.values()), wait, query);
-  }
-
-  @Override
   Claim claimByUpdate(Connection connection, String update, Duration wait, Object... values)
       throws SQLException {
     return claims.byUpdate(connection, update, wait, values);

@@ -31,17 +31,6 @@ final class PostgresErrorContext {
     return context(timeout).map(PLACE_OF_A_ROW.asPredicate()::test).orElse(true);
   }
 
-  /**
-   * Whether statements that have timed out were waiting for a row of this table, or of an index
-   * that is named after it. False where the driver does not tell.
-   */
-  static boolean namesARowOf(String table, SQLException timeout) {
-    return context(timeout)
-        .filter(PLACE_OF_A_ROW.asPredicate())
-        .filter(context -> context.contains(table))
-        .isPresent();
-  }
-
   /** Empty where the driver does not tell; an empty text where the server has given none. */
   private static Optional<String> context(SQLException failure) {
     try {

@@ -2,7 +2,6 @@ package org.justonce.platform;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -25,9 +24,12 @@ public abstract class SqlDialect {
   static final String LOCK_NOT_AVAILABLE = "55P03";
   static final String DUPLICATE_KEY = "23505";
 
-  /** A serialization failure, deadlocks and lock timeouts. */
+  /**
+   * A serialization failure, deadlocks and lock timeouts. Last, Derby's internal error: a race when
+   * it plans a query anew under load.
+   */
   private static final Set<String> LOCKS =
-      Set.of("40001", "40P01", LOCK_NOT_AVAILABLE, "40XL1", "40XL2");
+      Set.of("40001", "40P01", LOCK_NOT_AVAILABLE, "40XL1", "40XL2", "XJ001");
 
   /**
    * A full disk, under the tables or under the log, and a read-only database, as after a fail-over.
@@ -51,9 +53,6 @@ public abstract class SqlDialect {
    */
   private static final List<String> UNAVAILABLE =
       List.of("08", "28", "3D", "53", "57P", "58", "XSDG", "XSLA");
-
-  /** PostgreSQL's classes for resources, an object in the wrong state, and the system beneath. */
-  private static final List<String> OF_ANY_OBJECT = List.of("53", "55", "58");
 
   /** The dialect of the database behind the connection. */
   public static SqlDialect of(Connection connection) throws SQLException {
@@ -218,23 +217,6 @@ public abstract class SqlDialect {
   abstract Claim claimByInsert(
       Connection connection, String insert, Duration wait, Object... values) throws SQLException;
 
-  /** A query that is sent with a statement before it. */
-  interface FollowingQuery {
-
-    String sql();
-
-    List<Object> values();
-
-    /** Is given what it has found. */
-    void read(ResultSet rows) throws SQLException;
-  }
-
-  /** As {@link HeadStart#claimByInsert}; a database in the server leaves the query out. */
-  Claim claimByInsert(Connection connection, SqlChange insert, Duration wait, FollowingQuery query)
-      throws SQLException {
-    return claimByInsert(connection, insert.sql(), wait, insert.values().toArray());
-  }
-
   /** As {@link Database#claimByUpdate}. */
   abstract Claim claimByUpdate(
       Connection connection, String update, Duration wait, Object... values) throws SQLException;
@@ -254,11 +236,6 @@ public abstract class SqlDialect {
   /** Whether the database has ended the work at a time limit. */
   static boolean isTimeLimit(String sqlState) {
     return TIME_LIMITS.contains(sqlState);
-  }
-
-  /** Whether other tables may work all the same, as they do beside one whose file is broken. */
-  static boolean mayBeOfOneTable(String sqlState) {
-    return OF_ANY_OBJECT.stream().anyMatch(sqlState::startsWith);
   }
 
   static PreparedStatement bind(PreparedStatement statement, Object... values) throws SQLException {

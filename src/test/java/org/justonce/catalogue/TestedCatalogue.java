@@ -8,6 +8,6 @@ public record TestedCatalogue(Catalogue catalogue, Inventory inventory) {
   public TestedCatalogue(Transactions transactions, StockLevels levels) {
     this(
         new Catalogue(transactions.entityManager, transactions.database, levels),
-        new Inventory(transactions.database, transactions.headStart));
+        new Inventory(transactions.database));
   }
 }

@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
-import jakarta.validation.metadata.BeanDescriptor;
-import jakarta.validation.metadata.ElementDescriptor;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -217,70 +213,6 @@ class PlaceOrderTest {
     assertThat(validator.validate(new PlaceOrder("EUR", null)))
         .extracting(violation -> violation.getPropertyPath().toString())
         .containsExactly("lines");
-  }
-
-  @Test
-  void anOrderWithUsualSkusIsPlainlyValidExactlyIfItViolatesNoConstraint() {
-    Validator validator = validator();
-    for (String currency : Arrays.asList("EUR", "eur", "EURO", "XXX", "", null)) {
-      for (List<PlaceOrder.Line> lines : linesAroundEachLimit()) {
-        PlaceOrder command = new PlaceOrder(currency, lines);
-        assertThat(command.isPlainlyValid())
-            .as("%s", command)
-            .isEqualTo(validator.validate(command).isEmpty());
-      }
-    }
-  }
-
-  private static List<List<PlaceOrder.Line>> linesAroundEachLimit() {
-    List<List<PlaceOrder.Line>> all = new ArrayList<>();
-    for (int count : List.of(0, 1, 100, 101)) {
-      all.add(IntStream.range(0, count).mapToObj(i -> new PlaceOrder.Line("s" + i, 1)).toList());
-    }
-    for (String sku :
-        Arrays.asList(
-            "!~", "first", "s".repeat(64), "s".repeat(65), " a", "a ", "\u007f", "", null)) {
-      for (int quantity : List.of(0, 1, 1_000_000, 1_000_001)) {
-        all.add(List.of(new PlaceOrder.Line("first", 1), new PlaceOrder.Line(sku, quantity)));
-      }
-    }
-    return all;
-  }
-
-  @Test
-  void thereIsNoConstraintThatThePlainCheckDoesNotKnow() {
-    assertThat(List.of(PlaceOrder.class, PlaceOrder.Line.class))
-        .flatMap(PlaceOrderTest::constraints)
-        .as("a new one belongs in isPlainlyValid, too")
-        .containsExactlyInAnyOrder(
-            "[]",
-            "currency [CurrencyCode, NotNull, Size]",
-            "lines [EachSkuOnce, NotNull, Size]",
-            "items of lines []",
-            "[]",
-            "sku [NotNull, Size, StoredText]",
-            "quantity [Max, Min]");
-  }
-
-  /** Those of the whole, of each member, and of the items of lists. */
-  private static List<String> constraints(Class<?> type) {
-    BeanDescriptor bean = validator().getConstraintsForClass(type);
-    List<String> all = new ArrayList<>(List.of(names(bean)));
-    for (var member : bean.getConstrainedProperties()) {
-      all.add(member.getPropertyName() + " " + names(member));
-      for (var items : member.getConstrainedContainerElementTypes()) {
-        all.add("items of " + member.getPropertyName() + " " + names(items));
-      }
-    }
-    return all;
-  }
-
-  private static String names(ElementDescriptor constrained) {
-    return constrained.getConstraintDescriptors().stream()
-        .map(constraint -> constraint.getAnnotation().annotationType().getSimpleName())
-        .sorted()
-        .toList()
-        .toString();
   }
 
   private static Validator validator() {

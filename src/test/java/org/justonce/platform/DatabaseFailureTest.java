@@ -19,9 +19,12 @@ class DatabaseFailureTest {
 
   private final Database database = new Database();
 
-  /** PostgreSQL: serialization failure, deadlock, lock timeout. Derby: deadlock, lock timeouts. */
+  /**
+   * PostgreSQL: serialization failure, deadlock, lock timeout. Derby: deadlock, lock timeouts, a
+   * race of its planner.
+   */
   @ParameterizedTest
-  @ValueSource(strings = {"40001", "40P01", "55P03", "40XL1", "40XL2"})
+  @ValueSource(strings = {"40001", "40P01", "55P03", "40XL1", "40XL2", "XJ001"})
   void locksAndDeadlocksMeanBusy(String sqlState) {
     assertThat(SqlDialect.classify(sqlState)).isEqualTo(StoreFailure.BUSY);
     assertThat(database.classify(new SQLException("x", sqlState))).isEqualTo(StoreFailure.BUSY);

@@ -25,15 +25,12 @@ class PostgresErrorContextTest {
     SQLException timeout = timeout(TIMEOUT + "W" + context + "\0");
 
     assertThat(PostgresErrorContext.mayNameARow(timeout)).isTrue();
-    assertThat(PostgresErrorContext.namesARowOf("idempotency_record", timeout)).isTrue();
-    assertThat(PostgresErrorContext.namesARowOf("product", timeout)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "P13\0", "WSQL function \"f\" statement 1\0"})
   void otherwiseItIsNotOfARow(String fields) {
     assertThat(PostgresErrorContext.mayNameARow(timeout(TIMEOUT + fields))).isFalse();
-    assertThat(PostgresErrorContext.namesARowOf("f", timeout(TIMEOUT + fields))).isFalse();
   }
 
   @Test
@@ -42,8 +39,6 @@ class PostgresErrorContextTest {
     assertThat(
             PostgresErrorContext.mayNameARow(new PSQLException("timeout", PSQLState.UNKNOWN_STATE)))
         .isTrue();
-    assertThat(PostgresErrorContext.namesARowOf("product", new SQLException("timeout", "55P03")))
-        .isFalse();
   }
 
   /** The detail is kept out of the text of the exception, as the server's data source does. */

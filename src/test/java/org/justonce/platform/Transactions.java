@@ -39,7 +39,7 @@ public final class Transactions {
       ofCurrent(TransactionSynchronizationRegistry.class, Current::registry);
 
   public final Database database = new Database(entityManager);
-  public final HeadStart headStart = new HeadStart(registry, database);
+
   public final PostponedChanges postponed = new PostponedChanges(registry, database);
 
   private final TestDatabase store;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.TestArchive;
 
 /**
  * Prints what a stand-alone broker costs orders with new keys, beside the embedded one and the
@@ -29,7 +30,9 @@ class BrokersSpeed {
       plain.warmUp(Kind.UNKEYED);
       Subject standAlone =
           new Subject(
-              laboratory.startWithStandAloneBroker(laboratory.createDatabase("remote")), settings);
+              laboratory.startWithStandAloneBroker(
+                  laboratory.createDatabase("remote"), TestArchive.product()),
+              settings);
       standAlone.warmUp(Kind.FIRST);
 
       Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();

@@ -24,13 +24,13 @@ final class Client {
    * client's own requests with a key, a read is about one of its own orders; there must be one.
    */
   void send(Kind kind, HttpConnection connection) throws IOException {
-    int product = ThreadLocalRandom.current().nextInt(Shop.PRODUCTS);
+    int product = kind == Kind.HOT ? 0 : ThreadLocalRandom.current().nextInt(Shop.PRODUCTS);
     switch (kind) {
       case UNKEYED -> {
         placed.add(connection.send(shop.order(product, null)).requirePlaced(false));
         orders++;
       }
-      case FIRST -> {
+      case FIRST, HOT -> {
         String key = UUID.randomUUID().toString();
         byte[] request = shop.order(product, key);
         HttpAnswer answer = connection.send(request).requirePlaced(false);

@@ -6,6 +6,8 @@ enum Kind {
   UNKEYED,
   /** With a key of its own: the operation and its record. */
   FIRST,
+  /** The same, all for one product. */
+  HOT,
   /** With a key that has been answered: the record alone. */
   REPLAY,
   /** With a key that has been answered, and another order: refused. */

@@ -58,11 +58,11 @@ final class Laboratory implements AutoCloseable {
   }
 
   /** Starts Artemis in a JVM of its own, and a server that reaches it by TCP. */
-  Site startWithStandAloneBroker(PostgresDatabase database) {
+  Site startWithStandAloneBroker(PostgresDatabase database, Path archive) {
     BrokerProcess broker = BrokerProcess.startDistribution(List.of(HEAP));
     brokers.add(broker);
     ServerSetup setup =
-        ServerSetup.postgres("speed-" + database.name(), TestArchive.product(), database)
+        ServerSetup.postgres("speed-" + database.name(), archive, database)
             .withBroker("remote")
             .without("justonce.broker.acceptor")
             .with("justonce.broker.port", String.valueOf(broker.port()));

@@ -57,9 +57,8 @@ final class PgBench {
         new PgBenchScript(
             shop.tenant(),
             change.apply(
-                PgBenchScript.waitingForTheProduct(
-                    StatementLog.ofCall(
-                        database, this::place, "INSERT INTO customer_order", shop.tenant()))));
+                StatementLog.ofCall(
+                    database, this::place, "INSERT INTO customer_order", shop.tenant())));
   }
 
   private void place() {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.it.rig.SentStatement;
-import org.justonce.platform.EarlyQuery;
 
 /**
  * The transaction of an order as a script of pgbench: the statements that a server has sent, in as
@@ -36,28 +35,6 @@ final class PgBenchScript {
     this.tenant = tenant;
     random.append("\\set product random(0, %d)%n".formatted(Shop.PRODUCTS - 1));
     roundTrips(order).forEach(this::add);
-  }
-
-  /**
-   * A server asks again for a product that its claim has passed over. pgbench does not look at what
-   * it has found, so it waits for the product at the end of that round trip, without the claim's
-   * time limit.
-   */
-  static List<SentStatement> waitingForTheProduct(List<SentStatement> order) {
-    List<SentStatement> changed = new ArrayList<>(order);
-    for (int i = 0; i < order.size(); i++) {
-      SentStatement sent = order.get(i);
-      if (sent.sql().contains(EarlyQuery.CLAIMED)) {
-        String waiting =
-            sent.sql()
-                .replace("ctid", "sku")
-                .replace(" SKIP LOCKED", "")
-                .replace(EarlyQuery.CLAIMED, "TRUE");
-        changed.set(i, order.get(i + 1));
-        changed.set(i + 1, new SentStatement(waiting, sent.values(), sent.atOnce()));
-      }
-    }
-    return changed;
   }
 
   /** The driver keeps a BEGIN until it has something to send with it. */

@@ -22,9 +22,9 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** On PostgreSQL the claim of an order's key takes the pieces of its first product. */
+/** Claiming a key neither waits for a product nor changes its stock. */
 @ExtendWith(TestBedExtension.class)
-class HeadStartIT {
+class KeysAndStockIT {
 
   private static final long PIECES = 10;
 
@@ -34,7 +34,7 @@ class HeadStartIT {
   private final TestBed bed;
   private final Site site;
 
-  HeadStartIT(TestBed bed) {
+  KeysAndStockIT(TestBed bed) {
     this.bed = bed;
     this.site = bed.onPostgres();
     // with their opening stock: a node would count them otherwise, and lock their rows to do so
@@ -50,12 +50,12 @@ class HeadStartIT {
   }
 
   @Test
-  void theFirstProductByItsSkuIsLockedBeforeTheOperationRunsAndItsPiecesAreTakenOnce() {
+  void noProductIsLockedBeforeTheOperationRuns() {
     try (Gate gate = bed.gate()) {
       CompletableFuture<Answer> placed =
           orderOfBoth(2, 3).key(id).pausing("after-claim", gate.file()).sendAsync();
       await().until(() -> site.inside("after-claim", id) == 1);
-      assertThat(unlocked()).containsExactly(second);
+      assertThat(unlocked()).containsExactlyInAnyOrder(first, second);
 
       gate.open();
       assertThat(placed.join().status()).isEqualTo(201);
