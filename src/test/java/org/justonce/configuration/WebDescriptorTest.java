@@ -58,41 +58,48 @@ class WebDescriptorTest {
   }
 
   @Test
+  void noFilterGetsAPathThatCanBeReadInTwoWays() {
+    Element mapping = web.elements("filter-mapping").get(0);
+    assertThat(texts(mapping, "filter-name")).containsExactly("path");
+    assertThat(texts(mapping, "url-pattern")).containsExactly("/*");
+  }
+
+  @Test
   void nothingIsDoneForCallersOfTheApiThatNobodyKnows() {
-    Element first = web.elements("filter-mapping").get(0);
-    assertThat(texts(first, "filter-name")).containsExactly("login");
-    assertThat(texts(first, "url-pattern")).containsExactly("/api/*");
+    Element mapping = web.elements("filter-mapping").get(1);
+    assertThat(texts(mapping, "filter-name")).containsExactly("login");
+    assertThat(texts(mapping, "url-pattern")).containsExactly("/api/*");
   }
 
   @Test
   void noFilterGetsAFormBeforeTheOneThatKeepsIt() {
-    Element second = web.elements("filter-mapping").get(1);
-    assertThat(texts(second, "filter-name")).containsExactly("form");
-    assertThat(texts(second, "url-pattern")).containsExactly("/api/*");
+    Element mapping = web.elements("filter-mapping").get(2);
+    assertThat(texts(mapping, "filter-name")).containsExactly("form");
+    assertThat(texts(mapping, "url-pattern")).containsExactly("/api/*");
     assertThat(web.elements("absolute-ordering")).isEmpty();
   }
 
   /** An annotated filter comes behind those of the descriptor. */
   @Test
   void theContextIsThereForWhateverTheOthersLogAndForErrorPages() {
-    Element third = web.elements("filter-mapping").get(2);
-    assertThat(texts(third, "filter-name")).containsExactly("context");
-    assertThat(texts(third, "url-pattern")).containsExactly("/*");
-    assertThat(texts(third, "dispatcher")).containsExactly("REQUEST", "ERROR");
+    Element mapping = web.elements("filter-mapping").get(3);
+    assertThat(texts(mapping, "filter-name")).containsExactly("context");
+    assertThat(texts(mapping, "url-pattern")).containsExactly("/*");
+    assertThat(texts(mapping, "dispatcher")).containsExactly("REQUEST", "ERROR");
   }
 
   @Test
   void noFilterIsLedByAHostThatIsNone() {
-    Element fourth = web.elements("filter-mapping").get(3);
-    assertThat(texts(fourth, "filter-name")).containsExactly("host");
-    assertThat(texts(fourth, "url-pattern")).containsExactly("/*");
+    Element mapping = web.elements("filter-mapping").get(4);
+    assertThat(texts(mapping, "filter-name")).containsExactly("host");
+    assertThat(texts(mapping, "url-pattern")).containsExactly("/*");
   }
 
   @Test
   void noFilterReadsABodyWhoseLengthIsInDoubt() {
-    Element fifth = web.elements("filter-mapping").get(4);
-    assertThat(texts(fifth, "filter-name")).containsExactly("length");
-    assertThat(texts(fifth, "url-pattern")).containsExactly("/*");
+    Element mapping = web.elements("filter-mapping").get(5);
+    assertThat(texts(mapping, "filter-name")).containsExactly("length");
+    assertThat(texts(mapping, "url-pattern")).containsExactly("/*");
   }
 
   /**

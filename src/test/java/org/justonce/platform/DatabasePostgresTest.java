@@ -28,7 +28,8 @@ class DatabasePostgresTest extends DatabaseContract {
             () ->
                 tables.rollBack(
                     em -> {
-                      new Database(em).execute("ALTER TABLE inbox DROP CONSTRAINT inbox_pk");
+                      new Database(em)
+                          .execute("ALTER TABLE inbox DROP CONSTRAINT inbox_pk CASCADE");
                       return new Database(em)
                           .insertIfAbsent(
                               "INSERT INTO inbox (consumer, message_id, body_hash, received_at) VALUES ('a', 'b', 'c', now())");
