@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <faces-config xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
   <application>
-    <view-handler>org.justonce.console.Links</view-handler>
+    <view-handler>org.justonce.console.page.Links</view-handler>
   </application>
 </faces-config>

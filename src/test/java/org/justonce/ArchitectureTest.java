@@ -15,6 +15,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -38,7 +39,7 @@ class ArchitectureTest {
 
   private static final String ROOT = "org.justonce.";
 
-  /** Each package and the packages that it may use beside itself. */
+  /** Each package, with those below it, and the packages that it may use beside itself. */
   private static final Map<String, Set<String>> ROOMS =
       Map.ofEntries(
           entry("platform", Set.of()),
@@ -150,9 +151,14 @@ class ArchitectureTest {
   }
 
   @Test
+  void noPackagesFormACycle() {
+    SlicesRuleDefinition.slices().matching(ROOT + "(**)").should().beFreeOfCycles().check(main);
+  }
+
+  @Test
   void theTableNamesExactlyThePackagesThatExist() {
     Set<String> packages =
-        main.stream().map(JavaClass::getPackageName).collect(Collectors.toCollection(TreeSet::new));
+        main.stream().map(one -> ROOT + room(one)).collect(Collectors.toCollection(TreeSet::new));
     assertThat(packages)
         .isEqualTo(
             ROOMS.keySet().stream()
@@ -247,10 +253,10 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            ROOT + "order",
+            ROOT + "order..",
             ROOT + "provider",
-            ROOT + "admin",
-            ROOT + "console",
+            ROOT + "admin..",
+            ROOT + "console..",
             ROOT + "application",
             ROOT + "catalogue",
             ROOT + "security",
@@ -410,16 +416,19 @@ class ArchitectureTest {
   private static boolean isAllowed(
       Map<String, Set<String>> table, JavaClass user, JavaClass target) {
     JavaClass used = target.getBaseComponentType();
-    if (!used.getPackageName().startsWith(ROOT)
-        || used.getPackageName().equals(user.getPackageName())) {
+    if (!used.getPackageName().startsWith(ROOT) || room(used).equals(room(user))) {
       return true;
     }
-    String room = used.getPackageName().substring(ROOT.length());
-    String usersRoom = user.getPackageName().substring(ROOT.length());
+    String room = room(used);
+    String usersRoom = room(user);
     return table.getOrDefault(usersRoom, Set.of()).contains(room)
         && (!room.equals(ANNOTATION_ONLY)
             || OPERATORS.contains(usersRoom)
             || (usersRoom.equals("endpoint") && used.getFullName().equals(SECRET_ANSWER))
             || (used.getFullName() + "$").startsWith(ANNOTATION + "$"));
+  }
+
+  private static String room(JavaClass type) {
+    return type.getPackageName().substring(ROOT.length()).split("\\.", 2)[0];
   }
 }

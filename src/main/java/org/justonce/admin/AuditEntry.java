@@ -76,7 +76,7 @@ public class AuditEntry {
   }
 
   /** As the API shows it. */
-  JsonObject json() {
+  public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)
         .add("doneAt", doneAt.toString())

@@ -3,9 +3,9 @@ package org.justonce.admin;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import org.justonce.order.Arrival;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
+import org.justonce.order.value.Arrival;
 import org.justonce.platform.Database;
 import org.justonce.provider.PaymentProviders;
 

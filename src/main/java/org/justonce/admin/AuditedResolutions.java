@@ -3,12 +3,12 @@ package org.justonce.admin;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import org.justonce.order.Decision;
 import org.justonce.order.PaymentQueries;
 import org.justonce.order.PaymentResolutionService;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.UnappliedPayments;
+import org.justonce.order.value.Decision;
 import org.justonce.provider.PaymentProviders;
 
 /** Resolves unapplied payments and notes who has done so and why. */

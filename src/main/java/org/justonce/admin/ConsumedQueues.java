@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.justonce.catalogue.StockMovementsListener;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.Destinations;
-import org.justonce.order.OrdersListener;
+import org.justonce.order.api.OrdersListener;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.PaymentResultsListener;

@@ -1,8 +1,8 @@
 package org.justonce.admin;
 
 import org.justonce.application.RequestDocument;
-import org.justonce.order.Decision;
-import org.justonce.order.PaymentFact;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.PaymentFact;
 
 /** The command to settle an order by a payment of which an operator knows. */
 public record MarkOrderPaid(PaymentFact fact, Decision decision) {

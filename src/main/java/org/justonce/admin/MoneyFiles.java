@@ -13,11 +13,11 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.justonce.order.MoneyByDay;
-import org.justonce.order.MoneyDays;
-import org.justonce.order.MoneyFigure;
-import org.justonce.order.MoneyMovement;
-import org.justonce.order.MoneyOfDay;
+import org.justonce.order.report.MoneyByDay;
+import org.justonce.order.report.MoneyDays;
+import org.justonce.order.report.MoneyFigure;
+import org.justonce.order.report.MoneyMovement;
+import org.justonce.order.report.MoneyOfDay;
 import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TableWriter;
 

@@ -66,7 +66,7 @@ public class OpenMoney {
         .createQuery(
             """
             SELECT r FROM Refund r
-            WHERE r.status = org.justonce.order.RefundStatus.PENDING AND r.dueAt IS NULL
+            WHERE r.status = org.justonce.order.value.RefundStatus.PENDING AND r.dueAt IS NULL
             ORDER BY r.askedAt""",
             Refund.class)
         .setMaxResults(MOST_REFUNDS)

@@ -16,7 +16,7 @@ public record Reason(@NotNull @Size(min = 1, max = 1024) @StoredText String reas
    *
    * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
    */
-  static Reason read(RequestDocument document) {
+  public static Reason read(RequestDocument document) {
     Reason reason = new Reason(document.text("reason"));
     document.check(reason);
     document.refuseUnknownMembers();
@@ -32,7 +32,7 @@ public record Reason(@NotNull @Size(min = 1, max = 1024) @StoredText String reas
    * @throws org.justonce.platform.ProblemException 400 {@code malformed-request}, 422 {@code
    *     validation-failed}
    */
-  static String readOptional(byte[] body) {
+  public static String readOptional(byte[] body) {
     RequestDocument document = RequestDocumentReader.optional(body);
     String reason = document.optionalText("reason");
     document.check(new Members(reason));

@@ -21,7 +21,7 @@ public record ReleaseRecord(String owner, String reason) {
    *
    * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
    */
-  static ReleaseRecord read(RequestDocument document) {
+  public static ReleaseRecord read(RequestDocument document) {
     Members members = new Members(document.text("owner"), document.text("reason"));
     document.check(members);
     document.refuseUnknownMembers();

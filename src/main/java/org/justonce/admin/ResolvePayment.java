@@ -6,11 +6,11 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.justonce.application.RequestDocument;
-import org.justonce.order.Decision;
-import org.justonce.order.FoundData;
 import org.justonce.order.PaymentResolutionService;
-import org.justonce.order.ResolutionAction;
 import org.justonce.order.ResolutionResult;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.FoundData;
+import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
@@ -47,7 +47,7 @@ public record ResolvePayment(
    *
    * @throws ProblemException 422 {@code validation-failed}
    */
-  static ResolvePayment read(RequestDocument document, String operator) {
+  public static ResolvePayment read(RequestDocument document, String operator) {
     Head head = new Head(document.text("action"), document.text("note"));
     document.check(head);
     Optional<ResolutionAction> action = ResolutionAction.ofWireName(head.action());

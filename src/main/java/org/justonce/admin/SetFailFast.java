@@ -20,7 +20,7 @@ public record SetFailFast(FailFastMode mode, String reason, String operator) {
    *
    * @throws ProblemException 422 {@code validation-failed}
    */
-  static SetFailFast read(RequestDocument document, String operator) {
+  public static SetFailFast read(RequestDocument document, String operator) {
     Members members = new Members(document.text("mode"), document.text("reason"));
     document.check(members);
     FailFastMode mode = null;
@@ -38,7 +38,7 @@ public record SetFailFast(FailFastMode mode, String reason, String operator) {
   }
 
   /** The mode as the API writes it. */
-  static String wireName(FailFastMode mode) {
+  public static String wireName(FailFastMode mode) {
     return mode.name().toLowerCase(Locale.ROOT);
   }
 

@@ -4,6 +4,8 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import org.justonce.console.page.Address;
+import org.justonce.console.page.Concern;
 
 /** What needs an operator, as one page shows it: on the overview, in the menu, above a list. */
 @Named("attention")

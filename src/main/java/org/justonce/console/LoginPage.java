@@ -8,6 +8,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.justonce.console.page.ConsolePage;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoreFailure;

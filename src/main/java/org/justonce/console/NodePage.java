@@ -6,6 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.application.NodeName;
+import org.justonce.console.page.Chart;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.RunningKey;
 import org.justonce.platform.Outcomes;

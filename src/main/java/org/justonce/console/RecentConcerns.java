@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import org.justonce.console.page.Concern;
 
 /** What needs an operator as of some seconds ago, so that the menu costs a page nothing. */
 @ApplicationScoped

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.justonce.console.page.Chart;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Outcomes;
 import org.justonce.platform.PeriodicWork;

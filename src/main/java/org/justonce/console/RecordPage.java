@@ -12,6 +12,7 @@ import org.justonce.admin.AuditedRecords;
 import org.justonce.admin.KeyRefusals;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ReleaseRecord;
+import org.justonce.console.page.ConsolePage;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.KeyRules;
 import org.justonce.idempotency.RecordId;

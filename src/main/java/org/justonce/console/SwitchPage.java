@@ -6,6 +6,7 @@ import jakarta.inject.Named;
 import java.util.Optional;
 import org.justonce.admin.FailFastService;
 import org.justonce.admin.SetFailFast;
+import org.justonce.console.page.ConsolePage;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastMode;
 import org.justonce.idempotency.FailFastSetting;

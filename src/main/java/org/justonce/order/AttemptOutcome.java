@@ -1,5 +1,7 @@
 package org.justonce.order;
 
+import org.justonce.order.value.Door;
+
 /** How an attempt to pay an order ended, and which layer has stopped it if one has. */
 public enum AttemptOutcome {
   /** It settled the order. */

@@ -5,6 +5,9 @@ import jakarta.persistence.Embeddable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import org.justonce.order.value.Adjustment;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.PaymentFact;
 
 /**
  * What an order costs, and what has become of its money: in minor units of its currency. It knows

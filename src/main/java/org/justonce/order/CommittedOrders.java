@@ -17,7 +17,7 @@ import org.justonce.platform.SqlQuery;
  * is not, without a transaction and without JPA.
  */
 @NodeSingleton
-class CommittedOrders {
+public class CommittedOrders {
 
   private static final SqlQuery<Row> WITH_LINES =
       new SqlQuery<>(
@@ -59,7 +59,7 @@ class CommittedOrders {
    *
    * @throws PersistenceException when the database fails: 503
    */
-  Optional<OrderView> find(String tenant, String orderId) {
+  public Optional<OrderView> find(String tenant, String orderId) {
     return OrderStore.known(orderId).flatMap(id -> read(tenant, id));
   }
 

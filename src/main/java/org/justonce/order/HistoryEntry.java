@@ -11,6 +11,8 @@ import java.io.Serializable;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Objects;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.SqlChange;
 
 /** Something that happened to an order after it was placed. Written once. */

@@ -9,6 +9,7 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.justonce.order.value.PaymentFact;
 
 /** A refund or a dispute of money that an order got. */
 @Entity

@@ -11,6 +11,10 @@ import java.util.Optional;
 import org.justonce.application.ComposedText;
 import org.justonce.application.NullableText;
 import org.justonce.application.RequestDocument;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.StoredText;
 
 /**

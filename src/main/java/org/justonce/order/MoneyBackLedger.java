@@ -12,6 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.application.ComposedText;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Outcome;
@@ -22,10 +26,10 @@ import org.justonce.platform.Outcome;
  * unapplied. All methods join the caller's transaction, which has locked the order.
  */
 @ApplicationScoped
-class MoneyBackLedger {
+public class MoneyBackLedger {
 
   /** Stands before the provider's name where an operator's would stand. */
-  static final String BY_PROVIDER = "payment provider ";
+  public static final String BY_PROVIDER = "payment provider ";
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;

@@ -7,6 +7,11 @@ import jakarta.transaction.Transactional;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Instant;
 import java.util.Optional;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.MoneyBackResult;
+import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 

@@ -28,6 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.justonce.order.value.Adjustment;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.SqlChange;
 
 /**

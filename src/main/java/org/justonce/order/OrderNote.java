@@ -14,6 +14,8 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.MoneyNote;
 import org.justonce.platform.Identifiers;
 
 /** Something that happened to the money of an order beside its payments. Written once. */

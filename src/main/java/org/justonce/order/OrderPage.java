@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.justonce.application.ComposedText;
 import org.justonce.application.ListCursor;
+import org.justonce.order.value.OrderFilter;
 
 /**
  * A keyset page of orders: its cost does not grow with its distance from the start. The ids come

@@ -12,6 +12,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Identifiers;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.application.ListCursor;
+import org.justonce.order.value.OrderFilter;
 import org.justonce.platform.Database;
 
 /**

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -58,7 +60,7 @@ class OrderStore {
    * Locks an order until the transaction ends; a rival that holds it is waited for.
    *
    * <p>Call it before writing a payment, refund or dispute, even one without an order. On Derby
-   * that makes {@link MoneyByDay#check} wait for the writer; else the two can deadlock.
+   * that makes {@code MoneyByDay.check} wait for the writer; else the two can deadlock.
    *
    * @param tenant who must own it; null for any
    * @param orderId null for none

@@ -8,6 +8,8 @@ import jakarta.json.JsonValue;
 import java.util.List;
 import org.justonce.application.ListCursor;
 import org.justonce.application.NullableText;
+import org.justonce.order.value.Adjustment;
+import org.justonce.order.value.OrderStatus;
 
 /**
  * An order as the API shows it.

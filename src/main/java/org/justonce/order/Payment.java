@@ -15,6 +15,12 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 import org.justonce.application.ComposedText;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.FoundData;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredInstant;
 
 /**

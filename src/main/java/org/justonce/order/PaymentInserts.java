@@ -2,6 +2,9 @@ package org.justonce.order;
 
 import java.sql.Timestamp;
 import java.time.Instant;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlChange;
 

@@ -2,6 +2,7 @@ package org.justonce.order;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import org.justonce.order.value.Door;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.OutcomeCatalog;
 

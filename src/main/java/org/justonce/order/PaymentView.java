@@ -7,6 +7,7 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import org.justonce.application.ListCursor;
 import org.justonce.application.NullableText;
+import org.justonce.order.value.ResolutionAction;
 
 /**
  * A payment as operators see it: applied, or unapplied with what has become of it.

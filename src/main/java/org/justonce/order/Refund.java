@@ -23,6 +23,14 @@ import java.util.TreeMap;
 import org.justonce.application.ComposedText;
 import org.justonce.application.ListCursor;
 import org.justonce.application.NullableText;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -295,7 +303,7 @@ public class Refund {
     return provider.equals(someProvider);
   }
 
-  boolean is(RefundStatus one) {
+  public boolean is(RefundStatus one) {
     return status == one;
   }
 
@@ -323,7 +331,7 @@ public class Refund {
     return orderId;
   }
 
-  long amountMinor() {
+  public long amountMinor() {
     return amountMinor;
   }
 

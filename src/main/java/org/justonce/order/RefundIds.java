@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.UUID;
+import org.justonce.order.value.AskRefund;
 import org.justonce.platform.Identifiers;
 
 /**

@@ -16,6 +16,12 @@ import org.justonce.application.ListCursor;
 import org.justonce.catalogue.Catalogue;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.RefundAsked;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.application.ComposedText;
 import org.justonce.application.ListCursor;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 

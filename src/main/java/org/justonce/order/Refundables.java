@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.justonce.order.value.RefundStatus;
 
 /** What can still be given back of an order's money. */
 @ApplicationScoped

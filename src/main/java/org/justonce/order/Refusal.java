@@ -1,5 +1,6 @@
 package org.justonce.order;
 
+import org.justonce.order.value.OrderProblem;
 import org.justonce.platform.ProblemType;
 
 /**
@@ -10,7 +11,7 @@ import org.justonce.platform.ProblemType;
  */
 public record Refusal(ProblemType problem, String detail) {
 
-  static Refusal orderNotFound(String orderId) {
+  public static Refusal orderNotFound(String orderId) {
     return new Refusal(OrderProblem.ORDER_NOT_FOUND, "No order has the id '" + orderId + "'.");
   }
 
@@ -26,7 +27,7 @@ public record Refusal(ProblemType problem, String detail) {
             .formatted(payment.amountMinor(), payment.currency(), missingMinor));
   }
 
-  static Refusal paymentNotFound(String paymentId) {
+  public static Refusal paymentNotFound(String paymentId) {
     return new Refusal(
         OrderProblem.PAYMENT_NOT_FOUND, "No payment has the id '" + paymentId + "'.");
   }

@@ -1,5 +1,7 @@
 package org.justonce.order;
 
+import org.justonce.order.value.RefundStatus;
+
 /**
  * A refund as its provider has last reported it, whoever has asked for it.
  *

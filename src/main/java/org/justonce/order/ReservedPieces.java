@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.justonce.order.Decision;
 import org.justonce.order.MoneyBackFact;
-import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderQueries;
 import org.justonce.order.RefundAnswers;
 import org.justonce.order.RefundRequest;
 import org.justonce.order.RefundResult;
-import org.justonce.order.RefundStatus;
 import org.justonce.order.Refusal;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.RefundStatus;
 
 /**
  * What operators have a provider asked at once.

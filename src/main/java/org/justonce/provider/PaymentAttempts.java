@@ -6,7 +6,7 @@ import jakarta.json.JsonObject;
 import jakarta.transaction.Transactional;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.order.Arrival;
+import org.justonce.order.value.Arrival;
 import org.justonce.platform.Database;
 
 /** The attempts to have an order paid at providers, for operators. */

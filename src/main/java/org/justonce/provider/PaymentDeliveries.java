@@ -6,13 +6,13 @@ import jakarta.transaction.Transactional;
 import java.util.function.Supplier;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
-import org.justonce.order.Arrival;
-import org.justonce.order.Door;
 import org.justonce.order.MoneyBackFact;
 import org.justonce.order.MoneyBackService;
-import org.justonce.order.MoneyNote;
 import org.justonce.order.OrderService;
 import org.justonce.order.UnappliedPayments;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.MoneyNote;
 
 /** What the delivery of a payment provider's event does, once, whichever way it comes. */
 @ApplicationScoped

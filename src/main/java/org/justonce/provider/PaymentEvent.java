@@ -3,7 +3,7 @@ package org.justonce.provider;
 import java.util.Optional;
 import org.justonce.application.ComposedText;
 import org.justonce.order.MoneyBackFact;
-import org.justonce.order.PaymentFact;
+import org.justonce.order.value.PaymentFact;
 
 /** What a payment provider tells. */
 sealed interface PaymentEvent {

@@ -5,12 +5,12 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.order.Arrival;
 import org.justonce.order.DueResult;
-import org.justonce.order.MoneyNote;
-import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderService;
 import org.justonce.order.Refusal;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.OrderProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 

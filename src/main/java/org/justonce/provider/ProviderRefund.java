@@ -5,7 +5,7 @@ import jakarta.validation.constraints.Size;
 import java.io.IOException;
 import org.justonce.application.ComposedText;
 import org.justonce.application.RequestDocument;
-import org.justonce.order.RefundStatus;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.StoredText;
 
 /**

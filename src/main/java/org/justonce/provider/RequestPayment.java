@@ -7,7 +7,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.justonce.application.RequestDocument;
 import org.justonce.order.DueResult;
-import org.justonce.order.ProviderName;
+import org.justonce.order.value.ProviderName;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 

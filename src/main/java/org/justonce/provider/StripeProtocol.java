@@ -33,7 +33,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.order.DueResult;
 import org.justonce.order.RefundRequest;
-import org.justonce.order.RefundStatus;
+import org.justonce.order.value.RefundStatus;
 
 /**
  * Stripe. A payment request opens a Checkout Session, a page at Stripe where the customer pays. The

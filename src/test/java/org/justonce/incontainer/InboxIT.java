@@ -15,13 +15,13 @@ import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
 import org.justonce.messaging.MessageFailures;
 import org.justonce.messaging.MessageIdReusedException;
-import org.justonce.order.Arrival;
-import org.justonce.order.Door;
 import org.justonce.order.OrderService;
-import org.justonce.order.PaymentFact;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.PlaceOrder;
 import org.justonce.order.PlaceResult;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
 
 @InContainer
 class InboxIT {

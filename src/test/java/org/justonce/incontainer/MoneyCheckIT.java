@@ -14,18 +14,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.StockLevels;
-import org.justonce.order.Arrival;
-import org.justonce.order.Decision;
-import org.justonce.order.Door;
 import org.justonce.order.DueResult;
 import org.justonce.order.MoneyBackFact;
 import org.justonce.order.MoneyBackService;
-import org.justonce.order.MoneyByDay;
 import org.justonce.order.OrderService;
-import org.justonce.order.PaymentFact;
 import org.justonce.order.PaymentResolutionService;
-import org.justonce.order.PlaceOrder;
 import org.justonce.order.PlaceResult;
+import org.justonce.order.report.MoneyByDay;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
 
 /** All money is compared with all orders in the middle of another transaction: nobody deadlocks. */
 @InContainer

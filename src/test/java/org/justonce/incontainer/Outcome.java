@@ -1,7 +1,7 @@
 package org.justonce.incontainer;
 
-import org.justonce.order.OrderProblem;
 import org.justonce.order.ResolutionResult;
+import org.justonce.order.value.OrderProblem;
 
 /** How operators' decisions can end. */
 final class Outcome {

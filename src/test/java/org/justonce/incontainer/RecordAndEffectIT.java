@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.idempotency.RecordedCalls;
 import org.justonce.order.OrderService;
-import org.justonce.order.PlaceOrder;
 import org.justonce.order.PlaceResult;
+import org.justonce.order.value.PlaceOrder;
 
 @InContainer
 class RecordAndEffectIT {

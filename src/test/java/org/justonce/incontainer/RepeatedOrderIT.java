@@ -14,14 +14,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Inventory;
-import org.justonce.order.Arrival;
-import org.justonce.order.AskRefund;
-import org.justonce.order.OrderDetails;
 import org.justonce.order.OrderService;
-import org.justonce.order.PaymentFact;
-import org.justonce.order.PlaceOrder;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.RefundService;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.CommonProblem;
 
 /**

@@ -23,10 +23,10 @@ import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.messaging.Outbox;
 import org.justonce.order.CancelResult;
-import org.justonce.order.OrderDetails;
 import org.justonce.order.OrderService;
-import org.justonce.order.PlaceOrder;
 import org.justonce.order.PlaceResult;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.PlaceOrder;
 
 @InContainer
 class StockIT {

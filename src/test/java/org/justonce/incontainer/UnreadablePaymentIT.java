@@ -11,20 +11,20 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.order.Arrival;
-import org.justonce.order.Decision;
-import org.justonce.order.Door;
-import org.justonce.order.FoundData;
-import org.justonce.order.OrderProblem;
 import org.justonce.order.OrderQueries;
 import org.justonce.order.OrderService;
-import org.justonce.order.PaymentFact;
 import org.justonce.order.PaymentQueries;
 import org.justonce.order.PaymentResolutionService;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.PlaceOrder;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.ResolutionResult;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.FoundData;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
 
 /** What operators decide about events without readable data. */
 @InContainer

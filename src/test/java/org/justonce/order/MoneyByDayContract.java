@@ -16,6 +16,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.ListCursor;
 import org.justonce.catalogue.Product;
+import org.justonce.order.report.MoneyByDay;
+import org.justonce.order.report.MoneyDays;
+import org.justonce.order.report.MoneyFigure;
+import org.justonce.order.report.MoneyMovement;
+import org.justonce.order.report.MoneyOfDay;
+import org.justonce.order.value.OrderDetails;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.TestDatabase;
 

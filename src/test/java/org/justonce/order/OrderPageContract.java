@@ -14,6 +14,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.ListCursor;
 import org.justonce.catalogue.Product;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.OrderFilter;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.TestDatabase;
 

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.ListCursor;
+import org.justonce.order.value.OrderFilter;
+import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.OnPostgres;
 

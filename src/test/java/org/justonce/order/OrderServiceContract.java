@@ -15,6 +15,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 

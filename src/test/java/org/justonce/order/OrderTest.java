@@ -14,6 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.PaymentFact;
 
 class OrderTest {
 

@@ -9,6 +9,7 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.List;
 import org.justonce.it.archive.campaign.KillPoint;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Database;
 
 /** The refunds for which providers are asked, with the points at which that can end the server. */

@@ -14,6 +14,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.order.MoneyBackFact.Change;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.MoneyBackResult;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 

@@ -10,6 +10,8 @@ import org.justonce.catalogue.Product;
 import org.justonce.catalogue.TestedCatalogue;
 import org.justonce.endpoint.TestedEndpoints;
 import org.justonce.messaging.TestedMessaging;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.TestDatabase;

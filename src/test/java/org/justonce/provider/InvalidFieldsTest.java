@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.RequestDocument;
 import org.justonce.application.RequestDocumentReader;
-import org.justonce.order.PaymentFact;
-import org.justonce.order.PlaceOrder;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.ProblemException;
 
 /** Values that no order, payment or payment request can have: each is reported by its path. */

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.order.MoneyBackFact;
-import org.justonce.order.PaymentFact;
+import org.justonce.order.value.PaymentFact;
 
 class PaymentEventReaderTest {
 

@@ -3,7 +3,7 @@ package org.justonce.it.archive;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Named;
 import java.util.List;
-import org.justonce.console.Timeline;
+import org.justonce.console.orders.Timeline;
 
 /** For the page that shows the parts of the console. */
 @Named("exampleTimeline")

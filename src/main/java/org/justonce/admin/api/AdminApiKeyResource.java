@@ -1,0 +1,191 @@
+package org.justonce.admin.api;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriBuilder;
+import java.util.List;
+import org.justonce.admin.AuditedApiKeys;
+import org.justonce.admin.CreateApiKey;
+import org.justonce.admin.RotateApiKey;
+import org.justonce.application.ListAnswer;
+import org.justonce.application.ListCursor;
+import org.justonce.application.QueryParameter;
+import org.justonce.application.RequestDocument;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.idempotency.ShownOnce;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.PageLimit;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredText;
+import org.justonce.security.ApiKeyProblem;
+import org.justonce.security.ApiKeyService;
+import org.justonce.security.ApiKeyView;
+import org.justonce.security.IssuedKey;
+import org.justonce.security.KeyChange;
+import org.justonce.security.Roles;
+
+/** The API keys of all clients: list, read, make, replace, revoke. */
+@Path("/v1/admin/api-keys")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed(Roles.OPS)
+public class AdminApiKeyResource {
+
+  /** The member that holds the text of a new key. */
+  private static final String KEY = "key";
+
+  private static final int LONGEST_REASON = 1024;
+
+  @Inject private ApiKeyService keys;
+  @Inject private AuditedApiKeys changes;
+
+  @Context private HttpServletRequest request;
+
+  /** 200 with a page of keys, newest first; the Link header leads to the next page; 400. */
+  @GET
+  public Response list(
+      @QueryParam("client") String client,
+      @QueryParam("tenant") String tenant,
+      @QueryParam("limit") String limit,
+      @QueryParam("after") String after) {
+    int size = PageLimit.read(limit);
+    String ofClient = QueryParameter.text("client", client);
+    String ofTenant = QueryParameter.text("tenant", tenant);
+    ListCursor cursor = QueryParameter.cursor(after, ListCursor::decode);
+    List<ApiKeyView> found =
+        keys.list(
+            ofClient,
+            ofTenant,
+            cursor == null ? null : cursor.createdAt(),
+            cursor == null ? null : cursor.id(),
+            size + 1);
+    return ListAnswer.of(
+        found, size, ApiKeyView::json, last -> next(ofClient, ofTenant, size, last));
+  }
+
+  private static String readText(String name, String parameter) {
+    if (parameter == null || parameter.isEmpty()) {
+      return null;
+    }
+    if (!StoredText.FORM.matcher(parameter).matches()) {
+      throw new ProblemException(
+          CommonProblem.INVALID_PARAMETER,
+          "'" + name + "' must not contain control characters, nor start or end with a space.");
+    }
+    return parameter;
+  }
+
+  private String next(String client, String tenant, int limit, ApiKeyView last) {
+    UriBuilder next = UriBuilder.fromPath(path());
+    if (client != null) {
+      next.queryParam("client", "{client}").resolveTemplate("client", client);
+    }
+    if (tenant != null) {
+      next.queryParam("tenant", "{tenant}").resolveTemplate("tenant", tenant);
+    }
+    return next.queryParam("limit", limit)
+        .queryParam("after", new ListCursor(last.createdAt(), last.id()).encode())
+        .build()
+        .toString();
+  }
+
+  private String path() {
+    return request.getContextPath() + "/api/v1/admin/api-keys";
+  }
+
+  /** 200 with the key, but for its text, which nobody has; 404. */
+  @GET
+  @Path("{id}")
+  public Response read(@PathParam("id") String id) {
+    return keys.find(id)
+        .map(key -> Response.ok(key.json()).build())
+        .orElseGet(() -> ApiKeyProblem.notFound(id).toResponse());
+  }
+
+  /** 201 with Location and the key, whose text is shown once; 422. */
+  @POST
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response create(RequestDocument body) {
+    IssuedKey issued = changes.create(CreateApiKey.read(body, operator()));
+    return created(issued.key(), issued.text(), JSON.createObjectBuilder(issued.key().json()));
+  }
+
+  /**
+   * 201 with Location and the new key, whose text is shown once, and the old one; 404, 409, 422.
+   */
+  @POST
+  @Path("{id}/rotation")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response rotate(@PathParam("id") String id, RequestDocument body) {
+    KeyChange change = changes.rotate(id, RotateApiKey.read(body, operator()));
+    if (change instanceof KeyChange.Rotated rotated) {
+      return created(
+          rotated.key(),
+          rotated.text(),
+          JSON.createObjectBuilder(rotated.key().json())
+              .add("replaces", rotated.replaced().json()));
+    }
+    return refused(change);
+  }
+
+  private Response created(ApiKeyView key, String text, JsonObjectBuilder answer) {
+    JsonObject withText = answer.add(KEY, text).build();
+    return Response.status(Response.Status.CREATED)
+        .header(HttpHeaders.LOCATION, path() + "/" + key.id())
+        .entity(ShownOnce.of(withText, KEY))
+        .build();
+  }
+
+  /**
+   * 200 with the disabled key, also when it was disabled before; 400, 404, 409. Idempotent by
+   * itself, so that it takes no key and is not behind the fail-fast switch: a key that has leaked
+   * can be revoked at any time.
+   */
+  @DELETE
+  @Path("{id}")
+  public Response revoke(@PathParam("id") String id, @QueryParam("reason") String reason) {
+    KeyChange change = changes.revoke(id, readReason(reason), operator());
+    if (change instanceof KeyChange.Revoked revoked) {
+      return Response.ok(revoked.key().json()).build();
+    }
+    return refused(change);
+  }
+
+  private static String readReason(String parameter) {
+    String reason = readText("reason", parameter);
+    if (reason != null && reason.length() > LONGEST_REASON) {
+      throw new ProblemException(
+          CommonProblem.INVALID_PARAMETER,
+          "'reason' must have at most " + LONGEST_REASON + " characters.");
+    }
+    return reason;
+  }
+
+  private static Response refused(KeyChange change) {
+    return ((KeyChange.Refused) change).problem().toResponse();
+  }
+
+  private String operator() {
+    return request.getUserPrincipal().getName();
+  }
+}

@@ -1,0 +1,79 @@
+package org.justonce.admin.api;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import org.justonce.admin.AuditedEndpoints;
+import org.justonce.admin.Reason;
+import org.justonce.application.QueryParameter;
+import org.justonce.application.RequestDocument;
+import org.justonce.endpoint.EndpointLists;
+import org.justonce.endpoint.EndpointQueries;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.security.Roles;
+
+/** The webhook endpoints of all tenants: list, look into, switch on and off. */
+@Path("/v1/admin/webhook-endpoints")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed(Roles.OPS)
+public class AdminEndpointResource {
+
+  @Inject private EndpointQueries queries;
+  @Inject private EndpointLists lists;
+  @Inject private AuditedEndpoints changes;
+
+  @Context private HttpServletRequest request;
+
+  /** 200 with a page of endpoints, newest first; 400. */
+  @GET
+  public Response list(@QueryParam("tenant") String tenant, @Context UriInfo uri) {
+    return lists.endpoints(QueryParameter.text("tenant", tenant), uri);
+  }
+
+  /** 200 with the endpoint; 404. */
+  @GET
+  @Path("{id}")
+  public Response read(@PathParam("id") String id) {
+    return Response.ok(queries.get(null, id).json()).build();
+  }
+
+  /** 200 with the endpoint as it is now; 404, 422. */
+  @PATCH
+  @Path("{id}")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response setEnabled(@PathParam("id") String id, RequestDocument body) {
+    boolean enabled = body.truth("enabled");
+    String reason = Reason.read(body).reason();
+    return Response.ok(
+            changes.setEnabled(id, enabled, reason, request.getUserPrincipal().getName()).json())
+        .build();
+  }
+
+  /** 200 with a page of what the endpoint was told or is to be told; 400, 404. */
+  @GET
+  @Path("{id}/deliveries")
+  public Response deliveries(@PathParam("id") String id, @Context UriInfo uri) {
+    return lists.deliveries(queries.get(null, id), uri);
+  }
+
+  /** 200 with a page of tries and their answers; 400, 404. */
+  @GET
+  @Path("{id}/attempts")
+  public Response attempts(@PathParam("id") String id, @Context UriInfo uri) {
+    return lists.attempts(queries.get(null, id), uri);
+  }
+}

@@ -1,0 +1,136 @@
+package org.justonce.admin.api;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.time.LocalDate;
+import org.justonce.admin.MoneyFiles;
+import org.justonce.application.FileAnswer;
+import org.justonce.application.FirstLanguage;
+import org.justonce.application.ListAnswer;
+import org.justonce.application.ListCursor;
+import org.justonce.application.QueryParameter;
+import org.justonce.order.report.MoneyByDay;
+import org.justonce.order.report.MoneyDays;
+import org.justonce.order.report.MoneyMovement;
+import org.justonce.platform.PageLimit;
+import org.justonce.security.Roles;
+import org.justonce.spreadsheet.TableFormat;
+
+/** The money of all tenants by day, to be compared with what providers have settled. */
+@Path("/v1/admin/money")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed(Roles.OPS)
+public class AdminMoneyResource {
+
+  /** Who takes anything gets JSON. */
+  private static final String CSV = "text/csv;qs=0.5";
+
+  @Inject private MoneyByDay money;
+  @Inject private MoneyFiles files;
+
+  @Context private HttpServletRequest request;
+
+  /** 200 with the sums of each day, the last day first; 400. */
+  @GET
+  public Response list(@QueryParam("from") String from, @QueryParam("to") String to) {
+    MoneyDays days = MoneyDays.read(from, to);
+    JsonArrayBuilder items = JSON.createArrayBuilder();
+    days.list(money).forEach(one -> items.add(one.json()));
+    return Response.ok(
+            JSON.createObjectBuilder()
+                .add("from", days.from().toString())
+                .add("to", days.to().toString())
+                .add("items", items)
+                .build())
+        .build();
+  }
+
+  /** As {@link #list}, as a file. */
+  @GET
+  @Produces(CSV)
+  public Response listAsFile(
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
+      @HeaderParam("Accept-Language") String languages)
+      throws IOException {
+    MoneyDays days = MoneyDays.read(from, to);
+    return FileAnswer.of(
+        files.ofDays(days, TableFormat.CSV, FirstLanguage.of(languages)),
+        TableFormat.CSV.mediaType(),
+        TableFormat.CSV.fileName(MoneyFiles.nameOf(days)));
+  }
+
+  /** 200 with the sums over all time beside those of all orders. */
+  @GET
+  @Path("check")
+  public Response check() {
+    JsonArrayBuilder items = JSON.createArrayBuilder();
+    money.check().forEach(one -> items.add(one.json()));
+    return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
+  }
+
+  /** 200 with a page of a day's movements, the first ones first; the Link header leads on; 400. */
+  @GET
+  @Path("{day}")
+  public Response ofDay(
+      @PathParam("day") String day,
+      @QueryParam("provider") String provider,
+      @QueryParam("currency") String currency,
+      @QueryParam("limit") String limit,
+      @QueryParam("after") String after) {
+    LocalDate wanted = QueryParameter.day("day", day);
+    int size = PageLimit.read(limit);
+    return ListAnswer.of(
+        money.ofDay(
+            wanted,
+            QueryParameter.text("provider", provider),
+            QueryParameter.text("currency", currency),
+            QueryParameter.cursor(after, ListCursor::decode),
+            size + 1),
+        size,
+        MoneyMovement::json,
+        last ->
+            NextLink.to(request.getContextPath() + "/api/v1/admin/money/" + wanted)
+                .with("provider", provider)
+                .with("currency", currency)
+                .behind(last.cursor().encode(), size));
+  }
+
+  /** 200 with all movements of a day, as a file; 400. */
+  @GET
+  @Path("{day}")
+  @Produces(CSV)
+  public Response ofDayAsFile(
+      @PathParam("day") String day,
+      @QueryParam("provider") String provider,
+      @QueryParam("currency") String currency,
+      @HeaderParam("Accept-Language") String languages)
+      throws IOException {
+    LocalDate wanted = QueryParameter.day("day", day);
+    return FileAnswer.of(
+        files.ofMovements(
+            new MoneyDays(wanted, wanted),
+            QueryParameter.text("provider", provider),
+            QueryParameter.text("currency", currency),
+            TableFormat.CSV,
+            FirstLanguage.of(languages)),
+        TableFormat.CSV.mediaType(),
+        TableFormat.CSV.fileName(MoneyFiles.nameOf(wanted)));
+  }
+}

@@ -1,0 +1,63 @@
+package org.justonce.admin.api;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.justonce.application.RequestDocument;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundService;
+import org.justonce.order.api.OfOrder;
+import org.justonce.order.api.RefundResource;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.Decision;
+import org.justonce.platform.KeyHeader;
+import org.justonce.security.Roles;
+
+/** Refunds of an order of any tenant. */
+@Path("/v1/admin/orders/{id}/refunds")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@OfOrder
+@RolesAllowed(Roles.OPS)
+public class AdminOrderRefundResource {
+
+  private static final String ANY_TENANT = null;
+
+  @Inject private RefundService refunds;
+  @Inject private KeyHeader keys;
+
+  @Context private HttpServletRequest request;
+
+  /** As for the order's tenant, but the reason is required and stands in the order's history. */
+  @POST
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response ask(@PathParam("id") String orderId, RequestDocument body) {
+    body.text("reason");
+    AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
+    Decision decision = new Decision(request.getUserPrincipal().getName(), command.reason());
+    return RefundResource.toResponse(
+        refunds.ask(ANY_TENANT, orderId, command, Arrival.byOperator(decision)),
+        Response.Status.CREATED,
+        Refund::forOperators);
+  }
+
+  /** 200 with all refunds that were asked for here, the first ones first; 404. */
+  @GET
+  public Response list(@PathParam("id") String orderId) {
+    return RefundResource.listOf(
+        refunds.ofOrder(ANY_TENANT, orderId), orderId, Refund::forOperators);
+  }
+}

@@ -1,0 +1,143 @@
+package org.justonce.admin.api;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.admin.AuditedOrders;
+import org.justonce.admin.MarkOrderPaid;
+import org.justonce.application.ListAnswer;
+import org.justonce.application.RequestDocument;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.order.OrderQueries;
+import org.justonce.order.OrderView;
+import org.justonce.order.api.HistoryPage;
+import org.justonce.order.api.OfOrder;
+import org.justonce.order.api.PaidAnswer;
+import org.justonce.order.api.PaymentDoor;
+import org.justonce.order.api.Refusals;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.Door;
+import org.justonce.provider.PaymentAttempts;
+import org.justonce.security.Roles;
+
+/** The orders of all tenants: search, read, what has happened to them, settle. */
+@Path("/v1/admin/orders")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@OfOrder
+@RolesAllowed(Roles.OPS)
+public class AdminOrderResource {
+
+  private static final String ANY_TENANT = null;
+
+  @Inject private OrderQueries orders;
+  @Inject private AuditedOrders changes;
+  @Inject private PaymentAttempts attempts;
+
+  @Context private HttpServletRequest request;
+
+  /** 200 with a page of orders, newest first; the Link header leads to the next page; 400. */
+  @GET
+  public Response list(@BeanParam OrderSearch search) {
+    OrderSearch.Page page = search.read();
+    List<OrderView> found = orders.list(page.filter(), page.after(), page.limit() + 1);
+    return ListAnswer.of(
+        found,
+        page.limit(),
+        AdminOrderResource::withTenant,
+        last -> search.next(path(), page, last.cursor()));
+  }
+
+  private String path() {
+    return request.getContextPath() + "/api/v1/admin/orders";
+  }
+
+  /** 200 with the order and its tenant; 404. */
+  @GET
+  @Path("{id}")
+  public Response read(@PathParam("id") String id) {
+    return orders
+        .find(ANY_TENANT, id)
+        .map(order -> Response.ok(withTenant(order)).build())
+        .orElseGet(() -> Refusals.orderNotFound(id));
+  }
+
+  /** 200 with a page of what has happened, oldest first, with operators' notes; 400, 404. */
+  @GET
+  @Path("{id}/history")
+  public Response history(
+      @PathParam("id") String id,
+      @QueryParam("limit") String limit,
+      @QueryParam("after") String after) {
+    String path = path() + "/" + id + "/history";
+    return HistoryPage.read(limit, after).answer(orders, ANY_TENANT, id, path);
+  }
+
+  /** 200 with the attempts to have the order paid at providers, the first ones first; 404. */
+  @GET
+  @Path("{id}/payment-requests")
+  public Response attempts(@PathParam("id") String id) {
+    return orders
+        .find(ANY_TENANT, id)
+        .map(order -> Response.ok(json(attempts.list(order.id()))).build())
+        .orElseGet(() -> Refusals.orderNotFound(id));
+  }
+
+  private static JsonObject json(List<JsonObject> items) {
+    return JSON.createObjectBuilder().add("items", JSON.createArrayBuilder(items)).build();
+  }
+
+  /**
+   * 200, also when the attempt has ended before; 404, 422. The order's history says who has ended
+   * it, and why.
+   */
+  @POST
+  @Path("{id}/payment-requests/{provider}/end")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response endAttempt(
+      @PathParam("id") String id, @PathParam("provider") String provider, RequestDocument body) {
+    EndAttempt command = EndAttempt.read(body);
+    Decision decision = new Decision(request.getUserPrincipal().getName(), command.reason());
+    Optional<OrderView> order = orders.find(ANY_TENANT, id);
+    if (order.isEmpty()) {
+      return Refusals.orderNotFound(id);
+    }
+    boolean isEnded =
+        attempts.end(order.get().id(), provider, command.attempt(), Arrival.byOperator(decision));
+    return Response.ok(JSON.createObjectBuilder().add("ended", isEnded).build()).build();
+  }
+
+  /** 201 when the payment settled the order, 200 when it had before; 404, 409, 422. */
+  @POST
+  @Path("{id}/payments")
+  @Idempotent
+  @PaymentDoor(Door.OPERATOR)
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response pay(@PathParam("id") String id, RequestDocument body) {
+    MarkOrderPaid command = MarkOrderPaid.read(body, id, request.getUserPrincipal().getName());
+    return PaidAnswer.of(changes.markPaid(command), AdminOrderResource::withTenant);
+  }
+
+  private static JsonObject withTenant(OrderView order) {
+    return JSON.createObjectBuilder(order.json()).add("tenant", order.tenant()).build();
+  }
+}

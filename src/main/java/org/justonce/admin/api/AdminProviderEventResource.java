@@ -1,0 +1,71 @@
+package org.justonce.admin.api;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.justonce.application.ListAnswer;
+import org.justonce.application.ListCursor;
+import org.justonce.application.QueryParameter;
+import org.justonce.platform.PageLimit;
+import org.justonce.platform.Problem;
+import org.justonce.provider.ProviderEvent;
+import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.WebhookProblem;
+import org.justonce.security.Roles;
+
+/** What payment providers have sent and nobody has understood. */
+@Path("/v1/admin/provider-events")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed(Roles.OPS)
+public class AdminProviderEventResource {
+
+  @Inject private ProviderEvents events;
+
+  @Context private HttpServletRequest request;
+
+  /** 200 with a page, what came last first; the Link header leads to the next page; 400. */
+  @GET
+  public Response list(
+      @QueryParam("provider") String provider,
+      @QueryParam("limit") String limit,
+      @QueryParam("after") String after) {
+    int size = PageLimit.read(limit);
+    return ListAnswer.of(
+        events.list(
+            QueryParameter.text("provider", provider),
+            null,
+            QueryParameter.cursor(after, ListCursor::decode),
+            size + 1),
+        size,
+        ProviderEvent::json,
+        last ->
+            NextLink.to(request.getContextPath() + "/api/v1/admin/provider-events")
+                .with("provider", provider)
+                .behind(last.cursor().encode(), size));
+  }
+
+  /** 200 with the event and what was sent; 404. */
+  @GET
+  @Path("{id}")
+  public Response read(@PathParam("id") String id) {
+    return events
+        .find(id)
+        .map(found -> Response.ok(found.withBody()).build())
+        .orElseGet(
+            () ->
+                Problem.of(
+                        WebhookProblem.PROVIDER_EVENT_NOT_FOUND,
+                        "No event of a provider has this id.")
+                    .toResponse());
+  }
+}

@@ -1,0 +1,122 @@
+package org.justonce.admin.api;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.admin.AuditedRecords;
+import org.justonce.admin.Reason;
+import org.justonce.admin.ReleaseRecord;
+import org.justonce.application.ListAnswer;
+import org.justonce.application.RequestDocument;
+import org.justonce.idempotency.IdempotencyRecords;
+import org.justonce.idempotency.IdempotencyRecords.Expiry;
+import org.justonce.idempotency.IdempotencyRecords.Release;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.idempotency.RecordId;
+import org.justonce.idempotency.StoredRecord;
+import org.justonce.platform.Problem;
+import org.justonce.security.KeyScopes;
+import org.justonce.security.Roles;
+
+/** The idempotency records of all tenants: search, read, release a leased key, expire. */
+@Path("/v1/admin/idempotency-records")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed(Roles.OPS)
+public class AdminRecordResource {
+
+  @Inject private IdempotencyRecords records;
+  @Inject private AuditedRecords changes;
+  @Inject private KeyScopes scopes;
+
+  @Context private HttpServletRequest request;
+
+  /** 200 with a page of records, the newest first; the Link header leads to the next page; 400. */
+  @GET
+  public Response list(@BeanParam RecordSearch search) {
+    RecordSearch.Page page = search.read(scopes);
+    List<StoredRecord> found = records.list(page.filter(), page.after(), page.limit() + 1);
+    String path = request.getContextPath() + "/api/v1/admin/idempotency-records";
+    return ListAnswer.of(
+        found, page.limit(), RecordView::json, last -> search.next(path, page, last.cursor()));
+  }
+
+  /** 200 with the record, and the hash of its answer's body; 404. */
+  @GET
+  @Path("{id}")
+  public Response read(@PathParam("id") String id) {
+    return RecordId.decode(id)
+        .flatMap(records::find)
+        .map(this::whole)
+        .orElseGet(AdminRecordResource::notFound);
+  }
+
+  private Response whole(StoredRecord record) {
+    return Response.ok(RecordView.json(record, records.bodyHash(record.id()).orElse(null))).build();
+  }
+
+  /** 200, also when no run holds the key; 404, 409, 422. */
+  @POST
+  @Path("{id}/release")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response release(@PathParam("id") String id, RequestDocument body) {
+    ReleaseRecord command = ReleaseRecord.read(body);
+    Optional<RecordId> name = RecordId.decode(id);
+    Release outcome =
+        name.map(known -> changes.release(known, command, operator())).orElse(Release.UNKNOWN);
+    return switch (outcome) {
+      case RELEASED, NOT_HELD -> done(outcome.name());
+      case HELD_BY_ANOTHER -> held("Another request is using the key.");
+      case UNKNOWN -> notFound();
+    };
+  }
+
+  /** 200, also when it was expired before; 404, 409, 422. */
+  @POST
+  @Path("{id}/expiry")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response expire(@PathParam("id") String id, RequestDocument body) {
+    Reason reason = Reason.read(body);
+    Optional<RecordId> name = RecordId.decode(id);
+    Expiry outcome =
+        name.map(known -> changes.expire(known, reason, operator())).orElse(Expiry.UNKNOWN);
+    return switch (outcome) {
+      case EXPIRED, ALREADY_EXPIRED -> done(outcome.name());
+      case RUNNING -> held("A request is using the key.");
+      case UNKNOWN -> notFound();
+    };
+  }
+
+  private String operator() {
+    return request.getUserPrincipal().getName();
+  }
+
+  private static Response done(String outcome) {
+    return Response.ok(JSON.createObjectBuilder().add("outcome", outcome).build()).build();
+  }
+
+  private static Response held(String detail) {
+    return Problem.of(RecordProblem.RECORD_HELD, detail).toResponse();
+  }
+
+  private static Response notFound() {
+    return Problem.of(RecordProblem.RECORD_NOT_FOUND, "No record has this id.").toResponse();
+  }
+}

@@ -1,0 +1,72 @@
+package org.justonce.admin.api;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import org.justonce.application.ListAnswer;
+import org.justonce.application.ListParameters;
+import org.justonce.application.RequestDocument;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundService;
+import org.justonce.order.api.RefundResource;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.RefundStatus;
+import org.justonce.provider.OperatorInquiries;
+import org.justonce.security.Roles;
+
+/** The refunds of all orders: list, and end those that their providers do not end. */
+@Path("/v1/admin/refunds")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed(Roles.OPS)
+public class AdminRefundResource {
+
+  @Inject private RefundService refunds;
+  @Inject private OperatorInquiries inquiries;
+
+  @Context private HttpServletRequest request;
+
+  /** 200 with a page of refunds, oldest first; the Link header leads to the next page. */
+  @GET
+  public Response list(
+      @QueryParam("status") String status,
+      @QueryParam("limit") String limit,
+      @QueryParam("after") String after) {
+    ListParameters<RefundStatus> page =
+        ListParameters.read(RefundStatus.class, status, limit, after);
+    List<Refund> found = refunds.list(page.status(), page.after(), page.limit() + 1);
+    return ListAnswer.of(
+        found, page.limit(), Refund::forOperators, last -> path() + "?" + page.next(last.cursor()));
+  }
+
+  private String path() {
+    return request.getContextPath() + "/api/v1/admin/refunds";
+  }
+
+  /** 200 with the refund, also when it had ended so before; 404, 409, 422, 502, 504. */
+  @POST
+  @Path("{id}/resolution")
+  @Idempotent(hold = Idempotent.Hold.LEASED)
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response decide(@PathParam("id") String id, RequestDocument body) {
+    DecideRefund command = DecideRefund.read(body);
+    Decision decision = new Decision(request.getUserPrincipal().getName(), command.note());
+    return RefundResource.toResponse(
+        inquiries.decide(id, command.isDone(), command.refundRef(), decision),
+        Response.Status.OK,
+        Refund::forOperators);
+  }
+}

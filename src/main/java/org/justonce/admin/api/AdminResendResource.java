@@ -1,0 +1,50 @@
+package org.justonce.admin.api;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import org.justonce.admin.AskResend;
+import org.justonce.admin.AuditedEndpoints;
+import org.justonce.application.RequestDocument;
+import org.justonce.endpoint.EndpointLists;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.security.Roles;
+
+/** Events that are sent again, to an endpoint or to the topic. */
+@Path("/v1/admin/event-resends")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed(Roles.OPS)
+public class AdminResendResource {
+
+  @Inject private EndpointLists lists;
+  @Inject private AuditedEndpoints changes;
+
+  @Context private HttpServletRequest request;
+
+  /** 200 with a page of resends, newest first; 400. */
+  @GET
+  public Response list(@Context UriInfo uri) {
+    return lists.resends(null, uri);
+  }
+
+  /** 202 with the resend; 404, 409, 422. */
+  @POST
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response resend(RequestDocument body) {
+    return Response.accepted(
+            changes.resend(AskResend.read(body), request.getUserPrincipal().getName()).json())
+        .build();
+  }
+}

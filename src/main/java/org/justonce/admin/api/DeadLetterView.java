@@ -1,0 +1,48 @@
+package org.justonce.admin.api;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.time.Instant;
+import org.justonce.admin.NamedOrder;
+import org.justonce.application.NullableText;
+import org.justonce.messaging.DeadLetter;
+
+/** How the API shows a dead letter. */
+final class DeadLetterView {
+
+  private DeadLetterView() {}
+
+  static JsonObject json(DeadLetter letter) {
+    DeadLetter.DeadMessage message = letter.message();
+    return JSON.createObjectBuilder()
+        .add("id", message.id().encode())
+        .add("messageId", message.id().name())
+        .add("brokersId", NullableText.of(message.brokersId()))
+        .add("queue", message.queue())
+        .add("sentAt", message.sentAt().toString())
+        .add("expiredAt", orNull(message.expiredAt()))
+        .add("failure", letter.failure().map(DeadLetterView::json).orElse(JsonValue.NULL))
+        .add("orderId", NullableText.of(NamedOrder.in(message.text())))
+        .add("type", NullableText.of(message.type()))
+        .add("correlationId", NullableText.of(message.correlationId()))
+        .add("priority", message.priority())
+        .add("persistent", message.persistent())
+        .add("text", NullableText.of(message.text()))
+        .add("textLength", message.length())
+        .build();
+  }
+
+  private static JsonValue json(DeadLetter.Failure failure) {
+    return JSON.createObjectBuilder()
+        .add("reason", failure.reason())
+        .add("deliveryCount", failure.deliveryCount())
+        .add("failedAt", failure.failedAt().toString())
+        .build();
+  }
+
+  private static JsonValue orNull(Instant instant) {
+    return NullableText.of(instant == null ? null : instant.toString());
+  }
+}

@@ -1,0 +1,40 @@
+package org.justonce.admin.api;
+
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import org.justonce.application.RequestDocument;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredText;
+
+/**
+ * The command to say how a refund has ended.
+ *
+ * @param outcome {@code done} or {@code failed}
+ * @param refundRef the provider's name of it, 1 to 255 characters; null for none
+ * @param note why, 1 to 1024 characters
+ */
+record DecideRefund(
+    @NotNull @Size(max = 6) @Pattern(regexp = "done|failed") String outcome,
+    @Size(min = 1, max = 255) @StoredText String refundRef,
+    @NotNull @Size(min = 1, max = 1024) @StoredText String note) {
+
+  /**
+   * Reads the command.
+   *
+   * @throws ProblemException 422 {@code validation-failed}
+   */
+  static DecideRefund read(RequestDocument document) {
+    DecideRefund command =
+        new DecideRefund(
+            document.text("outcome"), document.optionalText("refundRef"), document.text("note"));
+    document.check(command);
+    document.refuseUnknownMembers();
+    document.throwIfInvalid();
+    return command;
+  }
+
+  boolean isDone() {
+    return outcome.equals("done");
+  }
+}

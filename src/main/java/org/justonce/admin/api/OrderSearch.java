@@ -1,0 +1,93 @@
+package org.justonce.admin.api;
+
+import jakarta.ws.rs.QueryParam;
+import org.justonce.application.ComposedText;
+import org.justonce.application.ListCursor;
+import org.justonce.application.QueryParameter;
+import org.justonce.order.value.OrderFilter;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.platform.PageLimit;
+
+/** The query parameters of the list of orders. */
+public class OrderSearch {
+
+  @QueryParam("tenant")
+  private String tenant;
+
+  @QueryParam("status")
+  private String status;
+
+  @QueryParam("reference")
+  private String reference;
+
+  @QueryParam("providerRef")
+  private String providerRef;
+
+  @QueryParam("createdAfter")
+  private String createdAfter;
+
+  @QueryParam("createdBefore")
+  private String createdBefore;
+
+  @QueryParam("limit")
+  private String limit;
+
+  @QueryParam("after")
+  private String after;
+
+  /** What is asked for. */
+  public record Page(OrderFilter filter, ListCursor after, int limit) {}
+
+  /** Of the API, which fills it from the request. */
+  public OrderSearch() {}
+
+  /** With these values; each may be null. */
+  OrderSearch(
+      String tenant,
+      String status,
+      String reference,
+      String providerRef,
+      String createdAfter,
+      String createdBefore,
+      String after,
+      int limit) {
+    this.tenant = tenant;
+    this.status = status;
+    this.reference = reference;
+    this.providerRef = providerRef;
+    this.createdAfter = createdAfter;
+    this.createdBefore = createdBefore;
+    this.after = after;
+    this.limit = String.valueOf(limit);
+  }
+
+  /**
+   * Reads them.
+   *
+   * @throws org.justonce.platform.ProblemException 400 {@code invalid-parameter}
+   */
+  public Page read() {
+    return new Page(
+        new OrderFilter(
+            QueryParameter.text("tenant", tenant),
+            QueryParameter.name("status", status, OrderStatus.class),
+            ComposedText.of(QueryParameter.text("reference", reference)),
+            QueryParameter.text("providerRef", providerRef),
+            QueryParameter.instant("createdAfter", createdAfter),
+            QueryParameter.instant("createdBefore", createdBefore)),
+        QueryParameter.cursor(after, ListCursor::decode),
+        PageLimit.read(limit));
+  }
+
+  /** Path and query of the page behind the given place. */
+  String next(String path, Page page, ListCursor last) {
+    return NextLink.to(path)
+        .with("tenant", tenant)
+        .with("status", status)
+        .with("reference", reference)
+        .with("providerRef", providerRef)
+        .with("createdAfter", createdAfter)
+        .with("createdBefore", createdBefore)
+        .behind(last.encode(), page.limit());
+  }
+}

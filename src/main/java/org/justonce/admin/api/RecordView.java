@@ -1,0 +1,49 @@
+package org.justonce.admin.api;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import java.time.Instant;
+import org.justonce.application.NullableText;
+import org.justonce.idempotency.StoredRecord;
+
+/** A record as the admin API shows it. */
+final class RecordView {
+
+  private RecordView() {}
+
+  static JsonObject json(StoredRecord record) {
+    return builder(record).build();
+  }
+
+  /** With the SHA-256 of the answer's body; null without one. */
+  static JsonObject json(StoredRecord record, String bodyHash) {
+    return builder(record).add("bodySha256", NullableText.of(bodyHash)).build();
+  }
+
+  private static JsonObjectBuilder builder(StoredRecord record) {
+    return JSON.createObjectBuilder()
+        .add("id", record.id().encode())
+        .add("tenant", record.id().tenant())
+        .add("key", record.id().key())
+        .add("state", record.state().name())
+        .add("fingerprint", record.fingerprint())
+        .add("owner", NullableText.of(record.owner()))
+        .add("leaseUntil", instant(record.leaseUntil()))
+        .add("status", number(record.status()))
+        .add("bodyBytes", number(record.bodyBytes()))
+        .add("createdAt", record.createdAt().toString())
+        .add("completedAt", instant(record.completedAt()))
+        .add("expiresAt", record.expiresAt().toString());
+  }
+
+  private static JsonValue instant(Instant instant) {
+    return NullableText.of(instant == null ? null : instant.toString());
+  }
+
+  private static JsonValue number(Number number) {
+    return number == null ? JsonValue.NULL : JSON.createValue(number.longValue());
+  }
+}

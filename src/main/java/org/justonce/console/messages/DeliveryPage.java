@@ -1,0 +1,97 @@
+package org.justonce.console.messages;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.justonce.application.QueryParameter;
+import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.Times;
+import org.justonce.endpoint.Attempt;
+import org.justonce.endpoint.Delivery;
+import org.justonce.endpoint.Endpoint;
+import org.justonce.endpoint.EndpointQueries;
+
+/** One event for one endpoint in the console: its body, and each try with its answer. */
+@Named("delivery")
+@RequestScoped
+public class DeliveryPage {
+
+  @Inject private EndpointQueries queries;
+
+  private String endpointId;
+  private String eventId;
+  private String after;
+  private Endpoint endpoint;
+  private Delivery delivery;
+  private ListedPage<Attempt> attempts = ListedPage.empty();
+
+  /** Reads the delivery that the parameters name. */
+  public void load() {
+    endpoint = queries.find(endpointId).orElse(null);
+    delivery = endpoint == null ? null : queries.delivery(endpoint, eventId).orElse(null);
+    if (delivery != null) {
+      attempts =
+          ListedPage.read(
+              limit ->
+                  queries.attempts(endpoint, eventId, QueryParameter.text("after", after), limit),
+              Attempt::id);
+    }
+  }
+
+  /** Null when there is none. */
+  public Delivery getFound() {
+    return delivery;
+  }
+
+  public Endpoint getEndpoint() {
+    return endpoint;
+  }
+
+  /** What happens next, in a sentence. */
+  public String getOutlook() {
+    if (delivery.state() == Delivery.State.WAITING && !endpoint.isEnabled()) {
+      return "It waits until the endpoint is enabled.";
+    }
+    return switch (delivery.step()) {
+      case NEW -> "It waits for its turn.";
+      case TRIED -> "The next try is not before " + Times.exactly(delivery.nextTryAt()) + ".";
+      case BEHIND -> "It waits for an earlier event of its order.";
+      case TAKEN -> "The endpoint took it at " + Times.exactly(delivery.endedAt()) + ".";
+      case FAILED -> "It was given up at " + Times.exactly(delivery.endedAt()) + ".";
+    };
+  }
+
+  public List<Attempt> getItems() {
+    return attempts.items();
+  }
+
+  /** The cursor of the next page; null on the last. */
+  public String getNext() {
+    return attempts.next();
+  }
+
+  public String getEndpointId() {
+    return endpointId;
+  }
+
+  public void setEndpointId(String endpointId) {
+    this.endpointId = endpointId;
+  }
+
+  public String getEventId() {
+    return eventId;
+  }
+
+  public void setEventId(String eventId) {
+    this.eventId = eventId;
+  }
+
+  public String getAfter() {
+    return after;
+  }
+
+  public void setAfter(String after) {
+    this.after = after;
+  }
+}

@@ -1,0 +1,173 @@
+package org.justonce.console.messages;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.justonce.admin.AuditedEndpoints;
+import org.justonce.application.QueryParameter;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.Times;
+import org.justonce.endpoint.Attempt;
+import org.justonce.endpoint.Delivery;
+import org.justonce.endpoint.Endpoint;
+import org.justonce.endpoint.EndpointQueries;
+import org.justonce.platform.ProblemException;
+
+/** One webhook endpoint in the console: how it is, what it was told, and its switch. */
+@Named("endpoint")
+@RequestScoped
+public class EndpointPage {
+
+  private static final int MAX_REASON = 1024;
+  private static final int MOST_COUNTED = 10_000;
+
+  @Inject private EndpointQueries queries;
+  @Inject private AuditedEndpoints changes;
+
+  private String id;
+  private String state;
+  private String order;
+  private String after;
+  private String reason;
+  private Endpoint endpoint;
+  private int waiting;
+  private List<Attempt> lastTry = List.of();
+  private ListedPage<Delivery> deliveries = ListedPage.empty();
+
+  /** Reads the endpoint that the parameter names. */
+  public void load() {
+    endpoint = queries.find(id).orElse(null);
+    if (endpoint != null) {
+      waiting = queries.waiting(endpoint, MOST_COUNTED);
+      lastTry = queries.attempts(endpoint, null, null, 1);
+      deliveries =
+          ListedPage.read(
+              limit ->
+                  queries.deliveries(
+                      endpoint,
+                      QueryParameter.name("state", state, Delivery.State.class),
+                      QueryParameter.text("order", order),
+                      QueryParameter.text("after", after),
+                      limit),
+              Delivery::eventId);
+    }
+  }
+
+  /** Null when there is none. */
+  public Endpoint getFound() {
+    return endpoint;
+  }
+
+  public String getEvents() {
+    return String.join(", ", endpoint.events());
+  }
+
+  public String getWaiting() {
+    return waiting < MOST_COUNTED ? String.valueOf(waiting) : MOST_COUNTED + " or more";
+  }
+
+  /** Null when nothing was tried. */
+  public Attempt getLastTry() {
+    return lastTry.isEmpty() ? null : lastTry.get(0);
+  }
+
+  /** What is wrong and what to do; null when all is well. */
+  public String getAdvice() {
+    String since =
+        Times.exactly(
+            Optional.ofNullable(endpoint.health().failingSince()).orElse(endpoint.offSince()));
+    return switch (endpoint.state()) {
+      case ENABLED ->
+          endpoint.health().failures() == 0
+              ? null
+              : "It has taken nothing since "
+                  + since
+                  + ". Its events wait and are retried. Show the tenant the last answer.";
+      case GONE ->
+          "It answered 410 Gone, and has taken nothing since "
+              + since
+              + ". Enable it when the tenant wants its events again.";
+      case GIVEN_UP ->
+          "It has taken nothing since "
+              + since
+              + ", so nothing is sent. Note that time. When it works again, enable it, then send the events from that time again.";
+      case DISABLED, DELETED ->
+          "It was disabled, so nothing is sent. What waits is sent when it is enabled.";
+    };
+  }
+
+  public List<Delivery.State> getStates() {
+    return List.of(Delivery.State.values());
+  }
+
+  public List<Delivery> getItems() {
+    return deliveries.items();
+  }
+
+  /** The cursor of the next page; null on the last. */
+  public String getNext() {
+    return deliveries.next();
+  }
+
+  /** Switches the endpoint on, which also ends its pauses, or off. */
+  public String switchTo(boolean enabled) {
+    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+      return null;
+    }
+    try {
+      changes.setEnabled(id, enabled, reason, ConsolePage.operator());
+    } catch (ProblemException e) {
+      ConsolePage.refusedHere(e, Map.of());
+      return null;
+    }
+    ConsolePage.done(
+        enabled
+            ? "The endpoint is enabled. What waits is tried now."
+            : "The endpoint is disabled.");
+    return ConsolePage.leadTo("endpoint.xhtml?id=" + endpoint.id());
+  }
+
+  public String getId() {
+    return id;
+  }
+
+  public void setId(String id) {
+    this.id = id;
+  }
+
+  public String getState() {
+    return state;
+  }
+
+  public void setState(String state) {
+    this.state = state;
+  }
+
+  public String getOrder() {
+    return order;
+  }
+
+  public void setOrder(String order) {
+    this.order = order;
+  }
+
+  public String getAfter() {
+    return after;
+  }
+
+  public void setAfter(String after) {
+    this.after = after;
+  }
+
+  public String getReason() {
+    return reason;
+  }
+
+  public void setReason(String reason) {
+    this.reason = reason;
+  }
+}

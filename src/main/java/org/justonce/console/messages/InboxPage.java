@@ -1,0 +1,49 @@
+package org.justonce.console.messages;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.justonce.application.QueryParameter;
+import org.justonce.console.page.Asked;
+import org.justonce.console.page.ListPage;
+import org.justonce.inquiry.Span;
+import org.justonce.messaging.MessageCursor;
+import org.justonce.messaging.MessageFilter;
+import org.justonce.messaging.MessageQueries;
+import org.justonce.messaging.TakenMessage;
+
+/** The messages that have taken effect, in the console. */
+@Named("inbox")
+@RequestScoped
+public class InboxPage extends ListPage<TakenMessage> {
+
+  @Inject private MessageQueries messages;
+
+  @Override
+  protected List<TakenMessage> read(String after, int limit) {
+    return messages.taken(
+        filter("received"), QueryParameter.cursor(after, MessageCursor::decode), limit);
+  }
+
+  /** The messages that the address asks for; the verb is as of {@link Asked#span}. */
+  static MessageFilter filter(String verb) {
+    Span span = Asked.span(verb);
+    return new MessageFilter(
+        Asked.text("consumer"), Asked.text("messageId"), span.after(), span.before());
+  }
+
+  @Override
+  protected String cursor(TakenMessage row) {
+    return row.cursor().encode();
+  }
+
+  @Override
+  protected List<FileColumn<TakenMessage>> columns() {
+    return List.of(
+        new FileColumn<>("Received (UTC)", TakenMessage::receivedAt),
+        new FileColumn<>("Consumer", TakenMessage::consumer),
+        new FileColumn<>("Message", TakenMessage::messageId),
+        new FileColumn<>("SHA-256 of the body", TakenMessage::bodyHash));
+  }
+}

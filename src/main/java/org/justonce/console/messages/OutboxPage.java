@@ -1,0 +1,58 @@
+package org.justonce.console.messages;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Objects;
+import org.justonce.admin.api.OutboxSearch;
+import org.justonce.console.page.Asked;
+import org.justonce.console.page.Labels;
+import org.justonce.console.page.ListPage;
+import org.justonce.console.page.ListedPage;
+import org.justonce.messaging.OutboxEvents;
+import org.justonce.messaging.StoredEvent;
+
+/** The events of the outbox in the console. */
+@Named("outbox")
+@RequestScoped
+public class OutboxPage extends ListPage<StoredEvent> {
+
+  @Inject private OutboxEvents events;
+
+  @Override
+  protected List<StoredEvent> read(String after, int limit) {
+    String order = Objects.requireNonNullElse(Asked.text("sort"), OutboxEvents.Order.NEWEST.name());
+    OutboxSearch.Page page =
+        new OutboxSearch(
+                Asked.text("state"),
+                Asked.text("stream"),
+                Asked.text("type"),
+                order,
+                after,
+                ListedPage.SIZE)
+            .read();
+    return events.list(page.filter(), page.order(), page.after(), limit);
+  }
+
+  @Override
+  protected String cursor(StoredEvent row) {
+    return row.id();
+  }
+
+  @Override
+  protected List<FileColumn<StoredEvent>> columns() {
+    return List.of(
+        new FileColumn<>("Created (UTC)", StoredEvent::createdAt),
+        new FileColumn<>("Event", StoredEvent::id),
+        new FileColumn<>("Order", StoredEvent::stream),
+        new FileColumn<>("Number", StoredEvent::sequence),
+        new FileColumn<>("Type", StoredEvent::type),
+        new FileColumn<>("State", row -> new Labels().of(row.state())),
+        new FileColumn<>("Sent (UTC)", StoredEvent::sentAt));
+  }
+
+  public StoredEvent.State[] getStates() {
+    return StoredEvent.State.values();
+  }
+}

@@ -1,0 +1,2 @@
+/** The pages of messages, events and webhooks. */
+package org.justonce.console.messages;

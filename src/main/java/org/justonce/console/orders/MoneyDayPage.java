@@ -1,0 +1,73 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.justonce.admin.MoneyFiles;
+import org.justonce.application.ListCursor;
+import org.justonce.application.QueryParameter;
+import org.justonce.console.page.Asked;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.Times;
+import org.justonce.order.report.MoneyByDay;
+import org.justonce.order.report.MoneyDays;
+import org.justonce.order.report.MoneyMovement;
+import org.justonce.spreadsheet.TableFormat;
+
+/** Each payment, refund and dispute of a day in the console. */
+@Named("moneyDay")
+@RequestScoped
+public class MoneyDayPage {
+
+  @Inject private MoneyByDay money;
+  @Inject private MoneyFiles files;
+
+  private ListedPage<MoneyMovement> found = ListedPage.empty();
+
+  /** Reads the page that the address names, or gives the whole day as a file. */
+  public void load() throws IOException {
+    found =
+        ListedPage.read(
+            limit ->
+                money.ofDay(
+                    day(),
+                    Asked.text("provider"),
+                    Asked.text("currency"),
+                    QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
+                    limit),
+            last -> last.cursor().encode());
+    Optional<TableFormat> format = Asked.format();
+    if (format.isPresent() && !ConsolePage.isSearchRefused()) {
+      LocalDate day = day();
+      ConsolePage.sendOrTell(
+          () ->
+              files.ofMovements(
+                  new MoneyDays(day, day),
+                  Asked.text("provider"),
+                  Asked.text("currency"),
+                  format.get(),
+                  ConsolePage.language()),
+          format.get(),
+          MoneyFiles.nameOf(day));
+    }
+  }
+
+  private static LocalDate day() {
+    return Objects.requireNonNullElseGet(Asked.day("day"), Times::today);
+  }
+
+  public List<MoneyMovement> getItems() {
+    return found.items();
+  }
+
+  /** The cursor of the next page; null on the last. */
+  public String getNext() {
+    return found.next();
+  }
+}

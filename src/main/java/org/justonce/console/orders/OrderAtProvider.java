@@ -1,0 +1,79 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.justonce.console.page.Address;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.Labels;
+import org.justonce.inquiry.DisputeList;
+import org.justonce.provider.OperatorInquiries;
+import org.justonce.provider.PaymentProvider;
+import org.justonce.provider.PaymentProviders;
+
+/** The part of an order's page that shows its disputes, and asks its providers. */
+@Named("atProvider")
+@RequestScoped
+public class OrderAtProvider {
+
+  @Inject private OrderPage order;
+  @Inject private PaymentAttemptsPart attempts;
+  @Inject private DisputeList list;
+  @Inject private PaymentProviders providers;
+  @Inject private OperatorInquiries inquiries;
+
+  private List<DisputeList.Row> disputes;
+
+  /** None before the order is read. */
+  public List<DisputeList.Row> getDisputes() {
+    if (disputes == null && order.getOrder() != null) {
+      disputes = list.ofOrder(id());
+    }
+    return disputes == null ? List.of() : disputes;
+  }
+
+  /** What stands beside its status. */
+  public List<String> getBadges() {
+    JsonObject shown = order.getOrder();
+    return shown == null
+        ? List.of()
+        : new Labels()
+            .badges(
+                shown.getJsonNumber("paidMinor").longValue(),
+                shown.getJsonNumber("refundedMinor").longValue(),
+                getDisputes().stream()
+                    .filter(one -> one.state() != DisputeList.State.WON)
+                    .mapToLong(DisputeList.Row::amountMinor)
+                    .sum());
+  }
+
+  /** Whether it has an attempt or a payment at a provider with lookups. */
+  public boolean isAskable() {
+    return Stream.concat(
+            attempts.getItems().stream().map(PaymentAttemptsPart.Attempt::provider),
+            order.getPayments().stream().map(payment -> payment.getString("provider")))
+        .distinct()
+        .flatMap(name -> providers.find(name).stream())
+        .anyMatch(PaymentProvider::canBeAsked);
+  }
+
+  public String ask() {
+    if (order.getOrder() == null) {
+      return null;
+    }
+    Set<String> faults = inquiries.askAbout(id());
+    faults.forEach(ConsolePage::refused);
+    if (faults.isEmpty()) {
+      ConsolePage.done("The provider was asked. The order shows its payments and refunds.");
+    }
+    return ConsolePage.leadTo(Address.of("order", "id", id()));
+  }
+
+  private String id() {
+    return order.getOrder().getString("id");
+  }
+}

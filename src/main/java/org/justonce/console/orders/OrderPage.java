@@ -1,0 +1,265 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.justonce.admin.AuditedOrders;
+import org.justonce.admin.KnownProviders;
+import org.justonce.admin.MarkOrderPaid;
+import org.justonce.console.page.Amounts;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.FormMembers;
+import org.justonce.order.HistoryView;
+import org.justonce.order.OrderQueries;
+import org.justonce.order.OrderView;
+import org.justonce.order.PaymentQueries;
+import org.justonce.order.PaymentResult;
+import org.justonce.order.PaymentView;
+import org.justonce.order.api.HistoryPage;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.platform.ProblemException;
+
+/** One order in the console: what it is, its payments, what has happened to it; to be settled. */
+@Named("order")
+@RequestScoped
+public class OrderPage {
+
+  private static final int LIMIT = 25;
+
+  private static final Map<String, String> LABELS =
+      Map.of(
+          "provider", "Provider",
+          "providerRef", "Reference",
+          "amountMinor", "Amount",
+          "currency", "Currency",
+          "reason", "Reason");
+
+  @Inject private OrderQueries orders;
+  @Inject private PaymentQueries ledger;
+  @Inject private AuditedOrders changes;
+  @Inject private KnownProviders providers;
+
+  private String id;
+  private String after;
+  private Optional<OrderView> found = Optional.empty();
+  private List<PaymentView> payments = List.of();
+  private List<HistoryView> history = List.of();
+
+  private List<String> providerNames;
+
+  private String provider;
+  private String providerRef;
+  private String amount;
+  private String currency;
+  private String reason;
+
+  /**
+   * Reads the order that the parameter names, and the page of its history. Proposes what is due as
+   * the amount to pay.
+   */
+  public void load() {
+    found = Optional.ofNullable(id).flatMap(one -> orders.find(null, one));
+    if (found.isPresent()) {
+      if (!ConsolePage.isPostback()) {
+        currency = currencyOfOrder();
+        amount = Amounts.writtenNumber(getOrder().get("dueMinor"), currency);
+      }
+      payments = ledger.ofOrder(id, LIMIT + 1);
+      history =
+          ConsolePage.orTell(
+              () ->
+                  orders
+                      .history(null, id, HistoryPage.read(null, after).after(), LIMIT + 1)
+                      .orElse(List.of()),
+              List.of());
+    }
+  }
+
+  /** Null when there is none. */
+  public JsonObject getOrder() {
+    return found.map(OrderView::json).orElse(null);
+  }
+
+  public String getTenant() {
+    return found.map(OrderView::tenant).orElse(null);
+  }
+
+  /** None before the order is read, as when a form is. */
+  public List<JsonObject> getLines() {
+    return found
+        .map(one -> one.json().getJsonArray("lines").getValuesAs(JsonObject.class))
+        .orElse(List.of());
+  }
+
+  /** Postage, vouchers and the like. */
+  public List<JsonObject> getAdjustments() {
+    return found
+        .map(one -> one.json().getJsonArray("adjustments").getValuesAs(JsonObject.class))
+        .orElse(List.of());
+  }
+
+  /** Of all its amounts; null when there is no order. */
+  String currencyOfOrder() {
+    return found.map(one -> one.json().getString("currency")).orElse(null);
+  }
+
+  /** The first that came, settling it or claiming it. */
+  public List<JsonObject> getPayments() {
+    return payments.stream().limit(LIMIT).map(PaymentView::json).toList();
+  }
+
+  public boolean isMorePayments() {
+    return payments.size() > LIMIT;
+  }
+
+  /** The cursor of the next page of the history; null on the last. */
+  public String getNext() {
+    return history.size() > LIMIT ? HistoryPage.cursor(history.get(LIMIT - 1)) : null;
+  }
+
+  /** What has happened, one sentence for each entry of this page of the history. */
+  public List<Timeline.Entry> getHistory() {
+    return history.stream().limit(LIMIT).map(HistoryView::json).map(Timeline::entry).toList();
+  }
+
+  /** What stands in place of refunds that were asked for here, when there are none. */
+  public String getWithoutRefunds() {
+    JsonObject shown = getOrder();
+    return shown == null || shown.getJsonNumber("refundedMinor").longValueExact() == 0
+        ? "No refunds were asked for."
+        : "No refunds were asked for here. %s were refunded elsewhere."
+            .formatted(Amounts.written(shown.get("refundedMinor"), shown.getString("currency")));
+  }
+
+  /** The names that payments usually come by. */
+  public List<String> getProviders() {
+    if (providerNames == null) {
+      providerNames = providers.names();
+    }
+    return providerNames;
+  }
+
+  public boolean isWaiting() {
+    return is(OrderStatus.INVENTORY_RESERVED);
+  }
+
+  public boolean isPaid() {
+    return is(OrderStatus.PAID);
+  }
+
+  private boolean is(OrderStatus status) {
+    return found.filter(one -> one.json().getString("status").equals(status.name())).isPresent();
+  }
+
+  /** A member as people read it; a dash when there is none. */
+  public String show(JsonObject of, String member) {
+    return ConsolePage.show(of, member);
+  }
+
+  /**
+   * Settles the order by the payment that was typed in. However often the form is sent, a payment
+   * takes effect once: the order knows it by its provider and reference.
+   */
+  public String markPaid() {
+    try {
+      MarkOrderPaid command =
+          members().read(document -> MarkOrderPaid.read(document, id, ConsolePage.operator()));
+      PaymentResult result = changes.markPaid(command);
+      if (result instanceof PaymentResult.Refused refused) {
+        ConsolePage.refusedHere(
+            "%s. %s"
+                .formatted(
+                    refused.refusal().problem().description().title(),
+                    ConsolePage.words(refused.refusal())));
+        load();
+        return null;
+      }
+      ConsolePage.done(
+          result instanceof PaymentResult.Applied applied
+              ? paid(applied.order().orElseThrow())
+              : "This payment had already paid the order. Nothing was changed.");
+      return "/admin/order.xhtml?faces-redirect=true&id=" + id;
+    } catch (ProblemException e) {
+      ConsolePage.refusedHere(e, LABELS);
+      return null;
+    }
+  }
+
+  /** What a payment has made of its order. */
+  static String paid(OrderView order) {
+    JsonObject json = order.json();
+    return json.getJsonNumber("dueMinor").longValueExact() == 0
+        ? "The order is paid."
+        : "The payment is a part. %s is still due."
+            .formatted(Amounts.written(json.get("dueMinor"), json.getString("currency")));
+  }
+
+  private FormMembers members() {
+    return new FormMembers()
+        .with("provider", provider)
+        .with("providerRef", providerRef)
+        .withAmount("amountMinor", amount, currency)
+        .with("currency", currency)
+        .with("reason", reason);
+  }
+
+  public String getId() {
+    return id;
+  }
+
+  public void setId(String id) {
+    this.id = id;
+  }
+
+  public String getAfter() {
+    return after;
+  }
+
+  public void setAfter(String after) {
+    this.after = after;
+  }
+
+  public String getProvider() {
+    return provider;
+  }
+
+  public void setProvider(String provider) {
+    this.provider = provider;
+  }
+
+  public String getProviderRef() {
+    return providerRef;
+  }
+
+  public void setProviderRef(String providerRef) {
+    this.providerRef = providerRef;
+  }
+
+  public String getAmount() {
+    return amount;
+  }
+
+  public void setAmount(String amount) {
+    this.amount = amount;
+  }
+
+  public String getCurrency() {
+    return currency;
+  }
+
+  public void setCurrency(String currency) {
+    this.currency = currency;
+  }
+
+  public String getReason() {
+    return reason;
+  }
+
+  public void setReason(String reason) {
+    this.reason = reason;
+  }
+}

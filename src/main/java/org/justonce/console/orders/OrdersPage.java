@@ -1,0 +1,72 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.justonce.console.page.Amounts;
+import org.justonce.console.page.Asked;
+import org.justonce.console.page.Labels;
+import org.justonce.console.page.ListPage;
+import org.justonce.console.page.ListedPage;
+import org.justonce.inquiry.OrderList;
+import org.justonce.inquiry.Sort;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.platform.Identifiers;
+
+/** The orders of all tenants in the console. */
+@Named("orders")
+@RequestScoped
+public class OrdersPage extends ListPage<OrderList.Row> {
+
+  @Inject private OrderList orders;
+
+  @Override
+  protected List<OrderList.Row> read(String after, int limit) {
+    String id = Asked.text("id");
+    if (id != null) {
+      return after == null ? orders.named(id, ListedPage.SIZE) : List.of();
+    }
+    return orders.page(
+        new OrderList.Filter(
+            Asked.text("tenant"),
+            Asked.name("status", OrderStatus.class),
+            Asked.text("reference"),
+            Asked.text("providerRef"),
+            Asked.amount("total"),
+            Asked.span("created")),
+        Asked.page(after, limit));
+  }
+
+  @Override
+  protected String cursor(OrderList.Row row) {
+    return Asked.sort().cursor(row);
+  }
+
+  @Override
+  protected List<FileColumn<OrderList.Row>> columns() {
+    return List.of(
+        new FileColumn<>("Created (UTC)", OrderList.Row::at),
+        new FileColumn<>("Order", OrderList.Row::id),
+        new FileColumn<>("Shop's number", OrderList.Row::reference),
+        new FileColumn<>("Tenant", OrderList.Row::tenant),
+        new FileColumn<>("Status", row -> new Labels().of(row.status())),
+        new FileColumn<>("Currency", OrderList.Row::currency),
+        new FileColumn<>("Total", row -> Amounts.decimal(row.amountMinor(), row.currency())),
+        new FileColumn<>("Paid", row -> Amounts.decimal(row.paidMinor(), row.currency())),
+        new FileColumn<>("Refunded", row -> Amounts.decimal(row.refundedMinor(), row.currency())));
+  }
+
+  public OrderStatus[] getStatuses() {
+    return OrderStatus.values();
+  }
+
+  public Sort[] getSorts() {
+    return Sort.values();
+  }
+
+  /** Whether a text may be the id of an order, and so is worth a link. */
+  public boolean isId(String text) {
+    return Identifiers.isWellFormed(text);
+  }
+}

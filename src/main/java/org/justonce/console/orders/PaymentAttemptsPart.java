@@ -1,0 +1,137 @@
+package org.justonce.console.orders;
+
+import static java.util.Map.entry;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.order.Payment;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.provider.PaymentAttempts;
+
+/**
+ * The attempts to pay an order at providers: a part of the order's page, where one can be ended.
+ */
+@Named("attempts")
+@RequestScoped
+public class PaymentAttemptsPart {
+
+  private static final int MAX_REASON = 1024;
+
+  private static final Pattern NAME = Pattern.compile("([a-z0-9-]{1,32}):([1-9][0-9]{0,8})");
+
+  /** How an attempt has ended, by the API's reason. */
+  private static final Map<String, String> ENDS =
+      Map.ofEntries(
+          entry("paid", "Paid"),
+          entry("payment-failed", "Failed at the provider"),
+          entry("payment-expired", "Expired at the provider"),
+          entry("payment-cancelled", "Cancelled at the provider"),
+          entry("payment-refused", "Refused by the provider"),
+          entry("payment-attempt-ended", "Ended, see the timeline"),
+          entry("amount-changed", "Another amount became due"),
+          entry("same-payment", "The provider continues the same payment"));
+
+  @Inject private PaymentAttempts attempts;
+  @Inject private OrderPage order;
+
+  private String reason;
+
+  /**
+   * An attempt as the page shows it.
+   *
+   * @param name tells it from the others of the order
+   * @param paymentId the provider's; a dash for none
+   * @param endedAt a dash while it has not ended
+   */
+  public record Attempt(
+      String name,
+      String provider,
+      int number,
+      String begunAt,
+      String paymentId,
+      String result,
+      String endedAt,
+      boolean isUnderWay) {}
+
+  /** The first ones first. */
+  public List<Attempt> getItems() {
+    if (order.getOrder() == null) {
+      return List.of();
+    }
+    List<JsonObject> payments = order.getPayments();
+    return attempts.list(order.getId()).stream().map(one -> attempt(one, payments)).toList();
+  }
+
+  /** Those that can be ended: of an order that waits for its payment. */
+  public List<Attempt> getUnderWay() {
+    return order.isWaiting() ? getItems().stream().filter(Attempt::isUnderWay).toList() : List.of();
+  }
+
+  static Attempt attempt(JsonObject json, List<JsonObject> payments) {
+    boolean isPaid = payments.stream().anyMatch(payment -> isOf(payment, json));
+    boolean isEnded = !json.isNull("endedAt");
+    String result = isEnded ? ENDS.getOrDefault(json.getString("endReason"), "Ended") : "Under way";
+    return new Attempt(
+        json.getString("provider") + ":" + json.getInt("attempt"),
+        json.getString("provider"),
+        json.getInt("attempt"),
+        json.getString("begunAt"),
+        ConsolePage.show(json, "providerPaymentId"),
+        isPaid ? "Paid" : result,
+        ConsolePage.show(json, "endedAt"),
+        !isPaid && !isEnded);
+  }
+
+  /** Whether the payment has reached the order by this attempt. */
+  private static boolean isOf(JsonObject payment, JsonObject attempt) {
+    return payment.getString("status").equals(Payment.Status.APPLIED.name())
+        && payment.get("provider").equals(attempt.get("provider"))
+        && payment.get("providerRef").equals(attempt.get("providerPaymentId"));
+  }
+
+  /** The name of the attempt that was chosen; null before. */
+  public String getChosen() {
+    return ConsolePage.request().getParameter("which");
+  }
+
+  /** Ends the chosen attempt, once, however often the form is sent. */
+  public String end() {
+    Matcher chosen = NAME.matcher(String.valueOf(getChosen()));
+    Optional<String> wrong =
+        chosen.matches()
+            ? ConsolePage.wrongReason(reason, MAX_REASON)
+            : Optional.of("Choose an attempt. Nothing was changed.");
+    if (wrong.isPresent()) {
+      ConsolePage.refusedHere(wrong.get());
+      return null;
+    }
+    boolean isEnded =
+        attempts.end(
+            order.getId(),
+            chosen.group(1),
+            Integer.parseInt(chosen.group(2)),
+            Arrival.byOperator(new Decision(ConsolePage.operator(), reason)));
+    ConsolePage.done(
+        isEnded
+            ? "The attempt has ended. The next payment request opens a new payment."
+            : "This attempt had already ended. Nothing was changed.");
+    return "/admin/order.xhtml?faces-redirect=true&id=" + order.getId();
+  }
+
+  public String getReason() {
+    return reason;
+  }
+
+  public void setReason(String reason) {
+    this.reason = reason;
+  }
+}

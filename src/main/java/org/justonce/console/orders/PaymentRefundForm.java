@@ -1,0 +1,49 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.justonce.admin.AuditedResolutions;
+import org.justonce.console.page.Address;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.order.RefundResult;
+import org.justonce.order.value.Decision;
+import org.justonce.provider.PaymentProviders;
+
+/** The form on the page of an unapplied payment that has its provider refund it. */
+@Named("paymentRefund")
+@RequestScoped
+public class PaymentRefundForm {
+
+  private static final int MAX_REASON = 1024;
+
+  @Inject private PaymentPage payment;
+  @Inject private PaymentProviders providers;
+  @Inject private AuditedResolutions resolutions;
+
+  public boolean isPossible() {
+    return payment.isUnapplied()
+        && payment.isReadable()
+        && !payment.isOfOtherApplication()
+        && providers.find(payment.show("provider")).isPresent();
+  }
+
+  /** Refunds it once, however often the form is sent. */
+  public String send() {
+    if (!ConsolePage.isReason(payment.getReason(), MAX_REASON)) {
+      return null;
+    }
+    RefundResult result =
+        resolutions.refundAtProvider(
+            payment.getId(), new Decision(ConsolePage.operator(), payment.getReason()));
+    if (result instanceof RefundResult.Refused rejected) {
+      ConsolePage.refusedHere(ConsolePage.words(rejected.refusal()));
+      return null;
+    }
+    ConsolePage.done(
+        result instanceof RefundResult.Asked
+            ? "The provider is asked to refund the payment. Follow it under Refunds."
+            : "This refund was asked for before. Nothing was changed.");
+    return ConsolePage.leadTo(Address.of("payment", "id", payment.getId()));
+  }
+}

@@ -1,0 +1,65 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.justonce.console.page.Amounts;
+import org.justonce.console.page.Asked;
+import org.justonce.console.page.Labels;
+import org.justonce.console.page.ListPage;
+import org.justonce.inquiry.PaymentList;
+import org.justonce.order.Payment;
+
+/** The payments of all providers in the console. */
+@Named("payments")
+@RequestScoped
+public class PaymentsPage extends ListPage<PaymentList.Row> {
+
+  @Inject private PaymentList payments;
+
+  /** Whose payments can be listed apart. */
+  public enum Owner {
+    OTHER_APPLICATION
+  }
+
+  @Override
+  protected List<PaymentList.Row> read(String after, int limit) {
+    return payments.page(
+        new PaymentList.Filter(
+            Asked.name("status", Payment.Status.class),
+            Asked.text("provider"),
+            Asked.text("providerRef"),
+            Asked.text("order"),
+            Asked.amount("amount"),
+            Asked.span("received"),
+            Asked.name("owner", Owner.class) != null),
+        Asked.page(after, limit));
+  }
+
+  @Override
+  protected String cursor(PaymentList.Row row) {
+    return Asked.sort().cursor(row);
+  }
+
+  @Override
+  protected List<FileColumn<PaymentList.Row>> columns() {
+    return List.of(
+        new FileColumn<>("Received (UTC)", PaymentList.Row::at),
+        new FileColumn<>("Payment", PaymentList.Row::id),
+        new FileColumn<>("Provider", PaymentList.Row::provider),
+        new FileColumn<>("Reference", PaymentList.Row::providerRef),
+        new FileColumn<>("Order", PaymentList.Row::order),
+        new FileColumn<>("Status", row -> new Labels().of(row.status())),
+        new FileColumn<>("Currency", PaymentList.Row::currency),
+        new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())));
+  }
+
+  public Payment.Status[] getStatuses() {
+    return Payment.Status.values();
+  }
+
+  public Owner[] getOwners() {
+    return Owner.values();
+  }
+}

@@ -1,0 +1,124 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.justonce.admin.NamedOrder;
+import org.justonce.application.ListCursor;
+import org.justonce.application.QueryParameter;
+import org.justonce.console.page.Asked;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ListedPage;
+import org.justonce.provider.ProviderEvent;
+import org.justonce.provider.ProviderEvents;
+
+/** What payment providers have sent and nobody has understood, in the console: list and read. */
+@Named("providerEvents")
+@RequestScoped
+public class ProviderEventsPage {
+
+  /** What an operator does about an event, by the reason for which it is listed. */
+  static final Map<String, String> ADVICE =
+      Map.of(
+          "unknown-type",
+          "Its type is unknown, or its data is incomplete. If it tells that a payment has"
+              + " arrived, mark the order as paid, and ask the provider to send a known type.",
+          "unreadable",
+          "This is no event. Read the body, then ask the provider what it means.",
+          "unknown-subject",
+          "No order or payment fits it yet. A refund or dispute counts as soon as an order has its"
+              + " payment. Look at the order, and for the money among the unapplied payments.",
+          "other-amount",
+          "It names another amount than the refund has, or more is gone than was paid. Compare the"
+              + " order's refunds with the provider's pages. End a refund as made if any of its money"
+              + " went back.",
+          "other-account",
+          "It is of another account, or its mode (live or test) is not that of the API key. Check which webhooks point here.",
+          "refund-doubled",
+          "The provider made two refunds for one request, and both are booked. Ask the customer to return one.",
+          "webhook-missed",
+          "Polling found it, and it is booked. Check the webhook's URL, secret and event types at the provider.",
+          "wrong-signature",
+          "The secret here is not the provider's, or somebody else has called. Compare the secret"
+              + " with the provider's.",
+          "wrong-time",
+          "It was signed too long ago, or the clocks differ. Check the clock of the server, then"
+              + " have the provider send it again.");
+
+  @Inject private ProviderEvents events;
+
+  private String id;
+  private ListedPage<ProviderEvent> found = ListedPage.empty();
+  private Optional<JsonObject> event = Optional.empty();
+
+  /** Reads the page that the parameters name. */
+  public void load() {
+    found =
+        ListedPage.read(
+            limit ->
+                events.list(
+                    Asked.text("provider"),
+                    Asked.name("reason", ProviderEvents.Reason.class),
+                    QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
+                    limit),
+            last -> last.cursor().encode());
+  }
+
+  /** Reads the event that the parameter names. */
+  public void loadOne() {
+    event = Optional.ofNullable(id).flatMap(events::find).map(ProviderEvent::withBody);
+  }
+
+  public List<JsonObject> getItems() {
+    return found.items().stream().map(ProviderEvent::json).toList();
+  }
+
+  /** The cursor of the next page; null on the last. */
+  public String getNext() {
+    return found.next();
+  }
+
+  /** Null when there is none. */
+  public JsonObject getEvent() {
+    return event.orElse(null);
+  }
+
+  /** The order that its body names; null for none. */
+  public String getOrderId() {
+    return NamedOrder.in(getEvent().getString("body", null)).orElse(null);
+  }
+
+  /** A sentence that says what to do about an event. */
+  public String advice(JsonObject of) {
+    return ADVICE.get(of.getString("reason"));
+  }
+
+  /** A member as people read it; a dash when there is none. */
+  public String show(JsonObject of, String member) {
+    return ConsolePage.show(of, member);
+  }
+
+  public String getId() {
+    return id;
+  }
+
+  public void setId(String id) {
+    this.id = id;
+  }
+
+  public ProviderEvents.Reason[] getReasons() {
+    return ProviderEvents.Reason.values();
+  }
+
+  /** Which field of the body that is kept in this field cannot be read; null for none. */
+  public String fault(JsonObject kept, String field) {
+    return Optional.ofNullable(kept)
+        .map(found -> found.getString(field, null))
+        .flatMap(body -> ProviderEvents.faultOf(kept.getString("provider"), body))
+        .orElse(null);
+  }
+}

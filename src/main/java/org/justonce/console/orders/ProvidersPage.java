@@ -1,0 +1,96 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonObject;
+import java.util.List;
+import org.justonce.admin.NamedOrder;
+import org.justonce.console.page.Address;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.provider.PaymentProvider;
+import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.ProviderAccount;
+import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderEvent;
+import org.justonce.provider.ProviderEvents;
+
+/** The payment providers in the console: how webhooks and reconciliation stand. */
+@Named("providers")
+@RequestScoped
+public class ProvidersPage {
+
+  private static final int MOST_MISSED = 20;
+
+  @Inject private PaymentProviders providers;
+  @Inject private ProviderAccounts accounts;
+  @Inject private ProviderEvents events;
+
+  private List<Row> items;
+
+  /** A configured provider. */
+  public record Row(PaymentProvider provider, ProviderAccount account) {
+
+    /** As a state. */
+    public String mode() {
+      return provider
+          .mode()
+          .map(mode -> mode.equals("live") ? "LIVE" : "TEST_MODE")
+          .orElse("NOT_KNOWN");
+    }
+
+    /** Of reconciliation, as a state. */
+    public String state() {
+      if (!provider.canBeAsked()) {
+        return "WEBHOOKS_ONLY";
+      }
+      if (account.failure() != null) {
+        return "FAILING";
+      }
+      return account.denied() == null ? "ENABLED" : "RESTRICTED";
+    }
+  }
+
+  public List<Row> getItems() {
+    if (items == null) {
+      items = providers.all().stream().map(one -> new Row(one, accounts.of(one.name()))).toList();
+    }
+    return items;
+  }
+
+  /** The one that the address names; null for none. */
+  public Row getOne() {
+    String name = ConsolePage.request().getParameter("id");
+    return getItems().stream()
+        .filter(row -> row.provider().name().equals(name))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The newest of its events that only polling has found. */
+  public List<JsonObject> getMissed() {
+    return getOne() == null
+        ? List.of()
+        : events
+            .list(
+                getOne().provider().name(), ProviderEvents.Reason.WEBHOOK_MISSED, null, MOST_MISSED)
+            .stream()
+            .map(ProviderEvent::withBody)
+            .toList();
+  }
+
+  /** The order that an event names; null for none. */
+  public String orderOf(JsonObject event) {
+    return NamedOrder.in(event.getString("body", null)).orElse(null);
+  }
+
+  public String checkNow() {
+    if (getOne() == null) {
+      return null;
+    }
+    String name = getOne().provider().name();
+    accounts.pollNow(name);
+    ConsolePage.done("The provider will be asked within seconds. Reload this page for the result.");
+    return ConsolePage.leadTo(Address.of("provider", "id", name));
+  }
+}

@@ -1,0 +1,146 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundResult;
+import org.justonce.order.RefundService;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.RefundStatus;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredText;
+import org.justonce.provider.OperatorInquiries;
+
+/** One refund in the console: read it, and end it if its provider does not. */
+@Named("refunds")
+@RequestScoped
+public class RefundsPage {
+
+  private static final int MAX_REASON = 1024;
+  private static final int MAX_REFERENCE = 255;
+
+  @Inject private RefundService refunds;
+  @Inject private OperatorInquiries inquiries;
+
+  private String id;
+  private String reason;
+  private String refundRef;
+
+  private Optional<Refund> refund = Optional.empty();
+
+  /** Reads the refund that the parameter names. */
+  public void loadOne() {
+    refund = Optional.ofNullable(id).flatMap(refunds::find);
+  }
+
+  /** Null when there is none. */
+  public JsonObject getRefund() {
+    return refund.map(Refund::forOperators).orElse(null);
+  }
+
+  /** Whether an operator can say how it ended: the provider is not being asked. */
+  public boolean isOpen() {
+    return refund.filter(one -> one.isPending() && !one.isToBeTried()).isPresent();
+  }
+
+  /** A member as people read it; a dash when there is none. */
+  public String show(JsonObject of, String member) {
+    return ConsolePage.show(of, member);
+  }
+
+  /** The pieces that came back with it. */
+  public List<JsonObject> getReturned() {
+    return refund
+        .map(one -> one.json().getJsonArray("returnLines").getValuesAs(JsonObject.class))
+        .orElse(List.of());
+  }
+
+  /** What happens next, in a sentence. */
+  public String next(JsonObject of) {
+    if (of.getBoolean("needsOperator")) {
+      return "Needs you: the provider cannot be asked from here, or has not said whether it made the refund.";
+    }
+    return switch (RefundStatus.valueOf(of.getString("status"))) {
+      case PENDING ->
+          of.isNull("refundRef")
+              ? "The provider is being asked."
+              : "The provider is working on it.";
+      case DONE ->
+          of.getJsonNumber("amountMinor").longValue() == 0
+              ? "Goods were returned without money."
+              : "The customer has the money.";
+      case FAILED -> "Not made. The money is still here.";
+    };
+  }
+
+  public String isDone() {
+    return decide(true);
+  }
+
+  public String hasFailed() {
+    return decide(false);
+  }
+
+  private String decide(boolean isMade) {
+    Optional<String> wrong = ConsolePage.wrongReason(reason, MAX_REASON);
+    if (wrong.isPresent()) {
+      return stay(wrong.get());
+    }
+    String reference = refundRef == null || refundRef.isBlank() ? null : refundRef.strip();
+    if (reference != null
+        && (reference.length() > MAX_REFERENCE || !StoredText.FORM.matcher(reference).matches())) {
+      return stay("The provider's reference is not usable. Nothing was changed.");
+    }
+    RefundResult result;
+    try {
+      result =
+          inquiries.decide(id, isMade, reference, new Decision(ConsolePage.operator(), reason));
+    } catch (ProblemException e) {
+      return stay(
+          "The provider did not say how the refund stands. Try again later. Nothing was changed.");
+    }
+    if (result instanceof RefundResult.Refused refused) {
+      return stay(ConsolePage.words(refused.refusal()));
+    }
+    ConsolePage.done(
+        result instanceof RefundResult.Asked
+            ? "The refund is ended."
+            : "The refund had ended this way before. Nothing was changed.");
+    return "/admin/refund.xhtml?faces-redirect=true&id=" + id;
+  }
+
+  private String stay(String refusal) {
+    ConsolePage.refusedHere(refusal);
+    loadOne();
+    return null;
+  }
+
+  public String getId() {
+    return id;
+  }
+
+  public void setId(String id) {
+    this.id = id;
+  }
+
+  public String getReason() {
+    return reason;
+  }
+
+  public void setReason(String reason) {
+    this.reason = reason;
+  }
+
+  public String getRefundRef() {
+    return refundRef;
+  }
+
+  public void setRefundRef(String refundRef) {
+    this.refundRef = refundRef;
+  }
+}

@@ -1,0 +1,2 @@
+/** The pages of orders, payments and providers. */
+package org.justonce.console.orders;

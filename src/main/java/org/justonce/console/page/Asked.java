@@ -1,0 +1,100 @@
+package org.justonce.console.page;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.justonce.application.QueryParameter;
+import org.justonce.inquiry.Paging;
+import org.justonce.inquiry.Sort;
+import org.justonce.inquiry.Span;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredInstant;
+import org.justonce.spreadsheet.TableFormat;
+
+/**
+ * What the address of a list asks for. Blanks around a value are ignored, and an empty one is null.
+ * What is not understood is a {@link ProblemException}, 400 {@code invalid-parameter}.
+ */
+public final class Asked {
+
+  private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,18}([.,][0-9]{1,4})?");
+
+  private Asked() {}
+
+  public static String text(String name) {
+    return QueryParameter.text(name, ConsolePage.request().getParameter(name));
+  }
+
+  public static <E extends Enum<E>> E name(String name, Class<E> names) {
+    return QueryParameter.name(name, text(name), names);
+  }
+
+  public static LocalDate day(String name) {
+    return QueryParameter.day(name, text(name));
+  }
+
+  /** In no certain currency. */
+  public static BigDecimal amount(String name) {
+    String text = text(name);
+    if (text != null && !AMOUNT.matcher(text).matches()) {
+      throw invalid("'" + name + "' " + Amounts.rule(null) + ".");
+    }
+    return text == null ? null : new BigDecimal(text.replace(',', '.'));
+  }
+
+  /** The newest first, unless something else is asked for. */
+  public static Paging page(String after, int limit) {
+    return new Paging(sort(), after, limit);
+  }
+
+  public static Sort sort() {
+    return Objects.requireNonNullElse(name("sort", Sort.class), Sort.NEWEST);
+  }
+
+  /**
+   * By {@code from} and {@code to}, else by {@code hours}; and by two instants, as in the API.
+   *
+   * @param verb with which the names of the instants begin, as in {@code createdAfter}
+   */
+  public static Span span(String verb) {
+    LocalDate from = day("from");
+    LocalDate to = day("to");
+    if (from != null && to != null && from.isAfter(to)) {
+      throw invalid("'from' must not be after the last day.");
+    }
+    Span days = from == null && to == null ? lastHours() : Span.ofDays(from, to);
+    return days.and(new Span(instant(verb + "After"), instant(verb + "Before")));
+  }
+
+  private static Span lastHours() {
+    String hours = text("hours");
+    if (hours != null && !hours.matches("[1-9][0-9]{0,3}")) {
+      throw invalid("'hours' must be a number such as 24.");
+    }
+    return hours == null
+        ? Span.ALWAYS
+        : new Span(StoredInstant.now().minus(Duration.ofHours(Long.parseLong(hours))), null);
+  }
+
+  private static Instant instant(String name) {
+    return QueryParameter.instant(name, text(name));
+  }
+
+  /** In which the list is wanted as a file; empty for the page. */
+  public static Optional<TableFormat> format() {
+    String format = ConsolePage.request().getParameter("format");
+    return Stream.of(TableFormat.values())
+        .filter(one -> one.name().equalsIgnoreCase(format))
+        .findFirst();
+  }
+
+  public static ProblemException invalid(String detail) {
+    return new ProblemException(CommonProblem.INVALID_PARAMETER, detail);
+  }
+}

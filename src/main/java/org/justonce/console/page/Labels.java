@@ -1,0 +1,113 @@
+package org.justonce.console.page;
+
+import static java.util.Map.entry;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Named;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Shows the names of states, actions and problem codes as words. Filters and the API keep them. */
+@Named("labels")
+@ApplicationScoped
+public class Labels {
+
+  /** Where the name itself does not say enough. */
+  private static final Map<String, String> OWN =
+      Map.ofEntries(
+          entry("INVENTORY_RESERVED", "Awaiting payment"),
+          entry("API", "API"),
+          entry("QUEUE", "Message"),
+          entry("DUPLICATE_DELIVERY", "Repeated delivery"),
+          entry("OVER", "Expired"),
+          entry("NEWEST", "Newest first"),
+          entry("OLDEST", "Oldest first"),
+          entry("LARGEST", "Largest amount first"),
+          entry("SMALLEST", "Smallest amount first"),
+          entry("API_KEY", "API key"),
+          entry("CLOSED_MESSAGE", "Discarded or acknowledged message"),
+          entry("order-not-found", "No such order"),
+          entry("order-state-conflict", "Order not awaiting payment"),
+          entry("FAIL_FAST_CLOSED", "Orders and payments stopped"),
+          entry("FAIL_FAST_AUTOMATIC", "Orders and payments resumed"),
+          entry("ORDER_MARKED_PAID", "Order marked as paid"),
+          entry("DEAD_LETTER_REDRIVEN", "Dead letter sent again"),
+          entry("DEAD_LETTERS_REDRIVEN", "Dead letters sent again"),
+          entry("OUTBOX_EVENT_RETRIED", "Event retried"),
+          entry("OUTBOX_EVENT_PARKED", "Event parked"),
+          entry("KEY_RELEASED", "Idempotency key released"),
+          entry("RECORD_EXPIRED", "Idempotency key expired"),
+          entry("GONE", "Off: answered 410"),
+          entry("GIVEN_UP", "Off: failed for days"),
+          entry("ENDPOINT_ENABLED", "Endpoint enabled or retried"),
+          entry("EVENTS_RESENT", "Events sent again"),
+          entry("API_KEY_CREATED", "API key created"),
+          entry("API_KEY_ROTATED", "API key replaced"),
+          entry("API_KEY_REVOKED", "API key revoked"));
+
+  /** What tells duplicates apart, by the layer that looks at it. */
+  private static final Map<String, String> LAYERS =
+      Map.of("api", "Idempotency key", "domain", "Payment check", "message", "Message id");
+
+  /**
+   * The name as words, for example {@code ALREADY_PAID} as "Already paid".
+   *
+   * @param name an enum constant or its name, in any case; words joined by {@code _} or {@code -}
+   */
+  public String of(Object name) {
+    String text = String.valueOf(name);
+    String own = OWN.get(text);
+    if (own != null || text.isEmpty()) {
+      return own == null ? "" : own;
+    }
+    String words = text.replaceAll("[_-]", " ").toLowerCase(Locale.ROOT);
+    return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
+  }
+
+  /** The check that a layer makes; any other text stays as it is. */
+  public String ofLayer(String layer) {
+    return LAYERS.getOrDefault(layer, layer);
+  }
+
+  /** The states that stand beside the status of an order with this money. */
+  public List<String> badges(long paidMinor, long refundedMinor, long disputedMinor) {
+    List<String> badges = new ArrayList<>();
+    if (refundedMinor > 0) {
+      badges.add(refundedMinor < paidMinor ? "PARTLY_REFUNDED" : "REFUNDED");
+    }
+    if (disputedMinor > 0) {
+      badges.add("DISPUTED");
+    }
+    return badges;
+  }
+
+  /** How a state is coloured: {@code good}, {@code bad}, {@code open} or {@code plain}. */
+  public String tone(Object state) {
+    return switch (String.valueOf(state)) {
+      case "PAID", "APPLIED", "DONE", "COMPLETED", "SENT", "TAKEN", "ENABLED", "WON", "ON_SALE" ->
+          "good";
+      case "UNAPPLIED",
+          "FAILED",
+          "FAILING",
+          "GONE",
+          "GIVEN_UP",
+          "PARKED",
+          "ABANDONED",
+          "LOST",
+          "DISPUTED" ->
+          "bad";
+      case "INVENTORY_RESERVED",
+          "PENDING",
+          "RUNNING",
+          "WAITING",
+          "BEING_SENT",
+          "OPEN",
+          "REPLACED",
+          "TEST_MODE" ->
+          "open";
+      default -> "plain";
+    };
+  }
+}

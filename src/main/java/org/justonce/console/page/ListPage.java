@@ -1,0 +1,76 @@
+package org.justonce.console.page;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.justonce.platform.ProblemException;
+import org.justonce.spreadsheet.TableFormat;
+import org.justonce.spreadsheet.TableWriter;
+
+/**
+ * A page with a list that its address narrows, and that can be saved as a file.
+ *
+ * @param <T> its rows
+ */
+public abstract class ListPage<T> {
+
+  private static final int ROWS_AT_ONCE = 1000;
+
+  private ListedPage<T> found = ListedPage.empty();
+
+  /**
+   * The rows that the address asks for.
+   *
+   * @param after as {@link #cursor}; null for the first ones
+   * @throws ProblemException when the address is not understood
+   */
+  protected abstract List<T> read(String after, int limit);
+
+  /** The place behind a row. */
+  protected abstract String cursor(T row);
+
+  /** Those of the file. */
+  protected abstract List<FileColumn<T>> columns();
+
+  /**
+   * A column of the file.
+   *
+   * @param cell gives what {@link TableWriter#write} takes
+   */
+  public record FileColumn<T>(String title, Function<T, Object> cell) {}
+
+  /** Reads the page that the address names, or answers with all pages as a file. */
+  public void load() throws IOException {
+    found = ListedPage.read(limit -> read(Asked.text("after"), limit), this::cursor);
+    Optional<TableFormat> format = Asked.format();
+    if (format.isPresent() && !ConsolePage.isSearchRefused()) {
+      String name = new Address().getPage().replace(".xhtml", "");
+      ConsolePage.sendOrTell(
+          () -> format.get().write(name, ConsolePage.language(), this::writeTo),
+          format.get(),
+          name + "-" + Times.today());
+    }
+  }
+
+  private void writeTo(TableWriter table) throws IOException {
+    List<FileColumn<T>> columns = columns();
+    table.write(columns.stream().map(FileColumn::title).toList());
+    List<T> rows = read(null, ROWS_AT_ONCE);
+    while (!rows.isEmpty()) {
+      for (T row : rows) {
+        table.write(columns.stream().map(column -> column.cell().apply(row)).toList());
+      }
+      rows = read(cursor(rows.get(rows.size() - 1)), ROWS_AT_ONCE);
+    }
+  }
+
+  public List<T> getItems() {
+    return found.items();
+  }
+
+  /** The cursor of the next page; null on the last. */
+  public String getNext() {
+    return found.next();
+  }
+}

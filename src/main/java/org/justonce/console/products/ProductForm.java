@@ -1,0 +1,64 @@
+package org.justonce.console.products;
+
+import jakarta.json.JsonObject;
+import java.util.Map;
+import org.justonce.catalogue.PutProduct;
+import org.justonce.console.page.Amounts;
+import org.justonce.console.page.FormMembers;
+import org.justonce.platform.ProblemException;
+
+/** What is typed in of a product beside its sku. */
+public final class ProductForm {
+
+  /** Of the fields, by the names of the members. */
+  static final Map<String, String> LABELS =
+      Map.of("sku", "Sku", "name", "Name", "currency", "Currency", "priceMinor", "Price");
+
+  private String name;
+  private String currency;
+  private String price;
+
+  /** As the product is now. */
+  void fill(JsonObject product) {
+    name = product.isNull("name") ? null : product.getString("name");
+    currency = product.getString("currency");
+    price = Amounts.writtenNumber(product.get("priceMinor"), currency);
+  }
+
+  /**
+   * The command that makes the product so.
+   *
+   * @throws ProblemException 422 {@code validation-failed}
+   */
+  PutProduct command(String sku) {
+    return new FormMembers()
+        .with("name", name)
+        .with("currency", currency)
+        .withAmount("priceMinor", price, currency)
+        .read(document -> PutProduct.read(sku, document));
+  }
+
+  public String getName() {
+    return name;
+  }
+
+  public void setName(String name) {
+    this.name = name;
+  }
+
+  public String getCurrency() {
+    return currency;
+  }
+
+  public void setCurrency(String currency) {
+    this.currency = currency;
+  }
+
+  public String getPrice() {
+    return price;
+  }
+
+  public void setPrice(String price) {
+    this.price = price;
+  }
+}

@@ -1,0 +1,113 @@
+package org.justonce.console.products;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.justonce.application.QueryParameter;
+import org.justonce.application.TextCursor;
+import org.justonce.catalogue.Catalogue;
+import org.justonce.catalogue.ProductFilter;
+import org.justonce.catalogue.ProductQueries;
+import org.justonce.catalogue.ProductView;
+import org.justonce.catalogue.PutProduct;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ListedPage;
+import org.justonce.platform.ProblemException;
+
+/** The console's list of products, and the form that makes one. */
+@Named("products")
+@RequestScoped
+public class ProductsPage {
+
+  @Inject private ProductQueries queries;
+  @Inject private Catalogue catalogue;
+
+  private String search;
+  private String withdrawn;
+  private String after;
+  private ListedPage<ProductView> found = ListedPage.empty();
+
+  private String sku;
+  private final ProductForm form = new ProductForm();
+
+  /** Reads the page that the parameters name. */
+  public void load() {
+    found =
+        ListedPage.read(
+            limit ->
+                queries.list(
+                    new ProductFilter(
+                        QueryParameter.text("search", search),
+                        QueryParameter.truth("withdrawn", withdrawn)),
+                    QueryParameter.cursor(after, TextCursor::decode),
+                    limit),
+            last -> TextCursor.encode(last.sku()));
+  }
+
+  /** Whether there is nothing to sell at all. */
+  public boolean isFirst() {
+    return queries.isEmpty();
+  }
+
+  /** Makes a product and leads to its page; here, with what is wrong, when none was made. */
+  public String create() {
+    try {
+      PutProduct command = form.command(sku);
+      if (!catalogue.make(command)) {
+        ConsolePage.refusedHere("There is a product with this sku already. Nothing was changed.");
+        return null;
+      }
+      ConsolePage.done("The product is made. Now put pieces on the shelf: it has no stock yet.");
+      return ConsolePage.leadTo(ProductPage.place(sku));
+    } catch (ProblemException e) {
+      ConsolePage.refusedHere(e, ProductForm.LABELS);
+      return null;
+    }
+  }
+
+  public List<ProductView> getItems() {
+    return found.items();
+  }
+
+  /** The cursor of the next page; null on the last. */
+  public String getNext() {
+    return found.next();
+  }
+
+  public String getSearch() {
+    return search;
+  }
+
+  public void setSearch(String search) {
+    this.search = search;
+  }
+
+  public String getWithdrawn() {
+    return withdrawn;
+  }
+
+  public void setWithdrawn(String withdrawn) {
+    this.withdrawn = withdrawn;
+  }
+
+  public String getAfter() {
+    return after;
+  }
+
+  public void setAfter(String after) {
+    this.after = after;
+  }
+
+  public ProductForm getForm() {
+    return form;
+  }
+
+  public String getSku() {
+    return sku;
+  }
+
+  public void setSku(String sku) {
+    this.sku = sku;
+  }
+}

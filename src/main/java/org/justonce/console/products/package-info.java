@@ -1,0 +1,2 @@
+/** The pages of products. */
+package org.justonce.console.products;

@@ -1,0 +1,147 @@
+package org.justonce.order.api;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.EntityTag;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Request;
+import jakarta.ws.rs.core.Response;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.justonce.application.ComposedText;
+import org.justonce.application.ListAnswer;
+import org.justonce.application.ListParameters;
+import org.justonce.application.QueryParameter;
+import org.justonce.application.RequestDocument;
+import org.justonce.application.RequestDocumentReader;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.order.CancelResult;
+import org.justonce.order.CommittedOrders;
+import org.justonce.order.OrderQueries;
+import org.justonce.order.OrderService;
+import org.justonce.order.OrderView;
+import org.justonce.order.PlaceResult;
+import org.justonce.order.value.OrderFilter;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.platform.CallerTenant;
+import org.justonce.platform.Problem;
+import org.justonce.security.Roles;
+
+/** Orders of the caller's tenant: place, read, list, cancel. */
+@Path("/v1/orders")
+@Produces(MediaType.APPLICATION_JSON)
+@ApplicationScoped
+@OfOrder
+@RolesAllowed(Roles.ORDERS)
+public class OrderResource {
+
+  @Inject private OrderService orders;
+  @Inject private OrderQueries queries;
+  @Inject private CommittedOrders committed;
+
+  @Context private HttpServletRequest request;
+
+  /**
+   * 201 with Location and the order, 200 when the order with this reference was placed before; 409,
+   * 422 when nothing was reserved.
+   */
+  @POST
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response place(byte[] body) {
+    PlaceResult result =
+        orders.placeLast(
+            CallerTenant.require(request), PlaceOrder.read(RequestDocumentReader.required(body)));
+    if (result instanceof PlaceResult.Placed placed) {
+      return placed(Response.Status.CREATED, placed.order());
+    }
+    if (result instanceof PlaceResult.PlacedBefore placed) {
+      return placed(Response.Status.OK, placed.order());
+    }
+    if (result instanceof PlaceResult.Invalid invalid) {
+      return Problem.validation(invalid.errors()).toResponse();
+    }
+    return Refusals.toResponse(((PlaceResult.Refused) result).refusal());
+  }
+
+  private Response placed(Response.Status status, OrderView order) {
+    return Response.status(status)
+        .header(HttpHeaders.LOCATION, path() + "/" + order.id())
+        .tag(order.version())
+        .entity(order.json())
+        .build();
+  }
+
+  /** 200 with the order, 304 when the caller has it already, 404. */
+  @GET
+  @Path("{id}")
+  public Response read(@PathParam("id") String id, @Context Request conditions) {
+    return committed
+        .find(CallerTenant.require(request), id)
+        .map(order -> unlessKnown(order, conditions))
+        .orElseGet(() -> Refusals.orderNotFound(id));
+  }
+
+  private static Response unlessKnown(OrderView order, Request conditions) {
+    Response.ResponseBuilder known =
+        conditions.evaluatePreconditions(new EntityTag(order.version()));
+    return known != null ? known.build() : Response.ok(order.json()).tag(order.version()).build();
+  }
+
+  /** 200 with a page of orders, newest first; the Link header leads to the next page. */
+  @GET
+  public Response list(
+      @QueryParam("status") String status,
+      @QueryParam("reference") String reference,
+      @QueryParam("limit") String limit,
+      @QueryParam("after") String after) {
+    ListParameters<OrderStatus> page = ListParameters.read(OrderStatus.class, status, limit, after);
+    String number = ComposedText.of(QueryParameter.text("reference", reference));
+    List<OrderView> found =
+        queries.list(
+            OrderFilter.ofTenant(CallerTenant.require(request), page.status(), number),
+            page.after(),
+            page.limit() + 1);
+    return ListAnswer.of(
+        found, page.limit(), OrderView::json, last -> next(number, page.next(last.cursor())));
+  }
+
+  private String next(String number, String page) {
+    String narrowed =
+        number == null ? "" : "&reference=" + URLEncoder.encode(number, StandardCharsets.UTF_8);
+    return path() + "?" + page + narrowed;
+  }
+
+  /** Without host and scheme: what a caller says of them is not to be stored and repeated. */
+  private String path() {
+    return request.getContextPath() + "/api/v1/orders";
+  }
+
+  /** 200 with the order, also when it was cancelled before; 400, 404, 409, 422. */
+  @POST
+  @Path("{id}/cancellation")
+  @Idempotent
+  public Response cancel(@PathParam("id") String id, byte[] body) {
+    RequestDocument nothing = RequestDocumentReader.optional(body);
+    nothing.refuseUnknownMembers();
+    nothing.throwIfInvalid();
+    CancelResult result = orders.cancel(CallerTenant.require(request), id);
+    if (result instanceof CancelResult.Cancelled cancelled) {
+      return Response.ok(cancelled.order().json()).tag(cancelled.order().version()).build();
+    }
+    return Refusals.toResponse(((CancelResult.Refused) result).refusal());
+  }
+}

@@ -1,0 +1,49 @@
+package org.justonce.order.api;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.justonce.application.RequestDocument;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.order.OrderService;
+import org.justonce.order.OrderView;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.platform.CallerTenant;
+import org.justonce.security.Roles;
+
+/** The API's door for payment facts. */
+@Path("/v1/orders/{id}/payments")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@OfOrder
+@RolesAllowed(Roles.PAYMENTS)
+public class PaymentResource {
+
+  @Inject private OrderService orders;
+
+  @Context private HttpServletRequest request;
+
+  /** 201 when the fact settled the order, 200 when it had before; 404, 409, 422. */
+  @POST
+  @Idempotent
+  @PaymentDoor(Door.API)
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response pay(@PathParam("id") String orderId, RequestDocument body) {
+    String tenant = CallerTenant.require(request);
+    PaymentFact fact = PaymentFact.read(body, orderId);
+    body.refuseUnknownMembers();
+    body.throwIfInvalid();
+    return PaidAnswer.of(orders.markPaid(tenant, fact, Arrival.byApi()), OrderView::json);
+  }
+}

@@ -1,0 +1,122 @@
+package org.justonce.order.api;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.justonce.application.RequestDocument;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundResult;
+import org.justonce.order.RefundService;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.RefundStatus;
+import org.justonce.platform.CallerTenant;
+import org.justonce.platform.KeyHeader;
+import org.justonce.security.Roles;
+
+/** Refunds of an order of the caller's tenant. */
+@Path("/v1/orders/{id}/refunds")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@OfOrder
+@RolesAllowed(Roles.PAYMENTS)
+public class RefundResource {
+
+  @Inject private RefundService refunds;
+  @Inject private KeyHeader keys;
+
+  @Context private HttpServletRequest request;
+
+  /**
+   * 201 with the refund, for which the provider is asked next; 200 when one with this reference was
+   * asked for before; 404, 409, 422 when nothing was changed.
+   */
+  @POST
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response ask(@PathParam("id") String orderId, RequestDocument body) {
+    RefundResult result =
+        refunds.ask(
+            CallerTenant.require(request),
+            orderId,
+            AskRefund.read(body).withKey(keys.fields(request)),
+            Arrival.byApi());
+    return toResponse(result, Response.Status.CREATED, Refund::json);
+  }
+
+  /**
+   * How a command about a refund is answered.
+   *
+   * @param done for what this command has done
+   * @param json what the caller may see of it
+   */
+  public static Response toResponse(
+      RefundResult result, Response.Status done, Function<Refund, JsonObject> json) {
+    if (result instanceof RefundResult.Asked asked) {
+      return Response.status(done).entity(whole(asked.parts(), json)).build();
+    }
+    if (result instanceof RefundResult.DoneBefore known) {
+      return Response.ok(whole(known.parts(), json)).build();
+    }
+    return Refusals.toResponse(((RefundResult.Refused) result).refusal());
+  }
+
+  /** The first part; of several, with the amount and status of all together. */
+  private static JsonObject whole(List<Refund> parts, Function<Refund, JsonObject> json) {
+    JsonObject first = json.apply(parts.get(0));
+    if (parts.size() == 1) {
+      return first;
+    }
+    RefundStatus status =
+        Stream.of(RefundStatus.PENDING, RefundStatus.FAILED)
+            .filter(one -> parts.stream().anyMatch(part -> part.is(one)))
+            .findFirst()
+            .orElse(RefundStatus.DONE);
+    return JSON.createObjectBuilder(first)
+        .add("status", status.name())
+        .add("amountMinor", parts.stream().mapToLong(Refund::amountMinor).sum())
+        .add("parts", JSON.createArrayBuilder(parts.stream().map(json).toList()))
+        .build();
+  }
+
+  /** 200 with all refunds that were asked for here, the first ones first; 404. */
+  @GET
+  public Response list(@PathParam("id") String orderId) {
+    return listOf(refunds.ofOrder(CallerTenant.require(request), orderId), orderId, Refund::json);
+  }
+
+  /**
+   * How the refunds of an order are shown.
+   *
+   * @param found empty when there is no such order
+   * @param json what the caller may see of each
+   */
+  public static Response listOf(
+      Optional<List<Refund>> found, String orderId, Function<Refund, JsonObject> json) {
+    if (found.isEmpty()) {
+      return Refusals.orderNotFound(orderId);
+    }
+    JsonArrayBuilder items = JSON.createArrayBuilder();
+    found.get().forEach(refund -> items.add(json.apply(refund)));
+    return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
+  }
+}

@@ -1,0 +1,74 @@
+package org.justonce.order.api;
+
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.container.ResourceInfo;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.ext.Provider;
+import java.io.IOException;
+import java.util.Optional;
+import org.justonce.application.RequestDocument;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.order.OrderService;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.platform.CallerTenant;
+import org.justonce.platform.Log;
+import org.justonce.platform.StrictJson;
+
+/**
+ * Notes in the history of an order that the API layer has stopped a duplicate: the operation, which
+ * would have written there, did not run. The answer stands, whether or not the note can be written.
+ */
+@Idempotent
+@Provider
+@ApplicationScoped
+@Priority(Priorities.USER)
+public class ReplayedPaymentFilter implements ContainerResponseFilter {
+
+  private static final Log LOG = Log.of(ReplayedPaymentFilter.class);
+  private static final String REPLAYED = "Idempotent-Replayed";
+
+  @Context private HttpServletRequest request;
+  @Context private ResourceInfo routed;
+
+  @Inject private OrderService orders;
+
+  @Override
+  public void filter(ContainerRequestContext context, ContainerResponseContext response) {
+    PaymentDoor way = routed.getResourceMethod().getAnnotation(PaymentDoor.class);
+    if (way == null || !response.getHeaders().containsKey(REPLAYED)) {
+      return;
+    }
+    String orderId = context.getUriInfo().getPathParameters().getFirst("id");
+    try {
+      boolean byOperator = way.value() == Door.OPERATOR;
+      orders.noteReplay(
+          byOperator ? null : CallerTenant.require(request),
+          orderId,
+          fact(context, orderId),
+          byOperator ? Arrival.byOperator(request.getUserPrincipal().getName()) : Arrival.byApi());
+    } catch (RuntimeException e) {
+      LOG.warn("Cannot add a replayed payment to the order's history", e);
+    }
+  }
+
+  /** What the request says of the payment; a refused one may say nothing that can be read. */
+  private static Optional<PaymentFact> fact(ContainerRequestContext context, String orderId) {
+    try {
+      RequestDocument document =
+          new RequestDocument(StrictJson.object(context.getEntityStream().readAllBytes()));
+      PaymentFact fact = PaymentFact.read(document, orderId);
+      return document.errors().isEmpty() ? Optional.of(fact) : Optional.empty();
+    } catch (StrictJson.Malformed | IOException e) {
+      return Optional.empty();
+    }
+  }
+}

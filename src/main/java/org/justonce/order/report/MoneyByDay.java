@@ -1,0 +1,299 @@
+package org.justonce.order.report;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.PersistenceException;
+import jakarta.persistence.Query;
+import jakarta.transaction.Transactional;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.justonce.application.ListCursor;
+import org.justonce.order.MoneyBackLedger;
+import org.justonce.platform.Database;
+
+/**
+ * The money of all tenants by day, provider and currency, to be compared with what providers have
+ * settled. Days are in UTC. Changes nothing.
+ *
+ * <ul>
+ *   <li>A payment counts once, on the day on which it was first told, as what it is now: it pays an
+ *       order, waits for an operator, or was returned. When an operator has booked it anew, under
+ *       another name or with data that he has found, the new payment's state and amount count on
+ *       the old one's day.
+ *   <li>A payment without readable data has no amount and is counted apart, until it is booked or
+ *       dismissed. A dismissed one brought no money and counts nowhere.
+ *   <li>A refund counts on the day on which it was first told, unless it has failed. Where an
+ *       operator has noted that an unapplied payment was sent back, that day counts, with what no
+ *       provider has told of it.
+ *   <li>A dispute counts on the day on which it was first told, unless it was won.
+ * </ul>
+ *
+ * <p>What counts is kept in {@link MoneyState} and {@link MoneyFigure}.
+ */
+@ApplicationScoped
+@Transactional
+public class MoneyByDay {
+
+  /**
+   * Each movement from ?1 until before ?2. The parts are: payments that are not booked anew; such
+   * as are, with the payment that holds their money; refunds and disputes; refunds that only an
+   * operator has noted. A payment that was found can be booked anew once more, under its provider's
+   * name, and two events can be booked as one payment: the first one counts.
+   */
+  private static final String MOVEMENTS =
+      """
+      (SELECT p.id, p.recorded_at, p.status, p.provider, p.provider_ref,
+        CAST(NULL AS VARCHAR(255)), p.order_id, p.amount_minor, p.currency
+      FROM payment p
+      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status <> 'DISMISSED'
+        AND NOT EXISTS (
+          SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)
+      UNION ALL
+      SELECT p.id, p.recorded_at, m.status, p.provider, COALESCE(p.provider_ref, s.provider_ref),
+        CAST(NULL AS VARCHAR(255)), m.order_id, m.amount_minor, m.currency
+      FROM payment p
+      JOIN payment s ON s.id = p.settled_as
+      JOIN payment m ON m.id = COALESCE(s.settled_as, s.id)
+      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status = 'DISMISSED'
+        AND p.recorded_at <= s.recorded_at
+        AND NOT EXISTS (
+          SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)
+        AND NOT EXISTS (
+          SELECT 1 FROM payment e WHERE e.settled_as = p.settled_as
+            AND (e.recorded_at < p.recorded_at OR (e.recorded_at = p.recorded_at AND e.id < p.id)))
+      UNION ALL
+      SELECT b.id, b.told_at, b.state, b.provider, b.provider_ref, b.back_ref, b.order_id,
+        b.amount_minor, b.currency
+      FROM money_back b
+      WHERE b.told_at >= ?1 AND b.told_at < ?2
+      UNION ALL
+      SELECT t.id, t.resolved_at, CAST('NOTED' AS VARCHAR(16)), t.provider, t.provider_ref,
+        CAST(NULL AS VARCHAR(255)), CAST(NULL AS VARCHAR(36)), t.amount_minor - t.told, t.currency
+      FROM (
+        SELECT p.id, p.resolved_at, p.provider, COALESCE(e.provider_ref, p.provider_ref)
+            AS provider_ref, p.amount_minor, p.currency, COALESCE((
+          SELECT SUM(b.amount_minor) FROM money_back b
+          WHERE b.provider = p.provider AND b.provider_ref = COALESCE(e.provider_ref, p.provider_ref)
+            AND b.currency = p.currency AND b.kind = 'REFUND' AND b.state = 'DONE'), 0) AS told
+        FROM payment p
+        LEFT JOIN payment e ON e.settled_as = p.id AND e.provider_ref IS NOT NULL
+        WHERE p.resolved_at >= ?1 AND p.resolved_at < ?2 AND p.status = 'REFUNDED'
+          AND p.resolved_by <> '%s' || p.provider) t
+      WHERE t.amount_minor > t.told)
+      m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency)"""
+          .formatted(MoneyBackLedger.BY_PROVIDER);
+
+  private static final String SUMS =
+      """
+      SELECT m.provider, m.currency, m.state, COUNT(m.id),
+        SUM(CAST(m.amount_minor AS DECIMAL(31)))
+      FROM %s GROUP BY m.provider, m.currency, m.state"""
+          .formatted(MOVEMENTS);
+
+  private static final String DAY =
+      """
+      SELECT m.id, m.moved_at, m.state, m.provider, m.provider_ref, m.back_ref, m.order_id,
+        m.amount_minor, m.currency
+      FROM %s
+      WHERE (m.moved_at > ?1 OR m.id > ?3)%s%s
+      ORDER BY m.moved_at, m.id FETCH FIRST %d ROWS ONLY""";
+
+  private static final String CHECK =
+      """
+      SELECT o.currency, CAST('ORDERS' AS VARCHAR(16)) AS state,
+        SUM(CAST(CASE WHEN o.paid_minor IS NOT NULL THEN o.paid_minor
+          WHEN o.status = 'PAID' THEN o.total_minor ELSE 0 END AS DECIMAL(31))) AS one,
+        SUM(CAST(o.refunded_minor AS DECIMAL(31))) AS two,
+        SUM(CAST(o.disputed_minor AS DECIMAL(31))) AS three
+      FROM customer_order o GROUP BY o.currency
+      UNION ALL
+      SELECT m.currency, m.state, SUM(CAST(m.amount_minor AS DECIMAL(31))),
+        SUM(CAST(CASE WHEN m.order_id IS NULL THEN m.amount_minor ELSE 0 END AS DECIMAL(31))),
+        CAST(0 AS DECIMAL(31))
+      FROM %s WHERE m.currency IS NOT NULL GROUP BY m.currency, m.state"""
+          .formatted(MOVEMENTS);
+
+  private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
+
+  @PersistenceContext(unitName = "justonce")
+  private EntityManager entityManager;
+
+  @Inject private Database database;
+
+  /** For the container. */
+  MoneyByDay() {}
+
+  /** On the given entity manager. */
+  public MoneyByDay(EntityManager entityManager) {
+    this.entityManager = entityManager;
+    this.database = new Database(entityManager);
+  }
+
+  /**
+   * The sums of a day, by provider and currency. It reads what happened on this day alone.
+   *
+   * <p>Transaction: required.
+   *
+   * @throws PersistenceException when the database fails
+   */
+  public List<MoneyOfDay> sums(LocalDate day) {
+    database.connect();
+    Map<String, MoneyOfDay> found = new TreeMap<>();
+    for (Object[] row :
+        rows(SUMS + database.withoutWaiting(), start(day), start(day.plusDays(1)))) {
+      String provider = (String) row[0];
+      String currency = (String) row[1];
+      String key = provider + " " + currency;
+      MoneyOfDay known = found.getOrDefault(key, new MoneyOfDay(day, provider, currency));
+      found.put(
+          key,
+          currency == null
+              ? known.plus(Map.of(), ((Number) row[3]).longValue())
+              : known.plus(counted((String) row[2], integer(row[4])), 0));
+    }
+    return List.copyOf(found.values());
+  }
+
+  private static Map<MoneyFigure, BigInteger> counted(String state, BigInteger sum) {
+    return MoneyState.valueOf(state).figure().map(figure -> Map.of(figure, sum)).orElse(Map.of());
+  }
+
+  /**
+   * A page of the movements of a day, the first ones first.
+   *
+   * <p>Transaction: required.
+   *
+   * @param provider null for any
+   * @param currency null for any
+   * @param after the last movement of the page before; null for the first page
+   * @param limit at least 1
+   * @throws PersistenceException when the database fails
+   */
+  public List<MoneyMovement> ofDay(
+      LocalDate day, String provider, String currency, ListCursor after, int limit) {
+    database.connect();
+    Instant start = start(day);
+    boolean isFirst = after == null || after.createdAt().isBefore(start);
+    String sql =
+        DAY.formatted(
+            MOVEMENTS,
+            provider == null ? "" : " AND m.provider = ?4",
+            currency == null ? "" : " AND m.currency = ?5",
+            limit);
+    Query query =
+        entityManager
+            .createNativeQuery(sql + database.withoutWaiting())
+            .setParameter(1, Timestamp.from(isFirst ? start : after.createdAt()))
+            .setParameter(2, Timestamp.from(start(day.plusDays(1))))
+            .setParameter(3, isFirst ? "" : after.id());
+    if (provider != null) {
+      query.setParameter(4, provider);
+    }
+    if (currency != null) {
+      query.setParameter(5, currency);
+    }
+    return rows(query).stream().map(MoneyByDay::movement).toList();
+  }
+
+  private static MoneyMovement movement(Object[] row) {
+    return new MoneyMovement(
+        (String) row[0],
+        ((Timestamp) row[1]).toInstant(),
+        MoneyState.valueOf((String) row[2]),
+        (String) row[3],
+        (String) row[4],
+        (String) row[5],
+        (String) row[6],
+        row[7] == null ? null : ((Number) row[7]).longValue(),
+        (String) row[8]);
+  }
+
+  /**
+   * The sums over all time beside those of all orders, at one moment. It reads all payments and
+   * orders; on Derby, whoever changes some, or a product, waits for it.
+   *
+   * <p>Transaction: required.
+   *
+   * @throws PersistenceException when the database fails
+   */
+  public List<MoneyCheck> check() {
+    database.connect();
+    awaitWriters();
+    Map<String, Map<MoneyFigure, MoneyCheck>> checks = new TreeMap<>();
+    for (Object[] row : rows(CHECK + database.ofOneMoment(), Instant.EPOCH, END)) {
+      String currency = (String) row[0];
+      if (row[1].equals("ORDERS")) {
+        add(checks, ofOrders(currency, MoneyFigure.APPLIED, row[2]));
+        add(checks, ofOrders(currency, MoneyFigure.GIVEN_BACK, row[3]));
+        add(checks, ofOrders(currency, MoneyFigure.DISPUTED, row[4]));
+      } else {
+        MoneyState.valueOf((String) row[1])
+            .figure()
+            .filter(figure -> figure != MoneyFigure.WAITING && figure != MoneyFigure.RETURNED)
+            .map(
+                figure ->
+                    new MoneyCheck(
+                        currency, figure, integer(row[2]), integer(row[3]), BigInteger.ZERO))
+            .ifPresent(check -> add(checks, check));
+      }
+    }
+    return checks.values().stream().flatMap(ofCurrency -> ofCurrency.values().stream()).toList();
+  }
+
+  /**
+   * All who write money hold the table of orders, so behind its lock the check waits for none of
+   * them.
+   *
+   * <p>Products come first: even readers of orders queue up behind a check that waits for their
+   * table. One of them may hold a product, which the writer that the check waits for is about to
+   * change.
+   */
+  private void awaitWriters() {
+    database.holdStill("product", "customer_order");
+  }
+
+  private static MoneyCheck ofOrders(String currency, MoneyFigure figure, Object sum) {
+    return new MoneyCheck(currency, figure, BigInteger.ZERO, BigInteger.ZERO, integer(sum));
+  }
+
+  private static void add(Map<String, Map<MoneyFigure, MoneyCheck>> checks, MoneyCheck more) {
+    checks
+        .computeIfAbsent(more.currency(), currency -> new EnumMap<>(MoneyFigure.class))
+        .merge(more.figure(), more, MoneyCheck::plus);
+  }
+
+  private static Instant start(LocalDate day) {
+    return day.atStartOfDay(ZoneOffset.UTC).toInstant();
+  }
+
+  private static BigInteger integer(Object sum) {
+    return ((BigDecimal) sum).toBigInteger();
+  }
+
+  private List<Object[]> rows(String sql, Instant from, Instant until) {
+    return rows(
+        entityManager
+            .createNativeQuery(sql)
+            .setParameter(1, Timestamp.from(from))
+            .setParameter(2, Timestamp.from(until)));
+  }
+
+  private static List<Object[]> rows(Query query) {
+    List<Object[]> rows = new ArrayList<>();
+    for (Object row : query.getResultList()) {
+      rows.add((Object[]) row);
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,2 @@
+/** Daily totals, and their check against the orders. */
+package org.justonce.order.report;

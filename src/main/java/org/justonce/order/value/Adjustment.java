@@ -1,0 +1,54 @@
+package org.justonce.order.value;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import org.justonce.application.RequestDocument;
+import org.justonce.platform.StoredText;
+
+/**
+ * Something that changes an order's total and is no product, such as postage or a voucher.
+ *
+ * @param label for people, 1 to 64 characters
+ * @param amountMinor in minor units of the order's currency; below 0 for a discount; at most
+ *     {@value #MOST_MINOR} either way
+ */
+public record Adjustment(
+    @NotNull @Size(min = 1, max = 64) @StoredText String label,
+    @Min(-Adjustment.MOST_MINOR) @Max(Adjustment.MOST_MINOR) long amountMinor) {
+
+  private static final long MOST_MINOR = 1_000_000_000_000L;
+
+  static Adjustment read(RequestDocument document) {
+    return new Adjustment(document.text("label"), document.int64("amountMinor"));
+  }
+
+  /** As they are stored and shown. */
+  public static JsonArray json(List<Adjustment> adjustments) {
+    var array = JSON.createArrayBuilder();
+    for (Adjustment adjustment : adjustments) {
+      array.add(
+          JSON.createObjectBuilder()
+              .add("label", adjustment.label)
+              .add("amountMinor", adjustment.amountMinor));
+    }
+    return array.build();
+  }
+
+  /** Reads what {@link #json} wrote. */
+  public static List<Adjustment> of(JsonArray stored) {
+    return stored.stream().map(JsonValue::asJsonObject).map(Adjustment::of).toList();
+  }
+
+  private static Adjustment of(JsonObject stored) {
+    return new Adjustment(
+        stored.getString("label"), stored.getJsonNumber("amountMinor").longValueExact());
+  }
+}

@@ -1,0 +1,73 @@
+package org.justonce.order.value;
+
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import org.justonce.application.ComposedText;
+import org.justonce.application.RequestDocument;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredText;
+
+/**
+ * The command to give money of an order back.
+ *
+ * @param amountMinor in minor units of the order's currency; 0 only with returned lines
+ * @param reason for people, 1 to 1024 characters; null for none
+ * @param reference tells this refund from others of the order: 1 to 64 characters; null when the
+ *     idempotency key alone does
+ * @param returnLines the pieces that came back, each sku once; empty for none
+ * @param paymentId of the payment whose money it is to be; null for any
+ * @param key the idempotency key of the request; null for none
+ */
+public record AskRefund(
+    @Min(0) long amountMinor,
+    @Size(min = 1, max = 1024) @StoredText String reason,
+    @Size(min = 1, max = 64) @StoredText String reference,
+    @NotNull @Size(max = PlaceOrder.MAX_LINES) @EachSkuOnce
+        List<PlaceOrder.@Valid Line> returnLines,
+    @Size(min = 1, max = 36) @StoredText String paymentId,
+    String key) {
+
+  /** Of any payment, without a key. */
+  public AskRefund(
+      long amountMinor, String reason, String reference, List<PlaceOrder.Line> returnLines) {
+    this(amountMinor, reason, reference, returnLines, null, null);
+  }
+
+  /** The same with the key in these fields of a header, quoted or bare. */
+  public AskRefund withKey(List<String> fields) {
+    String bare =
+        fields.isEmpty() ? null : fields.get(0).strip().replaceFirst("^\"(.*?)\"(;.*)?$", "$1");
+    return new AskRefund(amountMinor, reason, reference, returnLines, paymentId, bare);
+  }
+
+  /**
+   * Reads the command.
+   *
+   * @throws ProblemException 422 {@code validation-failed}
+   */
+  public static AskRefund read(RequestDocument document) {
+    AskRefund command =
+        new AskRefund(
+            document.int64("amountMinor"),
+            document.optionalText("reason"),
+            ComposedText.of(document.optionalText("reference")),
+            document.optionalObjects("returnLines", PlaceOrder.MAX_LINES).stream()
+                .map(PlaceOrder.Line::read)
+                .toList(),
+            Identifiers.inSmallLetters(document.optionalText("paymentId")),
+            null);
+    document.check(command);
+    if (document.errors().isEmpty()
+        && command.amountMinor() == 0
+        && command.returnLines().isEmpty()) {
+      document.note("amountMinor", "range", "must be at least 1 when nothing is returned");
+    }
+    document.refuseUnknownMembers();
+    document.throwIfInvalid();
+    return command;
+  }
+}

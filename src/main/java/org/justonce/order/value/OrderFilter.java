@@ -1,0 +1,32 @@
+package org.justonce.order.value;
+
+import java.time.Instant;
+
+/**
+ * Which orders are looked for: those that meet all that is not null.
+ *
+ * @param tenant whose orders
+ * @param reference the shop's own number of the order
+ * @param providerRef the reference of a payment that has settled the order, or, as long as it has
+ *     settled none, claims it; whichever the provider
+ * @param createdAfter exclusive
+ * @param createdBefore exclusive
+ */
+public record OrderFilter(
+    String tenant,
+    OrderStatus status,
+    String reference,
+    String providerRef,
+    Instant createdAfter,
+    Instant createdBefore) {
+
+  /**
+   * The orders of one tenant.
+   *
+   * @param status null for any
+   * @param reference null for any
+   */
+  public static OrderFilter ofTenant(String tenant, OrderStatus status, String reference) {
+    return new OrderFilter(tenant, status, reference, null, null, null);
+  }
+}

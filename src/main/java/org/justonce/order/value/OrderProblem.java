@@ -1,0 +1,116 @@
+package org.justonce.order.value;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import org.justonce.platform.ProblemCatalog;
+import org.justonce.platform.ProblemType;
+
+/**
+ * Why an order or a payment is refused: one code for each reason, whatever door it came through.
+ */
+public enum OrderProblem implements ProblemType {
+  ORDER_NOT_FOUND(
+      "order-not-found",
+      404,
+      "Order not found",
+      "No order has this id, or it belongs to another tenant.",
+      "Check the id. Clients can see only their own tenant's orders."),
+  UNKNOWN_SKU(
+      "unknown-sku",
+      422,
+      "Unknown product",
+      "A line has a sku that is not in the catalogue.",
+      "Correct the sku and send the order with a new key."),
+  ORDER_REFERENCE_USED(
+      "order-reference-used",
+      409,
+      "The order's reference was already used",
+      "The shop has another order with this reference, and other content. It is not cancelled or"
+          + " expired.",
+      "Read the order that 'detail' names. If it is not the one that you want, cancel it or use"
+          + " another reference."),
+  ORDER_STATE_CONFLICT(
+      "order-state-conflict",
+      409,
+      "The order's status does not allow this",
+      "The order is already paid by another payment, cancelled or expired.",
+      "Read the order to see its status."),
+  PAYMENT_REFERENCE_USED(
+      "payment-reference-used",
+      409,
+      "The payment reference was already used",
+      "This provider's reference is already recorded for another order, or as an unapplied"
+          + " payment.",
+      "Check the reference. One payment pays for one order."),
+  AMOUNT_MISMATCH(
+      "amount-mismatch",
+      422,
+      "The payment does not match what is due",
+      "The payment's amount or currency differs from the order's.",
+      "Pay exactly what is due, or with partial payments at most that, in the order's currency and"
+          + " with a new key."),
+  REFUND_REFERENCE_USED(
+      "refund-reference-used",
+      409,
+      "The refund's reference was already used",
+      "The order has another refund with this reference, and other content.",
+      "Read the refund that 'detail' names. For another refund use another reference."),
+  REFUND_TOO_HIGH(
+      "refund-too-high",
+      422,
+      "The refund is higher than what is left",
+      "No payment of the order has so much left: other refunds, also those under way, and money"
+          + " that the customer's bank wants back count.",
+      "Ask for at most what 'detail' says, with a new key."),
+  RETURN_TOO_HIGH(
+      "return-too-high",
+      422,
+      "More pieces were returned than were ordered",
+      "The order has fewer pieces of this product, or they came back with an earlier refund.",
+      "Correct 'returnLines', and send the request with a new key."),
+  REFUND_NOT_FOUND(
+      "refund-not-found",
+      404,
+      "Refund not found",
+      "No refund has this id.",
+      "Check the id in the list of refunds."),
+  REFUND_STATE_CONFLICT(
+      "refund-state-conflict",
+      409,
+      "The refund's status does not allow this",
+      "Its provider is still being asked, or it has ended otherwise.",
+      "Read the refund to see how far it is."),
+  PAYMENT_NOT_FOUND(
+      "payment-not-found",
+      404,
+      "Payment not found",
+      "No payment has this id.",
+      "Check the id in the list of payments."),
+  PAYMENT_STATE_CONFLICT(
+      "payment-state-conflict",
+      409,
+      "The payment's status does not allow this",
+      "Only an unapplied payment can be resolved, and only once. Only a payment with unreadable"
+          + " data can be dismissed.",
+      "Read the payment to see its status, and who resolved it, when and why.");
+
+  private final Description description;
+
+  OrderProblem(String code, int status, String title, String explanation, String remedy) {
+    this.description = new Description(code, status, title, explanation, remedy);
+  }
+
+  @Override
+  public Description description() {
+    return description;
+  }
+
+  /** The pages of these problems. */
+  @ApplicationScoped
+  public static class Catalog implements ProblemCatalog {
+    @Override
+    public List<OrderProblem> types() {
+      return List.of(OrderProblem.values());
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Commands and values. They know no entity and no service. */
+package org.justonce.order.value;

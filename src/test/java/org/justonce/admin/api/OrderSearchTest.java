@@ -1,0 +1,89 @@
+package org.justonce.admin.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.application.ListCursor;
+import org.justonce.order.value.OrderFilter;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.platform.ProblemException;
+
+class OrderSearchTest {
+
+  private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
+  private static final ListCursor CURSOR =
+      new ListCursor(NOON, "018f0000-0000-7000-8000-00000000000a");
+
+  @Test
+  void absentAndEmptyParametersAreTheSame() {
+    OrderFilter any = new OrderFilter(null, null, null, null, null, null);
+    assertThat(new OrderSearch(null, null, null, null, null, null, null, 7).read())
+        .isEqualTo(new OrderSearch.Page(any, null, 7));
+    assertThat(new OrderSearch("", "", "", "", "", "", "", 7).read())
+        .isEqualTo(new OrderSearch.Page(any, null, 7));
+  }
+
+  @Test
+  void everyParameterNarrowsTheSearch() {
+    OrderSearch search =
+        new OrderSearch(
+            "acme",
+            "PAID",
+            "W 17",
+            "tx 1",
+            NOON.toString(),
+            "2027-01-01T00:00:00Z",
+            CURSOR.encode(),
+            50);
+    assertThat(search.read())
+        .isEqualTo(
+            new OrderSearch.Page(
+                new OrderFilter(
+                    "acme",
+                    OrderStatus.PAID,
+                    "W 17",
+                    "tx 1",
+                    NOON,
+                    Instant.parse("2027-01-01T00:00:00Z")),
+                CURSOR,
+                50));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'a\tb',,,,,, tenant",
+    ",paid,,,,, status",
+    ",,'a\tb',,,, reference",
+    ",,,'a\tb',,, providerRef",
+    ",,,,yesterday,, createdAfter",
+    ",,,,,2026-01-01, createdBefore",
+    ",,,,,-0001-01-01T00:00:00Z, createdBefore"
+  })
+  void aWrongParameterIsRefusedByItsName(
+      String tenant,
+      String status,
+      String number,
+      String ref,
+      String after,
+      String before,
+      String name) {
+    OrderSearch search =
+        new OrderSearch(
+            unescaped(tenant), status, unescaped(number), unescaped(ref), after, before, null, 50);
+    assertThatThrownBy(search::read)
+        .isInstanceOfSatisfying(
+            ProblemException.class,
+            e -> {
+              assertThat(e.problem().type().code()).isEqualTo("invalid-parameter");
+              assertThat(e.problem().detail()).contains("'" + name + "'");
+            });
+  }
+
+  private static String unescaped(String text) {
+    return text == null ? null : text.translateEscapes();
+  }
+}

@@ -1,0 +1,19 @@
+package org.justonce.console.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.justonce.provider.ProviderEvents;
+
+class ProviderEventsPageTest {
+
+  @Test
+  void thereIsAnAdviceForEachReason() {
+    assertThat(ProviderEventsPage.ADVICE.keySet())
+        .containsExactlyInAnyOrderElementsOf(
+            Arrays.stream(ProviderEvents.Reason.values())
+                .map(ProviderEvents.Reason::code)
+                .toList());
+  }
+}

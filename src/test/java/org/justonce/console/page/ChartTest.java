@@ -1,0 +1,58 @@
+package org.justonce.console.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ChartTest {
+
+  private static final Duration STEP = Duration.ofSeconds(40);
+
+  @Test
+  void theLastMinutesEndNowAndNameTheirPeak() {
+    Chart chart = Chart.ofMinutes("x", STEP, List.of(0.0, 1200.0, 2.449));
+
+    assertThat(chart.summary()).isEqualTo("2.4 now, peak 1,200");
+    assertThat(chart.rows())
+        .containsExactly(List.of("1:20", "0"), List.of("0:40", "1,200"), List.of("0:00", "2.4"));
+  }
+
+  @Test
+  void whatWasNotKnownIsAGapAndSaidToBe() {
+    Chart chart = Chart.ofMinutes("x", STEP, List.of(1.0, Double.NaN));
+
+    assertThat(chart.summary()).isEqualTo("unknown now, peak 1");
+    try (JsonReader json = JSON.createReader(new StringReader(chart.json()))) {
+      assertThat(json.readObject().getValue("/data/datasets/0/data")).hasToString("[1.0,null]");
+    }
+    assertThat(Chart.ofMinutes("x", STEP, List.of(Double.NaN)).summary()).endsWith("peak unknown");
+  }
+
+  @Test
+  void todayIsComparedInItsWholeHoursAlone() {
+    Chart chart =
+        Chart.ofDays(
+            "x",
+            List.of(
+                new Chart.Course("Today", List.of(1.0, 2.0, 4.0)),
+                new Chart.Course("Yesterday", Collections.nCopies(24, 10.0))),
+            true);
+
+    assertThat(chart.summary()).isEqualTo("4 in this hour; until 02:00 today 3, yesterday 20");
+    assertThat(chart.rows())
+        .hasSize(24)
+        .contains(List.of("02:00", "4", "10"), List.of("03:00", "–", "10"));
+  }
+
+  @Test
+  void inTheFirstHourNothingIsCompared() {
+    assertThat(Chart.ofDays("x", List.of(new Chart.Course("Today", List.of(7.0))), true).summary())
+        .isEqualTo("7 in this hour");
+  }
+}

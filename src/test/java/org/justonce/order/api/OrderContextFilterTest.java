@@ -1,0 +1,114 @@
+package org.justonce.order.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.UriInfo;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullAndEmptySource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.CallContext;
+import org.justonce.platform.Log;
+
+class OrderContextFilterTest {
+
+  private static final String ORDER = "01a22c69-ad6a-7364-af32-2ddd15494557";
+
+  private final Log log = Log.of(OrderContextFilterTest.class);
+  private final Logger logger = Logger.getLogger(OrderContextFilterTest.class.getName());
+  private final List<String> lines = new ArrayList<>();
+  private final Handler handler =
+      new Handler() {
+        @Override
+        public void publish(LogRecord line) {
+          lines.add(line.getMessage());
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
+      };
+
+  OrderContextFilterTest() {
+    logger.addHandler(handler);
+    logger.setUseParentHandlers(false);
+  }
+
+  @AfterEach
+  void end() {
+    logger.removeHandler(handler);
+    logger.setUseParentHandlers(true);
+  }
+
+  private static <T> T only(Class<T> type, String name, Object answer) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, arguments) -> {
+              assertThat(method.getName()).isEqualTo(name);
+              return answer;
+            }));
+  }
+
+  private String lineOfRequestFor(String id) {
+    MultivaluedHashMap<String, String> path = new MultivaluedHashMap<>();
+    if (id != null) {
+      path.putSingle("id", id);
+    }
+    UriInfo uri = only(UriInfo.class, "getPathParameters", path);
+    CallContext.ofWork()
+        .run(
+            () -> {
+              new OrderContextFilter()
+                  .filter(only(ContainerRequestContext.class, "getUriInfo", uri));
+              log.warn("said");
+            });
+    return lines.get(0);
+  }
+
+  @Test
+  void theOrderOfThePathIsKnownBeforeItsOperationRuns() {
+    assertThat(lineOfRequestFor(ORDER)).startsWith("[order=" + ORDER + " trace=");
+  }
+
+  @ParameterizedTest
+  @NullAndEmptySource
+  @ValueSource(strings = {"nothing", "a] [request=forged", ORDER + "\n", "\u2028" + ORDER})
+  void whatCannotBeAnOrderIsNone(String id) {
+    assertThat(lineOfRequestFor(id)).matches("\\[trace=[0-9a-f]{32}] said");
+  }
+
+  @Test
+  void everyResourceBelowAnOrderSaysSo() {
+    List<JavaClass> resources =
+        new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages("org.justonce")
+                .stream()
+                .filter(type -> type.isAnnotatedWith(Path.class))
+                .toList();
+    assertThat(resources)
+        .filteredOn(type -> type.getAnnotationOfType(Path.class).value().contains("/orders"))
+        .hasSizeGreaterThanOrEqualTo(5)
+        .allMatch(type -> type.isAnnotatedWith(OfOrder.class));
+    assertThat(resources)
+        .filteredOn(type -> !type.getAnnotationOfType(Path.class).value().contains("/orders"))
+        .noneMatch(type -> type.isAnnotatedWith(OfOrder.class));
+  }
+}
