@@ -51,23 +51,12 @@ record CrossOrigin(HttpServletRequest request, List<String> keyHeaders) {
         : verdict;
   }
 
-  /** The headers of a service's response. A replay may go to another origin than the first did. */
+  /** The headers of a service's response. */
   List<Header> ofService(List<Header> headers) {
     if (origin() == null || !HeaderFields.has(headers, ALLOW_ORIGIN)) {
       return headers;
     }
-    boolean isReplay = HeaderFields.has(headers, StoredAnswer.REPLAYED) && wasPreflighted();
-    return Stream.concat(
-            headers.stream()
-                .map(
-                    one ->
-                        isReplay
-                                && one.name().equalsIgnoreCase(ALLOW_ORIGIN)
-                                && !one.value().equals("*")
-                            ? new Header(ALLOW_ORIGIN, origin())
-                            : one),
-            Stream.of(EXPOSED))
-        .toList();
+    return Stream.concat(headers.stream(), Stream.of(EXPOSED)).toList();
   }
 
   /**

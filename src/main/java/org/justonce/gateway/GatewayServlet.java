@@ -136,8 +136,7 @@ public class GatewayServlet extends HttpServlet {
     if (keyHeader.isPresent(request)) {
       Map<String, List<String>> headers = new HashMap<>();
       Stream.concat(
-              route.fingerprintHeaders().stream(),
-              isOpen ? Stream.of("Authorization", "Cookie") : Stream.empty())
+              route.fingerprintHeaders().stream(), isOpen ? credentials(request) : Stream.empty())
           .forEach(
               name ->
                   headers.put(
@@ -152,6 +151,17 @@ public class GatewayServlet extends HttpServlet {
       return Optional.empty();
     }
     return rules.claimOf(request, caller.scope(), contents, body.bytes(), route.keyRequired());
+  }
+
+  private Stream<String> credentials(HttpServletRequest request) {
+    return Stream.concat(
+        Stream.of("Authorization"),
+        Collections.list(request.getHeaderNames()).stream()
+            .filter(
+                name ->
+                    name.matches("(?i).*(auth|cookie|key|secret|session|token|user$).*")
+                        && !name.startsWith(":"))
+            .filter(name -> keyHeader.names().stream().noneMatch(name::equalsIgnoreCase)));
   }
 
   /** The answer to TRACE would show the route's secret. */

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.SocketTimeoutException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -14,6 +15,7 @@ import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.justonce.gateway.NoAnswerException.Kind;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.idempotency.StoredAnswer.Header;
+import org.justonce.platform.Log;
 
 /** A response whose head has come. What is read of its body is kept, up to a limit. */
 final class ServiceResponse implements AutoCloseable {
@@ -110,6 +112,10 @@ final class ServiceResponse implements AutoCloseable {
       }
       return Math.max(count, 0);
     } catch (IOException | RuntimeException e) {
+      if (!(e instanceof SocketTimeoutException && isEventStream())) {
+        Log.of(ServiceResponse.class)
+            .warn("A response of " + call.getAuthority() + " broke off: " + Log.line(e.toString()));
+      }
       throw new NoAnswerException(call.isCancelled() ? Kind.TIMEOUT : Kind.BROKEN, e);
     }
   }

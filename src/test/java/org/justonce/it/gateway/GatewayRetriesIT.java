@@ -125,6 +125,8 @@ class GatewayRetriesIT {
         .isEqualTo(201);
     assertThat(anybody.post(path, "{}").key(id).send().isReplay()).isTrue();
     assertThat(site.as("bob.1").post(path, "{}").key(id).send().status()).isEqualTo(409);
+    assertThat(anybody.post(path, "{}").key(id).header("X-Api-Key", "b").send().status())
+        .isEqualTo(409);
     assertThat(anybody.get(path).send().status()).isEqualTo(401);
     assertThat(anybody.post("/gateway/own/logins/" + id, "{}").send().status()).isEqualTo(401);
     assertThat(service.seen(id))

@@ -136,6 +136,7 @@ abstract class StreamsContract {
       service.release(id);
 
       assertThatThrownBy(events::readAllBytes).isInstanceOf(IOException.class);
+      await().until(() -> site.server().log().contains("broke off: "));
     }
   }
 
