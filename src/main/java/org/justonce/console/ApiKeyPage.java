@@ -131,7 +131,7 @@ public class ApiKeyPage {
     ConsolePage.done(
         ((KeyChange.Revoked) change).before()
             ? "The key was already disabled. Nothing was changed."
-            : "The key is revoked. This node refuses it now, the others within 5 seconds.");
+            : "The key is revoked. This node rejects it now, the others within 5 seconds.");
     return "/admin/api-key.xhtml?faces-redirect=true&includeViewParams=true";
   }
 

@@ -69,7 +69,7 @@ class Concerns {
       found.add(
           0,
           new Concern(
-              "The database does not answer",
+              "The database does not respond",
               0,
               null,
               "This list is not complete. Check the database and its disk.",
@@ -86,7 +86,7 @@ class Concerns {
     boolean isManual = failFast.causes().contains(FailFastCause.MANUAL);
     return Optional.of(
         new Concern(
-            "Orders and payments are refused",
+            "Orders and payments are rejected",
             0,
             isManual ? failFast.setting().flatMap(FailFastSetting::changedAt).orElse(null) : null,
             isManual
@@ -217,7 +217,7 @@ class Concerns {
         note(
             backlogs.troubledEndpoints(),
             "failing webhook endpoint",
-            "Show the tenant the last answer. Enable an endpoint that works again.",
+            "Show the tenant the last response. Enable an endpoint that works again.",
             "endpoints.xhtml?troubled=true"),
         note(
             backlogs.parkedEvents(),

@@ -56,7 +56,7 @@ public class LoginPage {
         LOG.warn("Cannot check an operator's API key", e);
       }
       ConsolePage.refusedHere(
-          "Cannot check the API key because the database does not answer. Try again.");
+          "Cannot check the API key because the database does not respond. Try again.");
     }
     return null;
   }

@@ -21,7 +21,7 @@ public class Menu {
                   entry("Payments", "payments", "payment"),
                   entry("Refunds", "refunds", "refund"),
                   entry("Disputes", "disputes"),
-                  entry("Money by day", "money", "money-day"),
+                  entry("Daily totals", "money", "money-day"),
                   entry("Products", "products", "product", "product-import"))),
           new Group(
               "Coming in",

@@ -60,16 +60,16 @@ public class RecordPage {
   /** What the record's state means for the next request with its key. */
   public String getMeaning() {
     return switch (found.orElseThrow().state()) {
-      case RUNNING -> "The request is still running. Retries get 409 until it has an answer.";
+      case RUNNING -> "The request is still running. Retries get 409 until it has a response.";
       case ABANDONED ->
-          "The request ended without an answer. The next retry of the same request runs it again,"
+          "The request ended without a response. The next retry of the same request runs it again,"
               + " but on an at-most-once route of the gateway it gets effect-unknown until the key"
-              + " expires. Any other request with this key is refused: the client needs a new key.";
+              + " expires. Any other request with this key is rejected: the client needs a new key.";
       case COMPLETED ->
-          "The same request gets the stored answer. Any other request with this key is refused: the client needs a new key.";
+          "The same request gets the stored response. Any other request with this key is rejected: the client needs a new key.";
       case EXPIRED ->
           rules.tombstones().isPresent()
-              ? "The answer has expired. If the key has a tombstone, each request with it gets 410, and the client needs a new key."
+              ? "The response has expired. If the key has a tombstone, each request with it gets 410, and the client needs a new key."
               : "The key can be used again.";
     };
   }
@@ -94,7 +94,7 @@ public class RecordPage {
       case "idempotency-request-in-progress" ->
           "The first request was still running. The client should wait, then retry.";
       case "idempotency-key-expired" ->
-          "The answer was no longer stored. The client needs a new key.";
+          "The response was no longer stored. The client needs a new key.";
       default ->
           (first == null
                   ? "It was another request than the first"

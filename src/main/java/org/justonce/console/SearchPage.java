@@ -27,7 +27,7 @@ import org.justonce.platform.ProblemException;
 public class SearchPage {
 
   private static final String BROKER_AWAY =
-      "The broker does not answer, so dead letters were not searched.";
+      "The broker does not respond, so dead letters were not searched.";
 
   @EJB private DeadLetterFigures dead;
   @Inject private Search search;

@@ -57,7 +57,7 @@ public class SwitchPage {
 
   public String close() {
     return set(
-        FailFastMode.CLOSED, "Stopped. All nodes refuse orders and payments within two seconds.");
+        FailFastMode.CLOSED, "Stopped. All nodes reject orders and payments within two seconds.");
   }
 
   public String open() {

@@ -180,7 +180,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
     entityManager.flush();
     List<SqlChange> ofOperation = postponed.get();
     boolean held =
-        ofOperation.isEmpty() && !claim.isLeased()
+        (ofOperation.isEmpty() && !claim.isLeased())
             ? records().complete(claim, answer)
             : completeWith(ofOperation, claim, answer);
     if (held) {

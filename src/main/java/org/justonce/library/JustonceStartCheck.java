@@ -88,11 +88,12 @@ public class JustonceStartCheck {
       tables.addAll(OF_MESSAGES);
     }
     TableCheck check = new TableCheck(probes);
-    return new StartReport(
-        Stream.concat(
-                InnoDbCheck.ofSession(probes, ZoneId.systemDefault()).stream(),
-                tables.stream().flatMap(table -> check.gaps(table).stream()))
-            .toList(),
+    List<TableCheck.Gap> gaps = new ArrayList<>(InnoDbCheck.ofSession(probes, ZoneId.systemDefault()));
+tables.forEach(table -> gaps.addAll(check.gaps(table)));
+if (gaps.isEmpty()) {
+tables.stream().flatMap(table -> check.missingIndexes(table).stream()).forEach(sql -> LOG.warn("Justonce lacks an index, and will get slow. Run: " + sql));
+}
+return new StartReport(gaps,
         tables.containsAll(OF_MESSAGES) ? entities.missing() : List.of(),
         users,
         ListedClasses.missingIn(host.get().applications()));

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param widths of its columns, in characters or bytes; 0 or less for any
  * @param uniqueKeys that hold for all rows at once
  */
-record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys) {
+record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys, Set<String> indexes) {
 
   private static final String KEYS_ON_POSTGRES =
       """
@@ -36,7 +36,11 @@ record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys) {
       for (int i = 1; i <= columns.getColumnCount(); i++) {
         widths.put(columns.getColumnName(i).toLowerCase(Locale.ROOT), columns.getPrecision(i));
       }
-      Map<String, Set<String>> keys = new HashMap<>();
+Set<String> indexes = new HashSet<>();
+try (ResultSet parts = connection.getMetaData().getIndexInfo(connection.getCatalog(), null, columns.getTableName(1), false, true)) {
+while (parts.next()) { indexes.add(String.valueOf(parts.getString("index_name")).toLowerCase(Locale.ROOT)); }
+}
+Map<String, Set<String>> keys = new HashMap<>();
       try (ResultSet parts =
           switch (kind) {
             case "postgresql" -> statement.executeQuery(KEYS_ON_POSTGRES.formatted(table));
@@ -56,7 +60,7 @@ record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys) {
               .add(String.valueOf(parts.getString("column_name")).toLowerCase(Locale.ROOT));
         }
       }
-      return new TableShape(widths, Set.copyOf(keys.values()));
+      return new TableShape(widths, Set.copyOf(keys.values()), indexes);
     } catch (SQLException e) {
       throw new PersistenceException(e);
     }

@@ -62,7 +62,7 @@ public final class ConsoleAnswer {
         request,
         response,
         HttpServletResponse.SC_SERVICE_UNAVAILABLE,
-        "The database does not answer",
+        "The database does not respond",
         "Try again in a moment. If you were changing something, check first whether it was saved.");
   }
 }

@@ -86,7 +86,7 @@ public class EndpointPage {
               ? null
               : "It has taken nothing since "
                   + since
-                  + ". Its events wait and are retried. Show the tenant the last answer.";
+                  + ". Its events wait and are retried. Show the tenant the last response.";
       case GONE ->
           "It answered 410 Gone, and has taken nothing since "
               + since

@@ -160,8 +160,8 @@ public class MissingMoney {
     return backlogs.refusedCallbacks(placed()).count() > 0
         ? Stream.of(
             new Clue(
-                "Since it was placed, callbacks were refused for their signature. Its payment may be among them.",
-                "See the refused callbacks",
+                "Since it was placed, inbound webhooks were rejected for their signature. Its payment may be among them.",
+                "See the rejected inbound webhooks",
                 "provider-events.xhtml"))
         : Stream.empty();
   }
@@ -171,7 +171,7 @@ public class MissingMoney {
     return backlogs.failedPayments(placed()).count() > 0
         ? Stream.of(
             new Clue(
-                "Since it was placed, payment results or callbacks have failed. Its payment may be among them.",
+                "Since it was placed, payment results or inbound webhooks have failed. Its payment may be among them.",
                 "See the failed messages",
                 "message-failures.xhtml"))
         : Stream.empty();

@@ -35,7 +35,7 @@ public class PaymentAttemptsPart {
           entry("payment-failed", "Failed at the provider"),
           entry("payment-expired", "Expired at the provider"),
           entry("payment-cancelled", "Cancelled at the provider"),
-          entry("payment-refused", "Refused by the provider"),
+          entry("payment-refused", "Rejected by the provider"),
           entry("payment-attempt-ended", "Ended, see the timeline"),
           entry("amount-changed", "Another amount became due"),
           entry("same-payment", "The provider continues the same payment"));

@@ -72,7 +72,7 @@ public class RefundForm {
           result instanceof RefundResult.Asked
               ? command.amountMinor() == 0
                   ? "The goods are back in stock."
-                  : "The provider is asked to give the money back."
+                  : "The provider is asked to refund it."
               : "This refund was asked for before. Nothing was changed.");
       return "/admin/order.xhtml?faces-redirect=true&id=" + orderId;
     } catch (ProblemException e) {
@@ -85,7 +85,7 @@ public class RefundForm {
   private static Map<String, String> labels(List<JsonObject> returned) {
     Map<String, String> labels = new HashMap<>();
     labels.put("amountMinor", "Amount");
-    labels.put("returnLines", "Returned pieces");
+    labels.put("returnLines", "Returned units");
     for (int i = 0; i < returned.size(); i++) {
       String label = "Returned of " + returned.get(i).getString("sku");
       labels.put("returnLines[" + i + "].sku", label);

@@ -37,7 +37,7 @@ public final class Timeline {
           Map.entry("payment-failed", "The payment failed at the provider"),
           Map.entry("payment-expired", "The payment expired at the provider"),
           Map.entry("payment-cancelled", "The payment was cancelled at the provider"),
-          Map.entry("payment-refused", "The provider refused to open a payment"),
+          Map.entry("payment-refused", "The provider rejected the payment request"),
           Map.entry("payment-attempt-ended", "An attempt to pay was ended"));
 
   private Timeline() {}
@@ -78,7 +78,7 @@ public final class Timeline {
       case REPLAYED -> came + " again; its idempotency key kept it from counting twice";
       case DUPLICATE_DELIVERY -> came + " again; its message id kept it from counting twice";
       case ALREADY_PAID -> came + " again; its reference kept it from counting twice";
-      case REFUSED -> came + " and was refused" + because(json);
+      case REFUSED -> came + " and was rejected" + because(json);
       case UNAPPLIED -> came + " and was not applied" + because(json);
       case DISMISSED -> payment + " was dismissed";
       case REFUNDED -> payment + " was marked as refunded";

@@ -29,7 +29,7 @@ public class ProductPage {
   private static final int LAST_MOVEMENTS = 20;
 
   private static final Map<String, String> MOVEMENT_LABELS =
-      Map.of("quantity", "Pieces", "reference", "Reference", "reason", "Reason");
+      Map.of("quantity", "Quantity", "reference", "Reference", "reason", "Reason");
 
   @Inject private ProductQueries queries;
   @Inject private Catalogue catalogue;

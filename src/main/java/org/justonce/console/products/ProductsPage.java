@@ -58,7 +58,7 @@ public class ProductsPage {
         ConsolePage.refusedHere("There is a product with this sku already. Nothing was changed.");
         return null;
       }
-      ConsolePage.done("The product is made. Now put pieces on the shelf: it has no stock yet.");
+      ConsolePage.done("The product is made. Now add stock: it has none yet.");
       return ConsolePage.leadTo(ProductPage.place(sku));
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, ProductForm.LABELS);

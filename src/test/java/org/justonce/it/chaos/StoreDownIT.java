@@ -261,7 +261,7 @@ class StoreDownIT {
             .until(() -> console.open("index.xhtml"), answer -> answer.status() != 200);
     assertThat(page.status()).isEqualTo(503);
     assertThat(page.header("Content-Type").orElseThrow()).startsWith("text/html");
-    assertThat(page.text()).contains("The database does not answer").doesNotContain("Exception");
+    assertThat(page.text()).contains("The database does not respond").doesNotContain("Exception");
     assertThat(page.header("Content-Security-Policy").orElseThrow())
         .contains("frame-ancestors 'none'");
     assertThat(page.header("X-Frame-Options")).contains("DENY");

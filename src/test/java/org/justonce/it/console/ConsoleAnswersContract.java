@@ -53,7 +53,7 @@ abstract class ConsoleAnswersContract {
     String order = site.acme().order(TestArchive.sku(46), 1).key(id).send().orderId();
     String page = found(id);
     assertThat(operator.read(page))
-        .contains("First request POST /api/v1/orders ", "No request with this key was refused");
+        .contains("First request POST /api/v1/orders ", "No request with this key was rejected");
 
     site.acme().order(TestArchive.sku(46), 2).key(id).send();
     await()

@@ -303,7 +303,7 @@ class ConsoleIT {
     browser.awaitState("Parked");
     browser.assertAccessible();
     browser.screenshot("outbox-event-parked");
-    retry("a try");
+    retry("an attempt");
     browser.awaitText("Retry that one first");
     park("a subscriber is broken");
     browser.follow(before);
@@ -443,7 +443,7 @@ class ConsoleIT {
     browser.awaitText("at most 1 can come back");
     browser.type("Returned of " + TestArchive.sku(0), "1");
     browser.pressAndConfirm("Refund");
-    browser.awaitText("The provider is asked to give the money back.");
+    browser.awaitText("The provider is asked to refund it.");
     browser.assertAccessible();
     browser.screenshot("order-refunded");
     await("an operator is needed").until(() -> !site.rows().run(UNCLEAR_REFUNDS, order).isEmpty());
@@ -552,12 +552,12 @@ class ConsoleIT {
     try {
       browser.type("Reason", "moving the database");
       browser.pressAndConfirm("Stop taking orders");
-      browser.awaitText("All nodes refuse orders and payments");
+      browser.awaitText("All nodes reject orders and payments");
       browser.screenshot("fail-fast-closed");
       ClosedSwitch.awaitClosed(bed);
       browser.follow("Products");
       browser.awaitText("Make a product");
-      browser.awaitText("This node refuses orders and payments: stopped by an operator.");
+      browser.awaitText("This node rejects orders and payments: stopped by an operator.");
       assertThat(site.acme().order(TestArchive.sku(0), 1).key(key).send().summary())
           .isEqualTo("503 idempotency-unavailable");
     } finally {
@@ -581,7 +581,7 @@ class ConsoleIT {
     browser.type("Currency", "EUR");
     browser.press("Make product");
     browser.awaitText("The product is made.");
-    browser.type("Pieces", "50");
+    browser.type("Quantity", "50");
     browser.type("Reference", "delivery-1");
     browser.press("Change stock");
     browser.awaitText("The stock is changed.");

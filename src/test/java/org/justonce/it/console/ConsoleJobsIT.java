@@ -284,7 +284,7 @@ class ConsoleJobsIT {
     YearMonth last = YearMonth.now(ZoneOffset.UTC).minusMonths(1);
     fromTheOverview();
 
-    browser.follow("Money by day");
+    browser.follow("Daily totals");
     browser.follow("Last month");
     browser.awaitText(last.atDay(1) + " to " + last.atEndOfMonth());
 

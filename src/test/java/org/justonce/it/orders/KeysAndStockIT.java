@@ -204,7 +204,7 @@ class KeysAndStockIT {
     try (FullDisk disk =
         FullDisk.forRows(site.rows(), "product", "NEW.sku = '" + first + "'", sqlState)) {
       assertThat(order.send().summary()).isEqualTo(summary);
-      assertThat(disk.tries()).as("with the claim, and by the operation").isEqualTo(2);
+      assertThat(disk.tries()).as("by the operation alone").isOne();
     }
 
     assertThat(order.send().status()).isEqualTo(201);
