@@ -45,33 +45,6 @@ public class Inventory {
   }
 
   /**
-   * As {@link #lock}, for a caller that will most likely reserve these pieces. The products are as
-   * they were, but the statement that locks a row may have taken the pieces out of it already. So
-   * the caller must run {@link #writing} <em>also when it reserves nothing</em>, or roll back.
-   *
-   * <p>Transaction: mandatory.
-   *
-   * @param quantities by sku, each above 0
-   * @throws jakarta.persistence.PersistenceException on a lock timeout: 503 {@code busy}
-   */
-  @Transactional(Transactional.TxType.MANDATORY)
-  public Map<String, Product> lockToReserve(Map<String, Integer> quantities) {
-
-    SortedMap<String, Product> locked = new TreeMap<>();
-    for (String sku : new TreeSet<>(quantities.keySet())) {
-      lockByTaking(sku, quantities.get(sku)).forEach(product -> locked.put(sku, product));
-    }
-    return locked;
-  }
-
-  /** One that has too few pieces is locked all the same. */
-  private List<Product> lockByTaking(String sku, int quantity) {
-    List<Product> taken = database.tryReturning(Product.TAKING, quantity, sku, quantity);
-    taken.forEach(product -> product.release(quantity));
-    return taken.isEmpty() ? database.lock(Product.BY_SKU, sku) : taken;
-  }
-
-  /**
    * The statements that write how many pieces are left of products that were locked here, for a
    * caller that runs them in this transaction together with others. None for a row that is right.
    */

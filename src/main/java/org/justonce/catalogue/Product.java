@@ -28,14 +28,6 @@ public class Product {
           FROM product WHERE sku = ?""",
           Product::new);
 
-  /** As {@link #BY_SKU}, and takes pieces out of its row; finds none that has too few. */
-  static final SqlQuery<Product> TAKING =
-      new SqlQuery<>(
-          """
-          UPDATE product SET available = available - ? WHERE sku = ? AND available >= ?
-          RETURNING sku, currency, price_minor, available, name, moved, withdrawn_at""",
-          Product::new);
-
   @Id private String sku;
 
   private String name;

@@ -178,7 +178,7 @@ class CallTransaction {
 
   /** As if the operation itself had met the failure; but a lost database has lost the key, too. */
   private ProblemException operationFailed(PersistenceException cause) {
-    if (database.isNoFaultOfTheWork(cause)) {
+    if (database.isNoFaultOfTheWork(cause) || database.mayBeOfOneTable(cause)) {
       return new ProblemException(CommonProblem.STORE_UNAVAILABLE, "The database did not answer.");
     }
     return switch (database.classify(cause)) {

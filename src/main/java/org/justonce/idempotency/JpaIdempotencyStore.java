@@ -193,7 +193,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
     List<SqlChange> changes = new ArrayList<>(ofOperation);
     changes.add(new RecordRows(database).completing(claim, answer));
     try {
-      return database.executeTogether(database.joined(changes)) == 1;
+      return database.executeTogether(changes) == 1;
     } catch (PersistenceException e) {
       throw ofOperation.isEmpty() ? e : new OperationNotWrittenException(e);
     }

@@ -12,7 +12,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.MessageEntities;
 import org.justonce.platform.Database;
@@ -88,12 +87,16 @@ public class JustonceStartCheck {
       tables.addAll(OF_MESSAGES);
     }
     TableCheck check = new TableCheck(probes);
-    List<TableCheck.Gap> gaps = new ArrayList<>(InnoDbCheck.ofSession(probes, ZoneId.systemDefault()));
-tables.forEach(table -> gaps.addAll(check.gaps(table)));
-if (gaps.isEmpty()) {
-tables.stream().flatMap(table -> check.missingIndexes(table).stream()).forEach(sql -> LOG.warn("Justonce lacks an index, and will get slow. Run: " + sql));
-}
-return new StartReport(gaps,
+    List<TableCheck.Gap> gaps =
+        new ArrayList<>(InnoDbCheck.ofSession(probes, ZoneId.systemDefault()));
+    tables.forEach(table -> gaps.addAll(check.gaps(table)));
+    if (gaps.isEmpty()) {
+      tables.stream()
+          .flatMap(table -> check.missingIndexes(table).stream())
+          .forEach(sql -> LOG.warn("Justonce lacks an index, and will get slow. Run: " + sql));
+    }
+    return new StartReport(
+        gaps,
         tables.containsAll(OF_MESSAGES) ? entities.missing() : List.of(),
         users,
         ListedClasses.missingIn(host.get().applications()));

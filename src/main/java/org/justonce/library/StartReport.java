@@ -54,11 +54,14 @@ record StartReport(
           .append(String.join(", ", usersOfMessages))
           .append(".\n");
     }
-    if (gaps.stream().flatMap(gap -> gap.remedy().stream()).anyMatch(sql -> sql.startsWith("CREATE TABLE"))) {
-text.append("If a bean of yours creates these tables at the start, let the bean PeriodicWork depend on it in ejb-jar.xml.\n");
-}
-if (gaps.stream().anyMatch(gap -> !gap.remedy().isEmpty())) {
-text.append("Run this in the database of the persistence unit:\n");
+    if (gaps.stream()
+        .flatMap(gap -> gap.remedy().stream())
+        .anyMatch(sql -> sql.startsWith("CREATE TABLE"))) {
+      text.append(
+          "If a bean of yours creates these tables at the start, let the bean PeriodicWork depend on it in ejb-jar.xml.\n");
+    }
+    if (gaps.stream().anyMatch(gap -> !gap.remedy().isEmpty())) {
+      text.append("Run this in the database of the persistence unit:\n");
       gaps.forEach(gap -> gap.remedy().forEach(sql -> text.append(sql).append(";\n")));
     }
     return text.toString();

@@ -93,13 +93,18 @@ final class TableCheck {
     return gaps;
   }
 
-/** The statements for the indexes that a table lacks, as one does that JPA has generated. It works without, ever more slowly. */
-List<String> missingIndexes(String name) {
-Set<String> indexes = database.shape(name).indexes();
-return TableDefinition.of(database.kind(), name).statements().stream().filter(sql -> sql.startsWith("CREATE INDEX") && !indexes.contains(sql.split(" ", 4)[2])).toList();
-}
+  /**
+   * The statements for the indexes that a table lacks, as one does that JPA has generated. It works
+   * without, ever more slowly.
+   */
+  List<String> missingIndexes(String name) {
+    Set<String> indexes = database.shape(name).indexes();
+    return TableDefinition.of(database.kind(), name).statements().stream()
+        .filter(sql -> sql.startsWith("CREATE INDEX") && !indexes.contains(sql.split(" ", 4)[2]))
+        .toList();
+  }
 
-/** Derby cannot turn a VARCHAR into a CLOB. */
+  /** Derby cannot turn a VARCHAR into a CLOB. */
   private List<String> widening(String table, Column column) {
     List<String> steps;
     if (InnoDbCheck.appliesTo(database)) {

@@ -36,11 +36,16 @@ record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys, Set<
       for (int i = 1; i <= columns.getColumnCount(); i++) {
         widths.put(columns.getColumnName(i).toLowerCase(Locale.ROOT), columns.getPrecision(i));
       }
-Set<String> indexes = new HashSet<>();
-try (ResultSet parts = connection.getMetaData().getIndexInfo(connection.getCatalog(), null, columns.getTableName(1), false, true)) {
-while (parts.next()) { indexes.add(String.valueOf(parts.getString("index_name")).toLowerCase(Locale.ROOT)); }
-}
-Map<String, Set<String>> keys = new HashMap<>();
+      Set<String> indexes = new HashSet<>();
+      try (ResultSet parts =
+          connection
+              .getMetaData()
+              .getIndexInfo(connection.getCatalog(), null, columns.getTableName(1), false, true)) {
+        while (parts.next()) {
+          indexes.add(String.valueOf(parts.getString("index_name")).toLowerCase(Locale.ROOT));
+        }
+      }
+      Map<String, Set<String>> keys = new HashMap<>();
       try (ResultSet parts =
           switch (kind) {
             case "postgresql" -> statement.executeQuery(KEYS_ON_POSTGRES.formatted(table));

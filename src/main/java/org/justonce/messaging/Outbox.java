@@ -10,9 +10,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.Optional;
 import org.justonce.platform.CallContext;
-import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlChange;
 
@@ -24,26 +22,20 @@ public class Outbox {
   private EntityManager entityManager;
 
   @Inject private RelayWakeUp relay;
-  @Inject private FreshEvents fresh;
-  @Inject private Database database;
 
   /** For the container. */
   public Outbox() {}
 
-  Outbox(EntityManager entityManager, RelayWakeUp relay, FreshEvents fresh, Database database) {
+  Outbox(EntityManager entityManager, RelayWakeUp relay) {
     this.entityManager = entityManager;
     this.relay = relay;
-    this.fresh = fresh;
-    this.database = database;
   }
 
-  /** Up to the end of the claim. */
   private static final String INSERT =
       """
       INSERT INTO outbox
-        (id, stream, sequence, type, payload, trace_context, created_at, sent_at,
-         claimed_by, claimed_until)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?,\s""";
+        (id, stream, sequence, type, payload, trace_context, created_at, sent_at)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
 
   /**
    * Appends an event to its stream. It belongs to the trace of what the thread is working on.
@@ -81,7 +73,7 @@ public class Outbox {
   }
 
   private void persist(WaitingEvent event) {
-    relay.afterCommit(Optional.empty());
+    relay.afterCommit();
     entityManager.persist(
         new OutboxEvent(
             event.id(),
@@ -103,10 +95,9 @@ public class Outbox {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public SqlChange appending(WaitingEvent event) {
-    Optional<FreshEvents.Claim> claim = event.sequence() == 1 ? fresh.claim() : Optional.empty();
-    relay.afterCommit(claim.map(own -> new FreshEvents.Fresh(event, own.deadline())));
+    relay.afterCommit();
     return SqlChange.of(
-        INSERT + claim.map(own -> database.nowPlus(own.duration())).orElse("NULL") + ")",
+        INSERT,
         event.id(),
         event.stream(),
         event.sequence(),
@@ -114,8 +105,7 @@ public class Outbox {
         event.payload(),
         event.traceContext(),
         Timestamp.from(event.createdAt()),
-        null,
-        claim.map(FreshEvents.Claim::owner).orElse(null));
+        null);
   }
 
   /** A new event, which is not appended yet. Parameters as of {@link #append}. */

@@ -9,13 +9,11 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
@@ -198,33 +196,6 @@ class OutboxClaims {
           AND (claimed_until IS NULL OR claimed_until <= %s)"""
             .formatted(database.now()),
         streams.stream().map(stream -> new Object[] {owner, stream.get(0).id()}).toList());
-  }
-
-  /**
-   * Of first events that were inserted with the relay's claim, those whose rows are there and still
-   * have it.
-   *
-   * <p>Transaction: a new one.
-   *
-   * @param heads at least one
-   */
-  @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<WaitingEvent> stillClaimed(String owner, List<WaitingEvent> heads) {
-    database.connect();
-    List<String> ids = heads.stream().map(WaitingEvent::id).toList();
-    Set<String> claimed =
-        Set.copyOf(
-            entityManager
-                .createQuery(
-                    """
-                    SELECT e.id FROM OutboxEvent e WHERE e.sentAt IS NULL
-                    AND e.id BETWEEN :first AND :last AND e.claimedBy = :owner""",
-                    String.class)
-                .setParameter("first", Collections.min(ids))
-                .setParameter("last", Collections.max(ids))
-                .setParameter("owner", owner)
-                .getResultList());
-    return heads.stream().filter(head -> claimed.contains(head.id())).toList();
   }
 
   /**

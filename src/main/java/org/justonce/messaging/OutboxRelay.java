@@ -38,7 +38,7 @@ public class OutboxRelay {
 
   @Inject private RelayWakeUp wakeUp;
   @Inject private OutboxClaims claims;
-  @Inject private FreshEvents fresh;
+
   @Inject private Database database;
   @Inject private Pace pace;
   @Inject private Figures figures;
@@ -90,7 +90,6 @@ public class OutboxRelay {
           new Relay(
               Identifiers.next(),
               claims,
-              fresh,
               database,
               TransactedSender.configured(),
               topic.orElseThrow(),

@@ -35,7 +35,7 @@ final class Relay {
   private final LookStart start = new LookStart();
   private final String owner;
   private final OutboxClaims claims;
-  private final FreshEvents fresh;
+
   private final Database database;
   private final TransactedSender sender;
   private final String topic;
@@ -59,7 +59,6 @@ final class Relay {
   Relay(
       String owner,
       OutboxClaims claims,
-      FreshEvents fresh,
       Database database,
       TransactedSender sender,
       String topic,
@@ -68,7 +67,7 @@ final class Relay {
       Pace pace) {
     this.owner = owner;
     this.claims = claims;
-    this.fresh = fresh;
+
     this.database = database;
     this.sender = sender;
     this.topic = topic;
@@ -99,13 +98,11 @@ final class Relay {
     try {
       relayAll();
       isDone = true;
-      if (sentInRun > 1) {
-        fresh.invite(owner, claim);
-      }
+
     } finally {
       pace.isLevel();
       if (!isDone) {
-        fresh.withdraw();
+
         start.fromTheFirst();
       }
     }
@@ -135,7 +132,7 @@ final class Relay {
     long beganAt = System.nanoTime();
     boolean hasClaimed = false;
     for (int batches = 1; !Thread.currentThread().isInterrupted(); batches++) {
-      relayFresh();
+
       OutboxClaims.Claimed claimed = relayBatch(from);
       hasClaimed |= !claimed.streams().isEmpty();
       boolean more = claimed.seen() == batch;
@@ -170,19 +167,6 @@ final class Relay {
     }
     brokerIsDoubtful = false;
     lookedAt = System.nanoTime();
-  }
-
-  /** After a failure the batches behind it wait until their claims are over. */
-  private void relayFresh() {
-    List<FreshEvents.Fresh> all = fresh.take();
-    for (int from = 0; from < all.size(); from += batch) {
-      List<FreshEvents.Fresh> some = all.subList(from, Math.min(from + batch, all.size()));
-      long now = System.nanoTime();
-      long left = some.stream().mapToLong(one -> one.deadline() - now).min().orElseThrow();
-      List<WaitingEvent> own =
-          claims.stillClaimed(owner, some.stream().map(FreshEvents.Fresh::event).toList());
-      settle(send(own.stream().map(List::of).toList(), now + left), true);
-    }
   }
 
   private OutboxClaims.Claimed relayBatch(String from) {

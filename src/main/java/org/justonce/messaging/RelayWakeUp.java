@@ -3,11 +3,9 @@ package org.justonce.messaging;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
-import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,7 +17,6 @@ import org.justonce.platform.WakeUp;
 class RelayWakeUp {
 
   @Resource private TransactionSynchronizationRegistry transactions;
-  @Inject private FreshEvents fresh;
 
   private final WakeUp wakeUp = new WakeUp();
   private final AtomicBoolean hasRetried = new AtomicBoolean();
@@ -28,19 +25,16 @@ class RelayWakeUp {
   /** For the container. */
   RelayWakeUp() {}
 
-  RelayWakeUp(TransactionSynchronizationRegistry transactions, FreshEvents fresh) {
+  RelayWakeUp(TransactionSynchronizationRegistry transactions) {
     this.transactions = transactions;
-    this.fresh = fresh;
   }
 
   /**
    * An event was appended to the outbox; it is time to send it if this transaction commits.
    *
    * <p>Transaction: mandatory.
-   *
-   * @param claimed the event, if the relay of this node has claimed it from the start
    */
-  void afterCommit(Optional<FreshEvents.Fresh> claimed) {
+  void afterCommit() {
     if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
       return;
     }
@@ -52,16 +46,11 @@ class RelayWakeUp {
           @Override
           public void afterCompletion(int status) {
             if (status == Status.STATUS_COMMITTED) {
-              committed(claimed);
+              events.incrementAndGet();
+              wakeUp.now();
             }
           }
         });
-  }
-
-  private void committed(Optional<FreshEvents.Fresh> claimed) {
-    claimed.ifPresent(fresh::add);
-    events.incrementAndGet();
-    wakeUp.now();
   }
 
   void retried(@Observes(during = TransactionPhase.AFTER_SUCCESS) EventRetried event) {

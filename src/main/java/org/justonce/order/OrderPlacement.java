@@ -70,20 +70,10 @@ class OrderPlacement {
     this.longestReservation = longestReservation;
   }
 
-  /**
-   * Transaction: mandatory. The stock rows stay locked until it ends. Unless the order is {@link
-   * Draft.Reserved}, they have as many pieces as before.
-   */
+  /** Transaction: mandatory. The stock rows stay locked until it ends. */
   Draft reserve(String tenant, PlaceOrder command) {
-    Map<String, Product> products = inventory.lockToReserve(command.quantities());
-    Draft draft = judge(tenant, command, products);
-    if (!(draft instanceof Draft.Reserved)) {
-      orders.write(inventory.writing(products.values()));
-    }
-    return draft;
-  }
-
-  private Draft judge(String tenant, PlaceOrder command, Map<String, Product> products) {
+    Map<String, Product> products =
+        inventory.lock(command.lines().stream().map(PlaceOrder.Line::sku).toList());
     String reference = command.details().reference();
     Optional<OrderReference> newest =
         reference == null ? Optional.empty() : numbers.newest(tenant, reference);

@@ -146,16 +146,12 @@ class OrderStore {
     }
   }
 
-  /**
-   * Runs the statements in few round trips, and with the first what was postponed.
-   *
-   * @param changes that can be {@link Database#joined joined}
-   */
+  /** Runs the statements in few round trips, and with the first what was postponed. */
   void write(List<SqlChange> changes) {
     for (int from = 0; from < changes.size(); from += MOST_TOGETHER) {
       List<SqlChange> trip = new ArrayList<>(postponed.take());
       trip.addAll(changes.subList(from, Math.min(from + MOST_TOGETHER, changes.size())));
-      database.executeTogether(database.joined(trip));
+      database.executeTogether(trip);
     }
   }
 

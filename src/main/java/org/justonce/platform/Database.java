@@ -197,14 +197,6 @@ public class Database extends DatabaseSql {
   }
 
   /**
-   * Runs an UPDATE that ends in {@code RETURNING}. A database without that changes nothing, and
-   * gives no rows. Transaction: mandatory.
-   */
-  public <T> List<T> tryReturning(SqlQuery<T> update, Object... values) {
-    return returnsChangedRows() ? read(update, values) : List.of();
-  }
-
-  /**
    * On a database without snapshots, waits for the writers of these tables and keeps others out.
    * Transaction: mandatory.
    */

@@ -79,16 +79,14 @@ public abstract class DatabaseSql {
   }
 
   /**
-   * The fewest statements that do what these do: one on PostgreSQL, which has less work with it.
-   * The last of them says how many rows the last of these has changed. Their order is not kept.
+   * The same statements.
    *
-   * <p>Transaction: mandatory.
-   *
-   * @param changes of which none reads or changes a row that another writes. Foreign keys between
-   *     their rows are fine if those that are referred to come first
+   * @deprecated pass them to {@link Database#executeTogether} as they are
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public List<SqlChange> joined(List<SqlChange> changes) {
-    return changes.size() < 2 ? changes : dialect().joined(changes);
+    return changes;
   }
 
   /**
@@ -140,5 +138,11 @@ public abstract class DatabaseSql {
    */
   public boolean refusesValues(Throwable thrown) {
     return SqlFailures.hasState(thrown, state -> state.startsWith("22") || state.startsWith("23"));
+  }
+
+  /** Whether other tables may work all the same, as they do beside one whose file is broken. */
+  public boolean mayBeOfOneTable(Throwable thrown) {
+    return SqlFailures.hasState(
+        thrown, state -> state.matches("5[358].*") && !state.equals(SqlDialect.LOCK_NOT_AVAILABLE));
   }
 }

@@ -87,19 +87,6 @@ class PostgresDialect extends SqlDialect {
     return true;
   }
 
-  /** All see the rows as they were before, and foreign keys are checked when all are done. */
-  @Override
-  List<SqlChange> joined(List<SqlChange> changes) {
-    int last = changes.size() - 1;
-    StringJoiner sql = new StringJoiner("");
-    for (int i = 0; i < last; i++) {
-      sql.add((i == 0 ? "WITH change" : ", change") + i + " AS (");
-      sql.add(changes.get(i).sql()).add(")");
-    }
-    sql.add(" ").add(changes.get(last).sql());
-    return List.of(new SqlChange(sql.toString(), values(changes)));
-  }
-
   private static List<Object> values(List<SqlChange> changes) {
     List<Object> values = new ArrayList<>();
     changes.forEach(change -> values.addAll(change.values()));

@@ -46,8 +46,7 @@ public class PostponedChanges {
    * Leaves statements to whoever takes them. They run at once if nobody {@link #expect expects}
    * any, and where the database is part of the server.
    *
-   * @param changes that can be {@link Database#joined joined}, and whose rows the transaction does
-   *     not read or change any more
+   * @param changes whose rows the transaction does not read or change any more
    * @throws jakarta.persistence.PersistenceException when they run at once, and the database fails
    */
   public void postpone(List<SqlChange> changes) {
@@ -76,7 +75,7 @@ public class PostponedChanges {
 
   private void run(List<SqlChange> changes) {
     if (!changes.isEmpty()) {
-      database.executeTogether(database.joined(changes));
+      database.executeTogether(changes);
     }
   }
 

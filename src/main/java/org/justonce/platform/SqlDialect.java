@@ -128,11 +128,6 @@ public abstract class SqlDialect {
     return false;
   }
 
-  /** As {@link Database#joined}, for two at least. */
-  List<SqlChange> joined(List<SqlChange> changes) {
-    return changes;
-  }
-
   /** As {@link Database#unlocked}. */
   String unlocked(String table, String key, String condition) {
     return "(%2$s) = (SELECT %2$s FROM %1$s WHERE %3$s FOR UPDATE SKIP LOCKED)"

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import jakarta.inject.Inject;
 import jakarta.json.JsonValue;
 import jakarta.transaction.Status;
-import jakarta.transaction.TransactionalException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -175,8 +173,7 @@ class StockIT {
   void stockAndEventsAreTouchedInATransactionOnly() throws Exception {
     String sku = bench.product(1);
     assertThatThrownBy(() -> inventory.lock(List.of("x"))).isInstanceOf(RuntimeException.class);
-    assertThatThrownBy(() -> inventory.lockToReserve(Map.of(sku, 1)))
-        .isInstanceOf(TransactionalException.class);
+
     assertThat(bench.available(sku)).isOne();
     assertThatThrownBy(() -> outbox.append("x", 1, "x", Instant.EPOCH, JsonValue.EMPTY_JSON_OBJECT))
         .isInstanceOf(RuntimeException.class);

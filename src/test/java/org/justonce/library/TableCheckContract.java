@@ -137,14 +137,22 @@ abstract class TableCheckContract {
     assertThat(gaps(database)).isEmpty();
   }
 
-  @Test void aMissingIndexIsNamedAndStopsNoStart(DataSource database) throws SQLException {
-run(database, gaps(database).stream().flatMap(gap -> gap.remedy().stream()).filter(sql -> !sql.contains("outbox_sent")).toList());
+  @Test
+  void aMissingIndexIsNamedAndStopsNoStart(DataSource database) throws SQLException {
+    run(
+        database,
+        gaps(database).stream()
+            .flatMap(gap -> gap.remedy().stream())
+            .filter(sql -> !sql.contains("outbox_sent"))
+            .toList());
 
-assertThat(gaps(database)).isEmpty();
-assertThat(new TableCheck(new Asked(kind(), database)).missingIndexes("outbox")).containsExactly("CREATE INDEX outbox_sent ON outbox (sent_at, id)");
-}
+    assertThat(gaps(database)).isEmpty();
+    assertThat(new TableCheck(new Asked(kind(), database)).missingIndexes("outbox"))
+        .containsExactly("CREATE INDEX outbox_sent ON outbox (sent_at, id)");
+  }
 
-@Test void aTableFromBeforeRequestsWereKeptIsComplete(DataSource database) throws SQLException {
+  @Test
+  void aTableFromBeforeRequestsWereKeptIsComplete(DataSource database) throws SQLException {
     mend(database, gaps(database));
     run(database, List.of("ALTER TABLE idempotency_record DROP COLUMN first_request"));
     assertThat(gaps(database)).isEmpty();

@@ -121,19 +121,6 @@ abstract class OutboxClaimsContract {
   }
 
   @Test
-  void onlyOwnRowsThatWaitAreStillClaimed() {
-    List.of("e1", "e2", "e3", "e4").forEach(id -> outbox.append(id, id, 1));
-    List<WaitingEvent> heads = all(outbox.claim("me", LONG, OutboxClaims.START, MANY));
-    outbox.markSent(heads.subList(1, 2));
-    outbox.release("me", heads.subList(2, 3));
-    outbox.claimed("another", LONG, MANY);
-
-    assertThat(outbox.stillClaimed("me", heads))
-        .extracting(WaitingEvent::id)
-        .containsExactly("e1", "e4");
-  }
-
-  @Test
   void aMarkIsForTheNamedEventsAndKeepsAnEarlierTimeOfSending() {
     List.of("e1", "e2", "e3").forEach(id -> outbox.append(id, id, 1));
     List<WaitingEvent> mine = all(outbox.claim("me", LONG, OutboxClaims.START, MANY));
@@ -144,7 +131,10 @@ abstract class OutboxClaimsContract {
     assertThat(
             database.number("SELECT count(*) FROM outbox WHERE id = 'e1' AND sent_at = created_at"))
         .isOne();
-    assertThat(outbox.stillClaimed("me", mine)).extracting(WaitingEvent::id).containsExactly("e3");
+    assertThat(mine)
+        .filteredOn(event -> outbox.find(event.id()).sentAt() == null)
+        .extracting(WaitingEvent::id)
+        .containsExactly("e3");
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.justonce.messaging;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import org.justonce.messaging.OutboxClaims.Claimed;
 import org.justonce.platform.TestDatabase;
 
 /**
@@ -19,11 +20,6 @@ final class OutboxRows extends OutboxClaims {
   @Override
   Claimed claim(String owner, Duration duration, String after, int limit) {
     return database.commit(em -> new OutboxClaims(em).claim(owner, duration, after, limit));
-  }
-
-  @Override
-  List<WaitingEvent> stillClaimed(String owner, List<WaitingEvent> heads) {
-    return database.commit(em -> new OutboxClaims(em).stillClaimed(owner, heads));
   }
 
   @Override

@@ -38,7 +38,6 @@ class RelayOnAStalledDiskTest {
         new Relay(
             "relay",
             outbox,
-            new FreshEvents(System::nanoTime),
             new Database(),
             new TransactedSender(broker.impatient(), TOPIC.duplicateIdProperty(), true),
             TOPIC.name(),

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -39,8 +38,6 @@ class RelayTest {
 
   private final HeardPace pace = new HeardPace();
   private final VmBroker broker = new VmBroker();
-  private final AtomicLong nanos = new AtomicLong(System.nanoTime());
-  private final FreshEvents fresh = new FreshEvents(nanos::get);
 
   private OutboxRows outbox;
   private Relay relay;
@@ -62,7 +59,6 @@ class RelayTest {
     return new Relay(
         owner,
         outbox,
-        fresh,
         new Database(),
         sender(duplicateIdProperty),
         VmBroker.TOPIC,
@@ -151,85 +147,14 @@ class RelayTest {
   }
 
   @Test
-  void onlyABusyRelayLetsEventsGatherAndTakesFreshOnesAndOnlyForAMoment() {
+  void onlyABusyRelayLetsEventsGather() {
     outbox.append("e1", "a", 1);
     relay.run();
     assertThat(relay.gathering()).isZero();
-    assertThat(fresh.claim()).isEmpty();
 
     appendOrders(20);
     relay.run();
     assertThat(relay.gathering()).hasMillis(100);
-    assertThat(fresh.claim()).map(FreshEvents.Claim::owner).contains("relay");
-
-    nanos.addAndGet(FreshEvents.INVITATION.toNanos());
-    assertThat(fresh.claim()).isEmpty();
-  }
-
-  /** As orders that are placed while the relay is busy. */
-  private void placeFresh(int count) {
-    for (int i = 0; i < count; i++) {
-      outbox.append("placed-%03d".formatted(i), "order-" + i, 1);
-    }
-    outbox
-        .claim("relay", CLAIM, OutboxClaims.START, count)
-        .streams()
-        .forEach(
-            stream ->
-                fresh.add(new FreshEvents.Fresh(stream.get(0), nanos.get() + CLAIM.toNanos())));
-  }
-
-  @Test
-  void freshEventsAreSentByTheirRelayAloneAndBeforeWhatFollowsThem() {
-    placeFresh(BATCH + 2);
-    outbox.append("paid-000", "order-0", 2);
-    assertThat(outbox.claimed("another", CLAIM, BATCH)).isEmpty();
-
-    relay.run();
-
-    assertThat(received(BATCH + 3)).doesNotHaveDuplicates().endsWith("paid-000");
-    assertThat(outbox.unsent()).isZero();
-  }
-
-  @Test
-  void aFreshEventWhoseClaimIsOverIsSentOnlyIfItsRowSaysSo() {
-    placeFresh(2);
-    nanos.addAndGet(CLAIM.toNanos());
-    outbox.endClaims();
-    outbox.park("placed-000");
-
-    relay.run();
-
-    assertThat(received(1)).containsExactly("placed-001");
-    assertThat(outbox.unsent()).isOne();
-  }
-
-  /** As when a commit was taken for done, and was not. */
-  @Test
-  void aFreshEventWithoutItsRowIsNotSent() {
-    WaitingEvent phantom = new WaitingEvent("phantom", "none", 1, "test", "{}", null);
-    fresh.add(new FreshEvents.Fresh(phantom, nanos.get() + CLAIM.toNanos()));
-    outbox.append("e1", "a", 1);
-
-    relay.run();
-
-    assertThat(received(1)).containsExactly("e1");
-  }
-
-  @Test
-  void freshEventsThatMeetNoBrokerAreSentLaterAndNoMoreAreTaken() {
-    relay.run();
-    fresh.invite("relay", CLAIM);
-    placeFresh(3);
-    broker.stop();
-    assertThatThrownBy(relay::run).isInstanceOf(JMSRuntimeException.class);
-    assertThat(outbox.unsent()).isEqualTo(3);
-    assertThat(fresh.claim()).isEmpty();
-
-    broker.start();
-    relay.run();
-
-    assertThat(received(3)).hasSize(3);
   }
 
   /** A stream that waits for long is not looked for each time. */
@@ -285,15 +210,7 @@ class RelayTest {
     Duration claim = Duration.ofSeconds(1);
     Relay hanging =
         new Relay(
-            "hanging",
-            outbox,
-            fresh,
-            new Database(),
-            sender("any"),
-            VmBroker.TOPIC,
-            claim,
-            BATCH,
-            pace);
+            "hanging", outbox, new Database(), sender("any"), VmBroker.TOPIC, claim, BATCH, pace);
     hanging.run();
     assertThat(hanging.reachesBroker()).isTrue();
     CompletableFuture<Void> room = broker.holdSenders();

@@ -9,12 +9,7 @@ public final class TestedMessaging {
 
   /** An outbox without a relay: its events stay in the table. */
   public static Outbox outbox(Transactions transactions) {
-    FreshEvents fresh = new FreshEvents();
-    return new Outbox(
-        transactions.entityManager,
-        new RelayWakeUp(transactions.registry, fresh),
-        fresh,
-        transactions.database);
+    return new Outbox(transactions.entityManager, new RelayWakeUp(transactions.registry));
   }
 
   /** It joins its caller's transaction. */

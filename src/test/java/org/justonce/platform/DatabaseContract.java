@@ -64,6 +64,7 @@ abstract class DatabaseContract {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // it was released
   void joinedChangesAreAllMadeAndTellOfTheLast() {
     database.run(
         em -> {

@@ -6,9 +6,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.justonce.application.Currencies;
 import org.justonce.application.CurrencyCode;
 import org.justonce.application.RequestDocument;
@@ -68,12 +66,5 @@ public record PlaceOrder(
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return command;
-  }
-
-  /** How many pieces are wanted, by sku. */
-  public Map<String, Integer> quantities() {
-    Map<String, Integer> quantities = new HashMap<>();
-    lines.forEach(line -> quantities.put(line.sku(), line.quantity()));
-    return quantities;
   }
 }

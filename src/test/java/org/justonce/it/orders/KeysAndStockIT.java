@@ -187,7 +187,7 @@ class KeysAndStockIT {
         .count(
             """
             SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'
-            AND query LIKE 'UPDATE product SET available = available - $1 WHERE sku = $2 %'""");
+            AND query ~ '(FROM|UPDATE) product'""");
   }
 
   @ParameterizedTest
