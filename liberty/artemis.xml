@@ -11,7 +11,6 @@
   <library id="global">
     <fileset dir="${server.config.dir}/lib/broker" includes="*.jar"/>
   </library>
-  <variable name="adapter.location" defaultValue="${server.config.dir}/artemis-rar"/>
 
   <!-- no window: a consumer has one message at a time. What the broker hands to it in advance would be delayed with a message that fails,
        and count as delivered when the server is killed -->

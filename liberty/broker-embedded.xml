@@ -8,6 +8,7 @@
   <!-- the broker's audit would note each message with whatever its sender has written -->
   <logging traceSpecification="*=info:org.apache.activemq.audit.*=off"/>
 
+  <variable name="adapter.location" defaultValue="${server.config.dir}/artemis-rar"/>
   <resourceAdapter id="artemis" location="${adapter.location}">
     <classloader commonLibraryRef="global"/>
     <properties.artemis ConnectorClassName="org.apache.activemq.artemis.core.remoting.impl.invm.InVMConnectorFactory"

@@ -7,6 +7,7 @@
   <variable name="justonce.broker.port" defaultValue="61616"/>
   <variable name="justonce.broker.connection-parameters" defaultValue="sslEnabled=false"/>
 
+  <variable name="adapter.location" defaultValue="${server.config.dir}/artemis-rar"/>
   <resourceAdapter id="artemis" location="${adapter.location}">
     <classloader commonLibraryRef="global"/>
     <properties.artemis ConnectorClassName="org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnectorFactory"

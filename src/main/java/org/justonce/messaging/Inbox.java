@@ -67,6 +67,10 @@ public class Inbox {
    */
   @Transactional(Transactional.TxType.REQUIRED)
   public <T> Optional<T> once(Delivery delivery, Supplier<T> effect) {
+    return apply(delivery, effect);
+  }
+
+  private <T> Optional<T> apply(Delivery delivery, Supplier<T> effect) {
     if (!isFirst(delivery)) {
       return Optional.empty();
     }
@@ -83,7 +87,7 @@ public class Inbox {
    */
   @Transactional(Transactional.TxType.REQUIRED)
   public void once(Delivery delivery, Runnable effect, Runnable onDuplicate) {
-    if (once(
+    if (apply(
             delivery,
             () -> {
               effect.run();
