@@ -40,7 +40,6 @@ public class IdempotentReceiver {
   /** The string property with the sender's message id; {@code JMSMessageID} counts without it. */
   public static final String MESSAGE_ID = "messageId";
 
-  private static final Log LOG = Log.of(IdempotentReceiver.class);
   private static final String DELIVERY_COUNT = "JMSXDeliveryCount";
 
   /** Where Artemis' resource adapter writes each exception of a listener, with its stack. */
@@ -162,7 +161,8 @@ public class IdempotentReceiver {
                 deliveryCount = message.getIntProperty(DELIVERY_COUNT);
                 reception.run();
               } catch (JMSException | RuntimeException e) {
-                throw failed(consumer, message, deliveryCount, e);
+                throw new FailureReport(failures, outcomes)
+                    .report(consumer, message, deliveryCount, e);
               }
             });
   }
@@ -178,31 +178,6 @@ public class IdempotentReceiver {
       effect.accept(delivery);
       failures.forget(delivery);
     }
-  }
-
-  private DeliveryFailedException failed(
-      String consumer, Message message, int deliveryCount, Exception failure) {
-    MessageIdentity failed = identity(message);
-    CallContext.current().message(failed.name());
-    note(consumer, failed, deliveryCount, failure);
-    if (!(failure instanceof MessageIdReusedException)) {
-      outcomes.count(MessageOutcome.FAILED);
-    }
-    DeliveryFailedException told =
-        new DeliveryFailedException(
-            consumer,
-            failed.name(),
-            deliveryCount,
-            innermostCause(failure).getClass().getSimpleName());
-    // other reasons may quote the sender
-    LOG.warn(
-        told.getMessage()
-            + faultOf(message)
-                .filter(fault -> failure instanceof UnusableMessageException)
-                .map(": "::concat)
-                .orElse(""));
-    LOG.trace(told.getMessage(), failure);
-    return told;
   }
 
   /**
@@ -277,7 +252,7 @@ public class IdempotentReceiver {
       UsableParts.text(message);
       return Optional.empty();
     } catch (JMSException | RuntimeException e) {
-      return Optional.of(reason(e));
+      return Optional.of(FailureReport.reason(e));
     }
   }
 
@@ -288,28 +263,5 @@ public class IdempotentReceiver {
     } catch (JMSException | RuntimeException e) {
       return new MessageIdentity("no-id", "");
     }
-  }
-
-  private void note(
-      String consumer, MessageIdentity message, int deliveryCount, Exception failure) {
-    try {
-      failures.note(consumer, message, deliveryCount, reason(failure));
-    } catch (RuntimeException e) {
-      LOG.warn("Cannot store why a delivery failed", e);
-    }
-  }
-
-  private static String reason(Throwable failure) {
-    Throwable innermost = innermostCause(failure);
-    return Optional.ofNullable(innermost.getMessage()).orElse(innermost.getClass().getSimpleName());
-  }
-
-  /** It says most. */
-  private static Throwable innermostCause(Throwable failure) {
-    Throwable innermost = failure;
-    while (innermost.getCause() != null && innermost.getCause() != innermost) {
-      innermost = innermost.getCause();
-    }
-    return innermost;
   }
 }

@@ -15,6 +15,7 @@ import org.justonce.it.rig.SentStatement;
 final class PgBenchScript {
 
   private static final Pattern PARAMETER = Pattern.compile("\\$(\\d+)");
+  private static final Pattern STOCK = Pattern.compile("SET available = \\$\\d+");
   private static final Pattern EVENT =
       Pattern.compile("INSERT INTO outbox \\(([^)]+)\\) VALUES \\(\\$(\\d+)");
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d.*");
@@ -68,7 +69,9 @@ final class PgBenchScript {
       countAsSent(List.of(event.group(1).split(", ")), Integer.parseInt(event.group(2)), values);
     }
     return PARAMETER
-        .matcher(sent.sql())
+        .matcher(
+            // the server computes it from the row that it has locked
+            STOCK.matcher(sent.sql()).replaceFirst("SET available = available - 1"))
         .replaceAll(
             found ->
                 Matcher.quoteReplacement(

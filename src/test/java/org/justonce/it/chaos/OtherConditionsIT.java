@@ -83,7 +83,7 @@ class OtherConditionsIT {
 
   /** Each line but BEGIN is a round trip to the database. */
   @Test
-  void aKeyAddsNoRoundTripToAnOrderAndAReplayIsOne() {
+  void aKeyAddsOneRoundTripToAnOrderAndAReplayIsOne() {
     site.acme().order(TestArchive.sku(0), 1).key(id + "-first").send();
     int before = orders().size();
     site.acme().newOrder();
@@ -101,19 +101,19 @@ class OtherConditionsIT {
                 .reduce((one, later) -> later)
                 .orElseThrow());
     assertThat(unkeyed).hasSize(1 + OF_AN_ORDER + 1);
-    assertThat(first).hasSameSizeAs(unkeyed);
+    assertThat(first).hasSize(unkeyed.size() + 1);
     assertThat(first.get(1))
-        .contains("; INSERT INTO idempotency_record", "lock_timeout", "; UPDATE product");
-    assertThat(first.get(2))
-        .as("one statement for all that is left")
-        .contains("INSERT INTO customer_order", "UPDATE idempotency_record")
-        .doesNotContain(";", "UPDATE product");
+        .contains("; INSERT INTO idempotency_record", "lock_timeout")
+        .doesNotContain("product");
+    assertThat(first.get(3))
+        .as("one round trip for all writes")
+        .contains("UPDATE product", "INSERT INTO customer_order", "UPDATE idempotency_record");
     assertThat(replay).hasSize(1 + 1 + 1);
   }
 
   /** A claim that waited for the product would give up as if a twin held its key. */
   @Test
-  void anOrderForALockedProductClaimsItsKeyOnceAndCostsOneRoundTripMore() throws SQLException {
+  void anOrderForALockedProductClaimsItsKeyOnce() throws SQLException {
     String sku = TestArchive.sku(0);
     site.acme().order(sku, 1).key(id + "-warm").send();
     int before = claims().size();
@@ -138,7 +138,7 @@ class OtherConditionsIT {
   }
 
   @Test
-  void aPaymentResultByMessageIsFiveRoundTrips() {
+  void aPaymentResultByMessageIsSixRoundTrips() {
     String order = site.acme().newOrder();
     try (PaymentQueue queue = site.queue()) {
       queue.send(id, Settlement.of(order).asEvent());
@@ -147,10 +147,9 @@ class OtherConditionsIT {
 
     List<List<String>> messages = log.transactionsWith("DELETE FROM message_failure");
     List<String> payment = print("a payment result", messages.get(messages.size() - 1));
-    assertThat(payment).as("BEGIN goes with the first").hasSize(1 + 5);
-    assertThat(payment.get(4))
-        .contains("DELETE FROM message_failure", "UPDATE customer_order")
-        .doesNotContain(";");
+    assertThat(payment).as("BEGIN goes with the first").hasSize(1 + 6);
+    assertThat(payment.get(2)).contains("FROM customer_order", "FOR UPDATE");
+    assertThat(payment.get(5)).contains("DELETE FROM message_failure", "INSERT INTO outbox");
   }
 
   @Test

@@ -289,6 +289,10 @@ final class Browser implements AutoCloseable {
    */
   private WebElement find(By... places) {
     return new WebDriverWait(driver, PATIENCE, LOOK)
+        .withMessage(
+            () ->
+                "%s at %s after %d clicks in: %s"
+                    .formatted(places[0], driver.getCurrentUrl(), clicks, text()))
         .ignoring(WebDriverException.class)
         .until(
             any ->

@@ -7,7 +7,6 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -21,6 +20,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
@@ -44,11 +46,13 @@ class AsyncApiIT {
   private static final String LOCATION = "file:///asyncapi.yaml";
 
   private final String id = UUID.randomUUID().toString();
+  private final TestBed bed;
   private final Site site;
   private final String document;
   private final SchemaRegistry schemas;
 
   AsyncApiIT(TestBed bed) {
+    this.bed = bed;
     site = bed.onPostgres();
     document = site.as(null).get("/asyncapi").send().text();
     schemas =
@@ -88,30 +92,40 @@ class AsyncApiIT {
     assertThat(faults("PlaceOrder", wrong)).hasSize(1);
   }
 
+  /** Each shared node has its own broker, and either may relay an event. */
   @Test
-  void eachTypeOfEventFitsItsSchemaAndCanBeSelectedByTenant() throws JMSException {
-    try (ActiveMQConnectionFactory factory =
-            new ActiveMQConnectionFactory(site.server().setup().brokerUrl());
-        JMSContext jms =
-            factory.createContext(ServerSetup.BROKER_USER, ServerSetup.BROKER_PASSWORD)) {
-      JMSConsumer events =
-          jms.createConsumer(jms.createTopic("justonce.order-events"), "tenant = 'globex'");
+  void eachTypeOfEventFitsItsSchemaAndCanBeSelectedByTenant()
+      throws JMSException, InterruptedException {
+    BlockingQueue<Message> events = new LinkedBlockingQueue<>();
+    try (ActiveMQConnectionFactory first = brokerOf(site);
+        ActiveMQConnectionFactory second = brokerOf(bed.secondNode());
+        JMSContext one = first.createContext();
+        JMSContext other = second.createContext()) {
+      for (JMSContext jms : List.of(one, other)) {
+        jms.createConsumer(jms.createTopic("justonce.order-events"), "tenant = 'globex'")
+            .setMessageListener(events::add);
+      }
       site.acme().newOrder();
       causeEachTypeOfEvent();
 
       Set<String> missing = new HashSet<>(EventAudience.TYPES);
       while (!missing.isEmpty()) {
-        Message event = events.receive(30_000);
+        Message event = events.poll(1, TimeUnit.MINUTES);
         assertThat(event).as("one of %s", missing).isNotNull();
         String type = event.getStringProperty("type");
         String name =
             Pattern.compile("(?:^|[.-])(.)")
                 .matcher(type)
-                .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT));
+                .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
         assertThat(valid(name, event.getBody(String.class))).contains("\"tenant\":\"globex\"");
         missing.remove(type);
       }
     }
+  }
+
+  private static ActiveMQConnectionFactory brokerOf(Site node) {
+    return new ActiveMQConnectionFactory(
+        node.server().setup().brokerUrl(), ServerSetup.BROKER_USER, ServerSetup.BROKER_PASSWORD);
   }
 
   private void causeEachTypeOfEvent() {

@@ -116,14 +116,16 @@ final class BrokerConsole {
 
   /** Lets the broker give a message of the queue up after two deliveries, without a delay. */
   void giveUpSoon(String queue) {
-    ask(
-        request ->
-            JMSManagementHelper.putOperationInvocation(
-                request,
-                ResourceNames.BROKER,
-                "addAddressSettings",
-                queue,
-                "{\"maxDeliveryAttempts\":2,\"redeliveryDelay\":0}"));
+    JsonObject configured = json(call(ResourceNames.BROKER, "getAddressSettingsAsJSON", queue));
+    call(
+        ResourceNames.BROKER,
+        "addAddressSettings",
+        queue,
+        Json.createObjectBuilder(configured)
+            .add("maxDeliveryAttempts", 2)
+            .add("redeliveryDelay", 0)
+            .build()
+            .toString());
   }
 
   /** Lets the broker.xml count again for the queue. */

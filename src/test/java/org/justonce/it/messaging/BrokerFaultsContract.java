@@ -120,7 +120,12 @@ abstract class BrokerFaultsContract extends RealClientsContract {
 
       String letter = deadLetter("acme/" + id).getString("id");
       assertThat(site.as(Api.OPERATOR).get(Api.DEAD_LETTERS).send().text()).doesNotContain(id);
-      assertThat(site.as(Api.OPERATOR).redrive(letter).send().status()).isEqualTo(200);
+      assertThat(
+              site.as(Api.OPERATOR)
+                  .post(Api.DEAD_LETTERS + "/" + letter + "/redrive?queue=" + ORDERS)
+                  .send()
+                  .status())
+          .isEqualTo(200);
       assertThat(acme.receive().status()).isEqualTo(201);
     }
   }

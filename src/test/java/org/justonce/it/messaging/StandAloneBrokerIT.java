@@ -12,6 +12,7 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -263,7 +265,11 @@ class StandAloneBrokerIT {
             () -> {
               second.server().pause();
               boolean holdsSome =
-                  console.handedOut().getOrDefault(BrokerUsers.OF_SECOND_NODE, 0) > 0;
+                  await("its last acknowledgement has arrived")
+                          .pollDelay(Duration.ofSeconds(1))
+                          .until(console::handedOut, Objects::nonNull)
+                          .getOrDefault(BrokerUsers.OF_SECOND_NODE, 0)
+                      > 0;
               if (!holdsSome) {
                 second.server().resume();
               }

@@ -43,16 +43,17 @@ final class BrokerMain {
     FileConfiguration configuration = new FileConfiguration();
     new FileDeploymentManager(arguments[0]).addDeployable(configuration).readConfiguration();
     configuration.setJMXManagementEnabled(false);
-    AddressSettings soon =
-        new AddressSettings()
-            .setDeadLetterAddress(SimpleString.of("DLQ"))
-            .setMaxDeliveryAttempts(Integer.getInteger(ATTEMPTS))
-            .setRedeliveryDelay(100)
-            .setRedeliveryMultiplier(1.0);
+
     for (String queue :
         List.of(
             "justonce.payment-results", "justonce.orders", "justonce.stock-movements", TICKETS)) {
-      configuration.addAddressSetting(queue, soon);
+      configuration
+          .getAddressSettings()
+          .computeIfAbsent(queue, any -> new AddressSettings())
+          .setDeadLetterAddress(SimpleString.of("DLQ"))
+          .setMaxDeliveryAttempts(Integer.getInteger(ATTEMPTS))
+          .setRedeliveryDelay(100)
+          .setRedeliveryMultiplier(1.0);
     }
     configuration.addAddressConfiguration(
         new CoreAddressConfiguration()

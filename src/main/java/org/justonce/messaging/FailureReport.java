@@ -1,0 +1,60 @@
+package org.justonce.messaging;
+
+import jakarta.jms.Message;
+import java.util.Optional;
+import org.justonce.platform.CallContext;
+import org.justonce.platform.Log;
+import org.justonce.platform.Outcomes;
+
+/** Stores, counts and logs why a delivery has failed. */
+record FailureReport(MessageFailures failures, Outcomes outcomes) {
+  private static final Log LOG = Log.of(IdempotentReceiver.class);
+
+  DeliveryFailedException report(
+      String consumer, Message message, int deliveryCount, Exception failure) {
+    MessageIdentity failed = IdempotentReceiver.identity(message);
+    CallContext.current().message(failed.name());
+    note(consumer, failed, deliveryCount, failure);
+    if (!(failure instanceof MessageIdReusedException)) {
+      outcomes.count(MessageOutcome.FAILED);
+    }
+    DeliveryFailedException told =
+        new DeliveryFailedException(
+            consumer,
+            failed.name(),
+            deliveryCount,
+            innermostCause(failure).getClass().getSimpleName());
+    // other reasons may quote the sender
+    LOG.warn(
+        told.getMessage()
+            + IdempotentReceiver.faultOf(message)
+                .filter(fault -> failure instanceof UnusableMessageException)
+                .map(": "::concat)
+                .orElse(""));
+    LOG.trace(told.getMessage(), failure);
+    return told;
+  }
+
+  private void note(
+      String consumer, MessageIdentity message, int deliveryCount, Exception failure) {
+    try {
+      failures.note(consumer, message, deliveryCount, reason(failure));
+    } catch (RuntimeException e) {
+      LOG.warn("Cannot store why a delivery failed", e);
+    }
+  }
+
+  static String reason(Throwable failure) {
+    Throwable innermost = innermostCause(failure);
+    return Optional.ofNullable(innermost.getMessage()).orElse(innermost.getClass().getSimpleName());
+  }
+
+  /** It says most. */
+  private static Throwable innermostCause(Throwable failure) {
+    Throwable innermost = failure;
+    while (innermost.getCause() != null && innermost.getCause() != innermost) {
+      innermost = innermost.getCause();
+    }
+    return innermost;
+  }
+}
