@@ -13,8 +13,11 @@ import org.justonce.idempotency.OtherFingerprints;
  * are at work.
  */
 public enum Release {
-  /** As the product is, with a column that the next one does not need any more. */
-  LAST("999", "ALTER TABLE customer_order ADD COLUMN last_note VARCHAR(40);", List.of()),
+  /**
+   * As the product is, with a column that the next one does not need any more. Its migration comes
+   * before those that a released build lacks.
+   */
+  LAST("15.1", "ALTER TABLE customer_order ADD COLUMN last_note VARCHAR(40);", List.of()),
 
   /** Adds to the schema, and understands another way to reckon fingerprints. */
   EXPANDING(
