@@ -284,9 +284,13 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [sku, quantity]
+            required: [quantity]
+            oneOf: [{required: [sku]}, {required: [name]}]
+            dependencies: {name: [unitPriceMinor], unitPriceMinor: [name]}
             properties:
               sku: {$ref: "#/components/schemas/Name"}
+              name: {type: string, minLength: 1, maxLength: 255, description: of a line without a product}
+              unitPriceMinor: {$ref: "#/components/schemas/Amount"}
               quantity: {type: integer, minimum: 1, maximum: 1000000}
         adjustments: {$ref: "#/components/schemas/Adjustments"}
         metadata: {$ref: "#/components/schemas/Metadata"}
@@ -317,6 +321,7 @@ components:
             type: object
             properties:
               sku: {$ref: "#/components/schemas/Name"}
+              name: {type: string, description: of a line without a product}
               quantity: {type: integer}
               unitPriceMinor: {$ref: "#/components/schemas/Amount"}
         adjustments: {$ref: "#/components/schemas/Adjustments"}

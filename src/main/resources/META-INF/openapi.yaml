@@ -319,6 +319,18 @@ paths:
           in: query
           description: an ISO 4217 code for new products whose row names none
           schema: {type: string}
+        - {name: sheet, in: query, description: the name of the sheet to read, schema: {type: string}}
+        - {name: allowSimilarSkus, in: query, description: "makes products though their skus look like others, or changed by a spreadsheet", schema: {type: boolean, default: false}}
+        - {name: skipUnpriced, in: query, description: leaves out new products without a price, schema: {type: boolean, default: false}}
+        - {name: skuColumn, in: query, description: "the title of the column with the sku", schema: {type: string}}
+        - {name: nameColumn, in: query, description: "the title of the column with the name; `-` for none", schema: {type: string}}
+        - {name: priceColumn, in: query, description: "the title of the column with the price; `-` for none", schema: {type: string}}
+        - {name: priceMinorColumn, in: query, description: "the title of the column with the price in minor units; `-` for none", schema: {type: string}}
+        - {name: currencyColumn, in: query, description: "the title of the column with the currency; `-` for none", schema: {type: string}}
+        - {name: stockColumn, in: query, description: "the title of the column with the units for sale; `-` for none", schema: {type: string}}
+        - {name: onHandColumn, in: query, description: "the title of the column with the units on hand, reserved ones included; `-` for none", schema: {type: string}}
+        - {name: withdrawnColumn, in: query, description: "the title of the column with yes for withdrawn products; `-` for none", schema: {type: string}}
+        - {name: trackStockColumn, in: query, description: "the title of the column with no for products without stock tracking; `-` for none", schema: {type: string}}
       requestBody:
         required: true
         content:
@@ -724,7 +736,7 @@ paths:
       tags: [admin payments]
       summary: List the money of each day by provider and currency, last day first
       description: >-
-        Days are in UTC. A CSV file has decimal amounts, in the form of the first language in `Accept-Language`. Role `ops`.
+        Days are in the business time zone. A CSV file has decimal amounts, in the form of the first language in `Accept-Language`. Role `ops`.
       x-problems: [invalid-parameter]
       parameters:
         - name: from
@@ -2039,6 +2051,7 @@ components:
         reserved: {type: integer, description: pieces of orders that wait for their payment}
         sold: {type: integer, description: pieces of paid orders}
         withdrawn: {type: boolean, description: whether it is not sold any more}
+        trackStock: {type: boolean, description: "if false, it is never sold out, and orders change none of its counts"}
     ProductPage:
       type: object
       properties:
@@ -2073,6 +2086,19 @@ components:
             $ref: "#/components/schemas/RowChange"
         place: {type: string, description: "the sheet, or how a CSV file was understood"}
         headerRow: {type: integer}
+        skipped: {type: integer, description: rows that were left out}
+        warnings:
+          type: array
+          description: what does not stop the import; the first 100 of each code
+          items:
+            $ref: "#/components/schemas/RowProblem"
+        columns:
+          type: object
+          description: the title of the column that was taken for each field
+          additionalProperties: {type: string}
+        sheets:
+          type: array
+          items: {type: string}
         ignoredColumns:
           type: array
           items: {type: string}
@@ -2115,6 +2141,7 @@ components:
           maxLength: 255
         currency: {type: string, description: an ISO 4217 code}
         priceMinor: {type: integer, minimum: 0, maximum: 1000000000000, description: price of one piece in minor units}
+        trackStock: {type: boolean, description: "false for what is never sold out. Left out, it stays as it is, and is true for a new product"}
     StockMovement:
       type: object
       properties:
@@ -2178,6 +2205,7 @@ components:
       properties:
         from: {type: string, format: date}
         to: {type: string, format: date}
+        timeZone: {type: string, description: of the days}
         items:
           type: array
           items:
@@ -2566,7 +2594,7 @@ components:
           items:
             $ref: "#/components/schemas/Adjustment"
           description: what changes the total and is no product, such as postage or a voucher. If the total is 0, the order is paid at once
-        expiresAt: {type: string, format: date-time, description: until when the stock is reserved}
+        expiresAt: {type: string, format: date-time, description: until when it waits for its payment}
         partialPayments: {type: boolean, default: false, description: whether payments of any amount add up}
     PayOrder:
       type: object
@@ -2831,7 +2859,7 @@ components:
           maxItems: 100
           description: the pieces that came back; they return to the stock once
           items:
-            $ref: "#/components/schemas/PlaceOrderLine"
+            $ref: "#/components/schemas/ReturnLine"
     Refund:
       type: object
       properties:
@@ -2853,7 +2881,7 @@ components:
         returnLines:
           type: array
           items:
-            $ref: "#/components/schemas/PlaceOrderLine"
+            $ref: "#/components/schemas/ReturnLine"
         provider: {type: string}
         providerRef: {type: string, description: the payment's}
         refundRef: {type: [string, "null"], description: the provider's name of the refund}
@@ -3074,6 +3102,20 @@ components:
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log}
     PlaceOrderLine:
       type: object
+      description: has either `sku`, or `name` and `unitPriceMinor`
+      additionalProperties: false
+      required: [quantity]
+      properties:
+        sku:
+          $ref: "#/components/schemas/Text"
+          maxLength: 64
+        quantity: {type: integer, minimum: 1, maximum: 1000000}
+        name:
+          $ref: "#/components/schemas/Text"
+          maxLength: 255
+        unitPriceMinor: {type: integer, format: int64, minimum: 0, maximum: 1000000000000}
+    ReturnLine:
+      type: object
       additionalProperties: false
       required: [sku, quantity]
       properties:
@@ -3084,10 +3126,10 @@ components:
     OrderLine:
       type: object
       properties:
-        sku: {type: string}
+        sku: {type: string, description: absent in a line without a product}
+        name: {type: string, description: of a line without a product}
         quantity: {type: integer}
-        unitPriceMinor:
-          $ref: "#/components/schemas/Money"
+        unitPriceMinor: {type: integer, format: int64, minimum: 0}
     PaymentEventData:
       type: object
       description: "`amountMinor` and `currency` are required unless the payment failed, expired or was cancelled; `orderId` unless money goes back."

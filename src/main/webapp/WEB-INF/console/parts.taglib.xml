@@ -107,4 +107,9 @@
     <tag-name>live</tag-name>
     <source>parts/live.xhtml</source>
   </tag>
+  <tag>
+    <description>An option of a plain select: value, chosen, and label if it is not the value.</description>
+    <tag-name>option</tag-name>
+    <source>parts/option.xhtml</source>
+  </tag>
 </facelet-taglib>

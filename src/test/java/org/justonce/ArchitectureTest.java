@@ -347,6 +347,7 @@ class ArchitectureTest {
             "javax.net.ssl.",
             "javax.sql.",
             "javax.xml.stream.",
+            "javax.xml.namespace.",
             "jakarta.",
             "org.eclipse.microprofile.",
             "org.flywaydb.core.",

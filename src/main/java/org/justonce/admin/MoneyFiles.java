@@ -13,6 +13,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.justonce.application.BusinessTime;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyFigure;
@@ -43,30 +44,32 @@ public class MoneyFiles {
           "currency",
           "amount");
 
-  /** CSV files are read by scripts too and have the names of the API; xlsx files are for people. */
-  private static final List<String> PLAIN_MOVEMENT =
-      List.of(
-          "Time (UTC)",
-          "What",
-          "State",
-          "Counts as",
-          "Provider",
-          "Payment reference",
-          "Refund or dispute",
-          "Order",
-          "Currency",
-          "Amount",
-          "Money in or out");
-
-  private static final List<String> PLAIN_DAY =
-      Stream.of(
-              Stream.of("Day (UTC)", "Provider", "Currency"),
-              Stream.of(MoneyFigure.values()).map(MoneyFiles::words),
-              Stream.of("Unreadable"))
-          .flatMap(titles -> titles)
-          .toList();
-
   @Inject private MoneyByDay money;
+
+  /** CSV files are read by scripts too and have the names of the API; xlsx files are for people. */
+  private static List<String> plainMovement() {
+    return List.of(
+        BusinessTime.titled("Time"),
+        "What",
+        "State",
+        "Counts as",
+        "Provider",
+        "Payment reference",
+        "Refund or dispute",
+        "Order",
+        "Currency",
+        "Amount",
+        "Money in or out");
+  }
+
+  private static List<String> plainDay() {
+    return Stream.of(
+            Stream.of(BusinessTime.titled("Day"), "Provider", "Currency"),
+            Stream.of(MoneyFigure.values()).map(MoneyFiles::words),
+            Stream.of("Unreadable"))
+        .flatMap(titles -> titles)
+        .toList();
+  }
 
   /**
    * The sums of the days, as {@link MoneyDays#list}.
@@ -84,7 +87,7 @@ public class MoneyFiles {
             titles.add(figure.wireName());
           }
           titles.add("unreadable");
-          table.write(format == TableFormat.XLSX ? PLAIN_DAY : titles);
+          table.write(format == TableFormat.XLSX ? plainDay() : titles);
           for (MoneyOfDay one : found) {
             table.write(row(one));
           }
@@ -119,7 +122,7 @@ public class MoneyFiles {
         "Movements",
         language,
         table -> {
-          table.write(format == TableFormat.XLSX ? PLAIN_MOVEMENT : MOVEMENT);
+          table.write(format == TableFormat.XLSX ? plainMovement() : MOVEMENT);
           for (LocalDate day : days.from().datesUntil(days.to().plusDays(1)).toList()) {
             writeDay(table, format, day, provider, currency);
           }
@@ -159,7 +162,7 @@ public class MoneyFiles {
 
   private static List<Object> row(MoneyMovement one) {
     return Arrays.asList(
-        one.at(),
+        BusinessTime.cell(one.at()),
         one.state().type(),
         one.state().name(),
         one.countsAs(),

@@ -84,7 +84,8 @@ public final class RequestDocument {
     return value == JsonValue.TRUE;
   }
 
-  private boolean isAbsent(String name) {
+  /** Whether the member is absent or null. */
+  public boolean isAbsent(String name) {
     known.add(name);
     JsonValue value = json.get(name);
     return value == null || value.getValueType() == JsonValue.ValueType.NULL;

@@ -78,12 +78,13 @@ public class Catalogue {
   public boolean make(PutProduct command) {
     return database.insertIfAbsent(
         """
-        INSERT INTO product (sku, name, currency, price_minor, available, opening)
-        VALUES (?, ?, ?, ?, 0, 0)""",
+        INSERT INTO product (sku, name, currency, price_minor, available, opening, track_stock)
+        VALUES (?, ?, ?, ?, 0, 0, ?)""",
         command.sku(),
         command.name(),
         command.currency(),
-        command.priceMinor());
+        command.priceMinor(),
+        Boolean.FALSE.equals(command.trackStock()) ? 0 : 1);
   }
 
   /**

@@ -24,7 +24,7 @@ public class FirstProduct {
   void tell() {
     if (isMissing()) {
       LOG.info(
-          "There are no products, so no order can be placed. Make the first one in the console"
+          "There are no products. To sell from stock, make the first one in the console"
               + " under Products, or with PUT /api/v1/products/{sku}");
     }
   }

@@ -44,6 +44,26 @@ public class Inventory {
     return locked;
   }
 
+  /** As {@link #lock}, but a product without stock tracking is only read. */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public Map<String, Product> lockForSale(Collection<String> skus) {
+    SortedMap<String, Product> found = new TreeMap<>();
+    for (String sku : new TreeSet<>(skus)) {
+      forSale(sku).forEach(product -> found.put(sku, product));
+    }
+    return found;
+  }
+
+  private List<Product> forSale(String sku) {
+    List<Product> tracked = database.lockMatching(Product.TRACKED_BY_SKU, sku);
+    if (!tracked.isEmpty()) {
+      return tracked;
+    }
+    List<Product> read = database.read(Product.BY_SKU, sku);
+    // it may have been made or changed just now
+    return read.stream().anyMatch(Product::tracksStock) ? database.lock(Product.BY_SKU, sku) : read;
+  }
+
   /**
    * The statements that write how many pieces are left of products that were locked here, for a
    * caller that runs them in this transaction together with others. None for a row that is right.

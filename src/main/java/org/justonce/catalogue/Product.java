@@ -24,9 +24,13 @@ public class Product {
   static final SqlQuery<Product> BY_SKU =
       new SqlQuery<>(
           """
-          SELECT sku, currency, price_minor, available, name, moved, withdrawn_at
+          SELECT sku, currency, price_minor, available, name, moved, withdrawn_at, track_stock
           FROM product WHERE sku = ?""",
           Product::new);
+
+  /** The same, if its stock is tracked. */
+  static final SqlQuery<Product> TRACKED_BY_SKU =
+      new SqlQuery<>(BY_SKU.sql() + " AND track_stock = 1", Product::new);
 
   @Id private String sku;
 
@@ -39,8 +43,15 @@ public class Product {
 
   private int available;
 
+  @Column(name = "track_stock")
+  private int trackStock = 1;
+
   /** The sum of all movements of the stock. */
   private long moved;
+
+  /** What stock counts have added of it. */
+  @Column(insertable = false, updatable = false)
+  private long counted;
 
   @Column(name = "withdrawn_at")
   private Instant withdrawnAt;
@@ -65,6 +76,7 @@ public class Product {
     name = row.getString(5);
     moved = row.getLong(6);
     withdrawnAt = StoredInstant.of(row.getTimestamp(7));
+    trackStock = row.getInt(8);
   }
 
   /** Of a copy: whether its row has as many pieces as it. */
@@ -74,7 +86,7 @@ public class Product {
 
   /** Whether so many pieces can be reserved. */
   public boolean has(int quantity) {
-    return quantity <= available;
+    return !tracksStock() || quantity <= available;
   }
 
   /**
@@ -86,7 +98,9 @@ public class Product {
     if (!has(quantity)) {
       throw new IllegalStateException("not so many pieces available");
     }
-    available -= quantity;
+    if (tracksStock()) {
+      available -= quantity;
+    }
   }
 
   /** Puts reserved pieces back; the caller holds the lock. */
@@ -116,6 +130,9 @@ public class Product {
     currency = command.currency();
     priceMinor = command.priceMinor();
     withdrawnAt = null;
+    if (command.trackStock() != null) {
+      trackStock = command.trackStock() ? 1 : 0;
+    }
   }
 
   /** Sells no more of it; orders that were placed keep their pieces. */
@@ -153,5 +170,15 @@ public class Product {
   /** How many pieces are neither reserved nor sold. */
   public int available() {
     return available;
+  }
+
+  /** Whether orders reserve its units; if not, it is never sold out. */
+  public boolean tracksStock() {
+    return trackStock == 1;
+  }
+
+  /** The sum of what stock counts have added; not known to a copy. */
+  public long counted() {
+    return counted;
   }
 }

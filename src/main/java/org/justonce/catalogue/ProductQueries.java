@@ -28,6 +28,15 @@ public class ProductQueries {
   @Inject private Database database;
   @Inject private StockLevels levels;
 
+  /** For the container. */
+  public ProductQueries() {}
+
+  ProductQueries(EntityManager entityManager, Database database, StockLevels levels) {
+    this.entityManager = entityManager;
+    this.database = database;
+    this.levels = levels;
+  }
+
   /** The product with this sku, if there is one. Transaction: required. */
   public Optional<ProductView> find(String sku) {
     database.connect();
@@ -126,5 +135,22 @@ public class ProductQueries {
         .setMaxResults(1)
         .getResultList()
         .isEmpty();
+  }
+
+  /** Where the units of these products are. Transaction: required. */
+  public Map<String, StockLevel> levels(Collection<String> skus) {
+    database.connect();
+    return levels.of(skus);
+  }
+
+  /** A page of all skus; the first one is behind the empty text. Transaction: required. */
+  public List<String> skus(String after, int limit) {
+    database.connect();
+    return entityManager
+        .createQuery(
+            "SELECT p.sku FROM Product p WHERE p.sku > :after ORDER BY p.sku", String.class)
+        .setParameter("after", after)
+        .setMaxResults(limit)
+        .getResultList();
   }
 }

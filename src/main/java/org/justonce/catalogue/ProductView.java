@@ -25,6 +25,7 @@ public record ProductView(String sku, JsonObject json) {
             .add("reserved", level.reserved())
             .add("sold", level.sold())
             .add("withdrawn", product.isWithdrawn())
+            .add("trackStock", product.tracksStock())
             .build());
   }
 }

@@ -18,12 +18,14 @@ import org.justonce.platform.StoredText;
  * @param name for people, 1 to 255 characters
  * @param currency an ISO 4217 code
  * @param priceMinor of one piece, in minor units of the currency; 0 to {@value #MAX_PRICE}
+ * @param trackStock null leaves it as it is, which is true for a new product
  */
 public record PutProduct(
     @NotNull @Size(min = 1, max = PutProduct.MAX_SKU) @StoredText String sku,
     @NotNull @Size(min = 1, max = 255) @StoredText String name,
     @NotNull @Size(min = 1, max = 3) @CurrencyCode String currency,
-    @Min(0) @Max(PutProduct.MAX_PRICE) long priceMinor) {
+    @Min(0) @Max(PutProduct.MAX_PRICE) long priceMinor,
+    Boolean trackStock) {
 
   private static final Pattern RESERVED = Pattern.compile("(import|export)(/.*)?", Pattern.DOTALL);
 
@@ -54,7 +56,8 @@ public record PutProduct(
             sku,
             document.text("name"),
             Currencies.read(document, "currency"),
-            document.int64("priceMinor"));
+            document.int64("priceMinor"),
+            document.isAbsent("trackStock") ? null : document.truth("trackStock"));
     document.check(command);
     document.refuseUnknownMembers();
     document.throwIfInvalid();

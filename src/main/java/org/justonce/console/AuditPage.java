@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.admin.AuditAction;
+import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
@@ -40,7 +41,7 @@ public class AuditPage extends ListPage<AuditList.Row> {
   @Override
   protected List<FileColumn<AuditList.Row>> columns() {
     return List.of(
-        new FileColumn<>("Time (UTC)", AuditList.Row::at),
+        new FileColumn<>(BusinessTime.titled("Time"), AuditList.Row::at),
         new FileColumn<>("Operator", AuditList.Row::actor),
         new FileColumn<>("Action", row -> new Labels().of(row.action())),
         new FileColumn<>("Target", AuditList.Row::target),

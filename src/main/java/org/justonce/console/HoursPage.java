@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Chart;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
-import org.justonce.console.page.Times;
 import org.justonce.inquiry.HourlyFigure;
 import org.justonce.inquiry.HourlyFigures;
 import org.justonce.platform.Database;
@@ -31,7 +31,7 @@ public class HoursPage {
 
   private final Map<HourlyFigure, Chart> charts = new EnumMap<>(HourlyFigure.class);
   private List<Chart> mainCharts;
-  private LocalDate day = Times.today();
+  private LocalDate day = BusinessTime.today();
 
   /** Reads the day that the address names. */
   public void load() {
@@ -39,7 +39,7 @@ public class HoursPage {
   }
 
   private static LocalDate asked() {
-    LocalDate today = Times.today();
+    LocalDate today = BusinessTime.today();
     LocalDate first = today.minusDays(HourlyFigures.KEPT.toDays() - WEEK - 1);
     LocalDate day = Objects.requireNonNullElse(Asked.day("day"), today);
     if (day.isAfter(today) || day.isBefore(first)) {
@@ -80,7 +80,7 @@ public class HoursPage {
   }
 
   private Chart read(HourlyFigure figure) {
-    boolean isToday = day.equals(Times.today());
+    boolean isToday = day.equals(BusinessTime.today());
     return Chart.ofDays(
         new Labels().of(figure),
         List.of(

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.admin.api.RecordSearch;
+import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
@@ -42,12 +43,12 @@ public class RecordsPage extends ListPage<StoredRecord> {
   @Override
   protected List<FileColumn<StoredRecord>> columns() {
     return List.of(
-        new FileColumn<>("Created (UTC)", StoredRecord::createdAt),
+        new FileColumn<>(BusinessTime.titled("Created"), StoredRecord::createdAt),
         new FileColumn<>("Tenant", row -> row.id().tenant()),
         new FileColumn<>("Key", row -> row.id().key()),
         new FileColumn<>("State", row -> new Labels().of(row.state())),
         new FileColumn<>("Answer status", StoredRecord::status),
-        new FileColumn<>("Expires (UTC)", StoredRecord::expiresAt));
+        new FileColumn<>(BusinessTime.titled("Expires"), StoredRecord::expiresAt));
   }
 
   public StoredRecord.State[] getStates() {

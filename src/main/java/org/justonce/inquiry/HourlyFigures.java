@@ -8,16 +8,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.justonce.application.BusinessTime;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
-/** The figures of all nodes by hour, in UTC. */
+/** The figures of all nodes by hour, in the business time zone. */
 @ApplicationScoped
 @Transactional
 public class HourlyFigures {
@@ -33,26 +34,41 @@ public class HourlyFigures {
   private static final String INSERT =
       "INSERT INTO hourly_figure (begins_at, figure, amount) VALUES (?, ?, ?)";
 
-  @Inject private Database database;
+  private Database database;
+
+  /** For the container. */
+  public HourlyFigures() {}
+
+  @Inject
+  HourlyFigures(Database database) {
+    this.database = database;
+  }
 
   /**
-   * A figure in each hour of a day that has begun. Rows of a table are counted when they are first
-   * asked for, and the count is kept once their hour is over.
+   * A figure in each hour of a day that has begun, by the clock: a repeated hour has the sum of
+   * both, a skipped one 0. Rows of a table are counted when they are first asked for, and the count
+   * is kept once their hour is over.
    *
    * <p>Transaction: required. Rivals keep the same count.
    */
   public List<Long> ofDay(HourlyFigure figure, LocalDate day) {
     Instant now = StoredInstant.now();
-    Instant end = Span.start(day.plusDays(1));
-    Map<Instant, Long> kept = kept(figure, Span.start(day), end);
-    return Stream.iterate(
-            Span.start(day),
-            hour -> hour.isBefore(end) && !hour.isAfter(now),
-            hour -> hour.plus(HOUR))
-        .map(
-            hour ->
-                kept.containsKey(hour) ? kept.get(hour) : Long.valueOf(count(figure, hour, now)))
-        .toList();
+    Instant end = BusinessTime.start(day.plusDays(1));
+    Map<Instant, Long> kept = kept(figure, BusinessTime.start(day), end);
+    List<Long> byClock = new ArrayList<>();
+    for (Instant hour = BusinessTime.start(day);
+        hour.isBefore(end) && !hour.isAfter(now);
+        hour = hour.plus(HOUR)) {
+      int place = hour.atZone(BusinessTime.zone()).getHour();
+      while (byClock.size() <= place) {
+        byClock.add(0L);
+      }
+      byClock.set(
+          place,
+          byClock.get(place)
+              + (kept.containsKey(hour) ? kept.get(hour) : count(figure, hour, now)));
+    }
+    return byClock;
   }
 
   private Map<Instant, Long> kept(HourlyFigure figure, Instant from, Instant until) {
@@ -90,7 +106,12 @@ public class HourlyFigures {
 
   /** Adds to the figures of this hour. Transaction: required. Rivals wait, and all count. */
   void add(SortedMap<HourlyFigure, Long> more) {
-    Timestamp hour = Timestamp.from(StoredInstant.now().truncatedTo(ChronoUnit.HOURS));
+    Timestamp hour =
+        Timestamp.from(
+            StoredInstant.now()
+                .atZone(BusinessTime.zone())
+                .truncatedTo(ChronoUnit.HOURS)
+                .toInstant());
     more.forEach(
         (figure, amount) -> {
           String update =

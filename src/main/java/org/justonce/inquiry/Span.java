@@ -1,8 +1,9 @@
 package org.justonce.inquiry;
 
+import static org.justonce.application.BusinessTime.start;
+
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 
 /**
@@ -17,7 +18,7 @@ public record Span(Instant after, Instant before) {
   public static final Span ALWAYS = new Span(null, null);
 
   /**
-   * Whole days in UTC.
+   * Whole days in the business time zone.
    *
    * @param first null for no beginning
    * @param last null for no end
@@ -35,9 +36,5 @@ public record Span(Instant after, Instant before) {
         before == null || (other.before != null && other.before.isBefore(before))
             ? other.before
             : before);
-  }
-
-  static Instant start(LocalDate day) {
-    return day.atStartOfDay(ZoneOffset.UTC).toInstant();
   }
 }

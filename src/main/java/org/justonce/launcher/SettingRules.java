@@ -7,6 +7,7 @@ import static org.justonce.launcher.Rule.number;
 import static org.justonce.launcher.Rule.oneOf;
 
 import java.net.URL;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -185,7 +186,14 @@ final class SettingRules {
   }
 
   private static void ordersAndPayments() {
-    add(duration(MILLISECOND), "order.reservation", "order.longest-reservation");
+    add(
+        duration(MILLISECOND),
+        "order.reservation",
+        "order.longest-reservation",
+        "order.payment-term");
+    add(
+        new Rule("a time zone such as Europe/Berlin", zone -> ZoneId.of(zone) != null, false),
+        "time-zone");
     add(duration(MILLISECOND), "order.expiry-interval", "order.history-purge-interval");
     add(duration("PT1S"), "order.history-retention");
     add(duration("PT1S", "PT24H"), "payment.webhook-tolerance");

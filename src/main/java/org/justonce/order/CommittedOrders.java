@@ -25,7 +25,7 @@ public class CommittedOrders {
           SELECT o.id, o.tenant, o.status, o.last_sequence, o.version, o.created_at, o.expires_at,
                  o.reference, o.metadata, o.adjustments, o.currency, o.total_minor,
                  o.partial_payments, o.paid_minor, o.refunded_minor, o.disputed_minor,
-                 o.provider_wait, l.line_number, l.sku, l.quantity, l.unit_price_minor
+                 o.provider_wait, l.line_number, l.sku, l.quantity, l.unit_price_minor, l.untracked_sku, l.name
           FROM customer_order o JOIN order_line l ON l.order_id = o.id WHERE o.id = ?""",
           Row::new);
 
@@ -39,13 +39,7 @@ public class CommittedOrders {
   private record Row(Order order, OrderLine line) {
 
     Row(ResultSet row) throws SQLException {
-      this(
-          new Order(row),
-          new OrderLine(
-              row.getInt("line_number"),
-              row.getString("sku"),
-              row.getInt("quantity"),
-              row.getLong("unit_price_minor")));
+      this(new Order(row), new OrderLine(row));
     }
   }
 

@@ -172,11 +172,11 @@ public class Order {
 
   /** Whether the command says what this order was placed for; until when matters not. */
   boolean isPlacedBy(PlaceOrder command) {
-    Map<String, Integer> own =
-        lines.stream().collect(Collectors.toMap(OrderLine::sku, OrderLine::quantity));
-    Map<String, Integer> wanted =
+    Map<PlaceOrder.Line, Long> own =
+        lines.stream().collect(Collectors.groupingBy(OrderLine::asAsked, Collectors.counting()));
+    Map<PlaceOrder.Line, Long> wanted =
         command.lines().stream()
-            .collect(Collectors.toMap(PlaceOrder.Line::sku, PlaceOrder.Line::quantity));
+            .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
     return currency().equals(command.currency())
         && own.equals(wanted)
         && metadata().equals(command.details().metadata())
@@ -213,7 +213,8 @@ public class Order {
     if (providerWait == null || heldUntil != null) {
       return false;
     }
-    heldUntil = providerWait.end(now, createdAt.plus(longestReservation));
+    Instant from = lines.stream().anyMatch(OrderLine::holdsStock) ? createdAt : expiresAt;
+    heldUntil = providerWait.end(now, from.plus(longestReservation));
     return true;
   }
 

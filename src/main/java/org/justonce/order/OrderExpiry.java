@@ -50,6 +50,10 @@ public class OrderExpiry {
   @ConfigProperty(name = "justonce.order.reservation", defaultValue = "PT30M")
   private Duration reservation;
 
+  @Inject
+  @ConfigProperty(name = "justonce.order.payment-term", defaultValue = "P90D")
+  private Duration paymentTerm;
+
   private final SparingLook look = new SparingLook();
 
   @PostConstruct
@@ -57,6 +61,9 @@ public class OrderExpiry {
     if (reservation.toMillis() < 1 || interval.toMillis() < 1) {
       throw new IllegalArgumentException(
           "justonce.order.reservation and justonce.order.expiry-interval must be above 0");
+    }
+    if (paymentTerm.toMillis() < 1) {
+      throw new IllegalArgumentException("justonce.order.payment-term must be above 0");
     }
     work.every(interval, "Expiry of unpaid orders", this::expireOverdue);
   }

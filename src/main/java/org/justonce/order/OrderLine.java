@@ -1,5 +1,8 @@
 package org.justonce.order;
 
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObjectBuilder;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -8,10 +11,14 @@ import jakarta.persistence.JoinColumn;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.Table;
 import java.io.Serializable;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Objects;
+import org.justonce.catalogue.Product;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.SqlChange;
 
-/** One product of an order, at the price of the moment when it was placed. Never changes. */
+/** One line of an order, at the price of the moment when it was placed. Never changes. */
 @Entity
 @Table(name = "order_line")
 @IdClass(OrderLine.Key.class)
@@ -26,7 +33,14 @@ public class OrderLine {
   @Column(name = "line_number")
   private int lineNumber;
 
+  /** Of the product whose units it has reserved; null if it reserves nothing. */
   private String sku;
+
+  @Column(name = "untracked_sku")
+  private String untrackedSku;
+
+  /** Null for a product. */
+  private String name;
 
   private int quantity;
 
@@ -43,6 +57,43 @@ public class OrderLine {
     this.unitPriceMinor = unitPriceMinor;
   }
 
+  /** As it was asked for; the product is null if it names none. */
+  OrderLine(int lineNumber, PlaceOrder.Line asked, Product product) {
+    this(
+        lineNumber,
+        product != null && product.tracksStock() ? asked.sku() : null,
+        asked.quantity(),
+        product == null ? asked.unitPriceMinor() : product.priceMinor());
+    untrackedSku = sku == null ? asked.sku() : null;
+    name = asked.name();
+  }
+
+  /** A copy of its row. */
+  OrderLine(ResultSet row) throws SQLException {
+    this(
+        row.getInt("line_number"),
+        row.getString("sku"),
+        row.getInt("quantity"),
+        row.getLong("unit_price_minor"));
+    untrackedSku = row.getString("untracked_sku");
+    name = row.getString("name");
+  }
+
+  PlaceOrder.Line asAsked() {
+    return new PlaceOrder.Line(sku(), quantity, name, name == null ? null : unitPriceMinor);
+  }
+
+  boolean holdsStock() {
+    return sku != null;
+  }
+
+  JsonObjectBuilder json() {
+    return JSON.createObjectBuilder()
+        .add(name == null ? "sku" : "name", name == null ? sku() : name)
+        .add("quantity", quantity)
+        .add("unitPriceMinor", unitPriceMinor);
+  }
+
   void putInto(Order itsOrder) {
     order = itsOrder;
   }
@@ -50,21 +101,24 @@ public class OrderLine {
   SqlChange insert(String orderId) {
     return SqlChange.of(
         """
-        INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor)
-        VALUES (?, ?, ?, ?, ?)""",
+        INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor, untracked_sku, name)
+        VALUES (?, ?, ?, ?, ?, ?, ?)""",
         orderId,
         lineNumber,
         sku,
         quantity,
-        unitPriceMinor);
+        unitPriceMinor,
+        untrackedSku,
+        name);
   }
 
   int lineNumber() {
     return lineNumber;
   }
 
+  /** Null for a line without a product. */
   String sku() {
-    return sku;
+    return holdsStock() ? sku : untrackedSku;
   }
 
   int quantity() {

@@ -26,7 +26,8 @@ import org.justonce.platform.StoredInstant;
  *
  * <p>A shop may place one order several times, under other idempotency keys or without any; its
  * reference tells. The products are locked before the reference is looked up, so of equal orders at
- * once one is placed, and the others find it.
+ * once one is placed, and the others find it. Orders without stock lock nothing, and meet at the
+ * unique key of the reference.
  */
 @NodeSingleton
 class OrderPlacement {
@@ -53,6 +54,7 @@ class OrderPlacement {
   private final OrderStore orders;
   private final Duration reservation;
   private final Duration longestReservation;
+  private final Duration paymentTerm;
 
   @Inject
   OrderPlacement(
@@ -62,18 +64,21 @@ class OrderPlacement {
       @ConfigProperty(name = "justonce.order.reservation", defaultValue = "PT30M")
           Duration reservation,
       @ConfigProperty(name = "justonce.order.longest-reservation", defaultValue = "P14D")
-          Duration longestReservation) {
+          Duration longestReservation,
+      @ConfigProperty(name = "justonce.order.payment-term", defaultValue = "P90D")
+          Duration paymentTerm) {
     this.inventory = inventory;
     this.numbers = numbers;
     this.orders = orders;
     this.reservation = reservation;
     this.longestReservation = longestReservation;
+    this.paymentTerm = paymentTerm;
   }
 
   /** Transaction: mandatory. The stock rows stay locked until it ends. */
   Draft reserve(String tenant, PlaceOrder command) {
     Map<String, Product> products =
-        inventory.lock(command.lines().stream().map(PlaceOrder.Line::sku).toList());
+        inventory.lockForSale(command.productLines().stream().map(PlaceOrder.Line::sku).toList());
     String reference = command.details().reference();
     Optional<OrderReference> newest =
         reference == null ? Optional.empty() : numbers.newest(tenant, reference);
@@ -123,15 +128,20 @@ class OrderPlacement {
     }
     String reference = command.details().reference();
     if (reference != null && !numbers.give(tenant, reference, newest, order.id())) {
-      return refuse(
-          OrderProblem.ORDER_REFERENCE_USED, "Another order has just got this reference.");
+      return numbers
+          .newest(tenant, reference)
+          .flatMap(known -> placedBefore(command, known))
+          .orElseGet(
+              () ->
+                  refuse(
+                      CommonProblem.BUSY, "Another order has just had this reference. Try again."));
     }
-    command.lines().forEach(line -> products.get(line.sku()).reserve(line.quantity()));
+    command.productLines().forEach(line -> products.get(line.sku()).reserve(line.quantity()));
     return new Draft.Reserved(order, products.values());
   }
 
   private Optional<Draft> refusal(PlaceOrder command, Map<String, Product> products) {
-    for (PlaceOrder.Line line : command.lines()) {
+    for (PlaceOrder.Line line : command.productLines()) {
       Product product = products.get(line.sku());
       if (product == null || product.isWithdrawn()) {
         return Optional.of(
@@ -146,7 +156,7 @@ class OrderPlacement {
     if (!errors.isEmpty()) {
       return Optional.of(new Draft.Rejected(new PlaceResult.Invalid(errors)));
     }
-    for (PlaceOrder.Line line : command.lines()) {
+    for (PlaceOrder.Line line : command.productLines()) {
       if (!products.get(line.sku()).has(line.quantity())) {
         return Optional.of(
             refuse(
@@ -168,8 +178,8 @@ class OrderPlacement {
   private List<FieldError> mismatches(PlaceOrder command, Map<String, Product> products) {
     List<FieldError> errors = new ArrayList<>();
     for (int i = 0; i < command.lines().size(); i++) {
-      Product product = products.get(command.lines().get(i).sku());
-      if (!product.currency().equals(command.currency())) {
+      Product product = product(command.lines().get(i), products);
+      if (product != null && !product.currency().equals(command.currency())) {
         errors.add(
             new FieldError(
                 "lines[" + i + "].sku",
@@ -179,12 +189,10 @@ class OrderPlacement {
     }
     Instant wished = command.details().expiresAt();
     Instant now = StoredInstant.now();
-    if (wished != null && (!wished.isAfter(now) || wished.isAfter(now.plus(longestReservation)))) {
+    Instant latest = now.plus(holdsStock(products) ? longestReservation : paymentTerm);
+    if (wished != null && (!wished.isAfter(now) || wished.isAfter(latest))) {
       errors.add(
-          new FieldError(
-              "expiresAt",
-              "range",
-              "must be in the future, and not after " + now.plus(longestReservation)));
+          new FieldError("expiresAt", "range", "must be in the future, and not after " + latest));
     }
     return errors;
   }
@@ -192,8 +200,7 @@ class OrderPlacement {
   private Order newOrder(String tenant, PlaceOrder command, Map<String, Product> products) {
     List<OrderLine> lines = new ArrayList<>();
     for (PlaceOrder.Line line : command.lines()) {
-      long price = products.get(line.sku()).priceMinor();
-      lines.add(new OrderLine(lines.size() + 1, line.sku(), line.quantity(), price));
+      lines.add(new OrderLine(lines.size() + 1, line, product(line, products)));
     }
     Instant now = StoredInstant.now();
     Instant wished = command.details().expiresAt();
@@ -204,10 +211,19 @@ class OrderPlacement {
         lines,
         command.details(),
         now,
-        wished == null ? now.plus(reservation) : wished);
+        wished == null ? now.plus(holdsStock(products) ? reservation : paymentTerm) : wished);
   }
 
   Duration longestReservation() {
     return longestReservation;
+  }
+
+  /** Null for a line without one. */
+  private static Product product(PlaceOrder.Line line, Map<String, Product> products) {
+    return line.sku() == null ? null : products.get(line.sku());
+  }
+
+  private static boolean holdsStock(Map<String, Product> products) {
+    return products.values().stream().anyMatch(Product::tracksStock);
   }
 }

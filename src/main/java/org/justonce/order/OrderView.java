@@ -44,13 +44,7 @@ public record OrderView(
     var payments = JSON.createArrayBuilder();
     itsPayments.forEach(payment -> payments.add(paymentJson(payment)));
     var lines = JSON.createArrayBuilder();
-    for (OrderLine line : itsLines) {
-      lines.add(
-          JSON.createObjectBuilder()
-              .add("sku", line.sku())
-              .add("quantity", line.quantity())
-              .add("unitPriceMinor", line.unitPriceMinor()));
-    }
+    itsLines.forEach(line -> lines.add(line.json()));
     JsonObjectBuilder json =
         JSON.createObjectBuilder()
             .add("id", order.id())

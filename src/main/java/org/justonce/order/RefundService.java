@@ -121,7 +121,7 @@ public class RefundService {
                 part ->
                     new Refund(id, part, order.id(), order.currency(), command, arrival.actor()))
             .toList();
-    recorded.forEach(refund -> record(refund, arrival));
+    recorded.forEach(refund -> record(order, refund, arrival));
     return new RefundResult.Asked(recorded);
   }
 
@@ -181,9 +181,9 @@ public class RefundService {
     return ids.stream().filter(parts::containsKey).map(parts::get).toList();
   }
 
-  private void record(Refund refund, Arrival arrival) {
+  private void record(Order order, Refund refund, Arrival arrival) {
     refunds.add(refund);
-    putBack(refund);
+    putBack(order, refund);
     MoneyNote note =
         refund.amountMinor() == 0
             ? new MoneyNote("returned", null, null, null, arrival)
@@ -208,7 +208,9 @@ public class RefundService {
   private static Optional<Refusal> refusalToReturn(
       Order order, List<Refund> before, AskRefund command) {
     Map<String, Integer> left = new TreeMap<>();
-    order.lines().forEach(line -> left.put(line.sku(), line.quantity()));
+    order.lines().stream()
+        .filter(line -> line.sku() != null)
+        .forEach(line -> left.put(line.sku(), line.quantity()));
     for (Refund one : before) {
       one.returned().forEach((sku, quantity) -> left.merge(sku, -quantity, Integer::sum));
     }
@@ -223,18 +225,20 @@ public class RefundService {
                         .formatted(line.sku(), left.getOrDefault(line.sku(), 0))));
   }
 
-  private void putBack(Refund refund) {
-    String reference = "refund:" + refund.id();
-    refund
-        .returned()
-        .forEach(
-            (sku, quantity) -> {
-              MoveStock command =
-                  new MoveStock(sku, quantity, reference, "returned, order " + refund.orderId());
-              if (catalogue.move(command, "refund") instanceof MovementResult.Refused refused) {
-                throw new ProblemException(refused.problem());
-              }
-            });
+  private void putBack(Order order, Refund refund) {
+    for (OrderLine line : order.lines()) {
+      if (line.holdsStock() && refund.returned().containsKey(line.sku())) {
+        MoveStock command =
+            new MoveStock(
+                line.sku(),
+                refund.returned().get(line.sku()),
+                "refund:" + refund.id(),
+                "returned, order " + order.id());
+        if (catalogue.move(command, "refund") instanceof MovementResult.Refused refused) {
+          throw new ProblemException(refused.problem());
+        }
+      }
+    }
   }
 
   /** All refunds of an order that were asked for here, the first ones first. */

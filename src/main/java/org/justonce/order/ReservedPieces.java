@@ -26,7 +26,9 @@ class ReservedPieces {
           row -> OrderStatus.valueOf(row.getString(1)));
 
   private static final SqlQuery<String> SKUS =
-      new SqlQuery<>("SELECT sku FROM order_line WHERE order_id = ?", row -> row.getString(1));
+      new SqlQuery<>(
+          "SELECT sku FROM order_line WHERE order_id = ? AND sku IS NOT NULL",
+          row -> row.getString(1));
 
   private Inventory inventory;
   private OrderStore orders;
@@ -61,7 +63,7 @@ class ReservedPieces {
 
   /** Puts back all pieces of an order that the caller has locked. */
   void release(Order order) {
-    List<OrderLine> lines = order.lines();
+    List<OrderLine> lines = order.lines().stream().filter(OrderLine::holdsStock).toList();
     Map<String, Product> products = inventory.lock(lines.stream().map(OrderLine::sku).toList());
     lines.forEach(line -> products.get(line.sku()).release(line.quantity()));
     orders.write(inventory.writing(products.values()));

@@ -295,4 +295,12 @@ public class Database extends DatabaseSql {
     }
     return known.run(entityManager, work);
   }
+
+  /**
+   * As {@link #lock}, but leaves a row alone that has the key and fails another condition; Derby
+   * would keep it.
+   */
+  public <T> List<T> lockMatching(SqlQuery<T> query, Object... values) {
+    return hasSnapshots() || !read(query, values).isEmpty() ? lock(query, values) : List.of();
+  }
 }

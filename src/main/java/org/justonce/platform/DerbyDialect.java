@@ -25,6 +25,8 @@ class DerbyDialect extends PlainDialect {
   @Override
   public Map<String, String> schemaPlaceholders() {
     return Map.of(
+        "only_derby",
+        "",
         "timestamp",
         "TIMESTAMP",
         "binary",

@@ -42,6 +42,8 @@ class PostgresDialect extends SqlDialect {
   @Override
   public Map<String, String> schemaPlaceholders() {
     return Map.of(
+        "only_derby",
+        "--",
         "timestamp",
         "TIMESTAMP WITH TIME ZONE",
         "binary",

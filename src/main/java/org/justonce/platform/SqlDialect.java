@@ -82,7 +82,8 @@ public abstract class SqlDialect {
    * What the migrations leave open: the types {@code timestamp}, {@code binary} and {@code text},
    * the conditions of an index, such as {@code where_leased}, where there are such indexes, {@code
    * not_checked_yet} for a constraint that the rows are known to fulfil, and {@code vacuumed_often}
-   * for a large table that is also a queue.
+   * for a large table that is also a queue. Other databases skip a line that begins with {@code
+   * only_derby}.
    */
   public abstract Map<String, String> schemaPlaceholders();
 

@@ -3,15 +3,14 @@ package org.justonce.productfiles;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductQueries;
+import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.NumberReader;
+import org.justonce.spreadsheet.ReadTable;
 import org.justonce.spreadsheet.Row;
 import org.justonce.spreadsheet.RowConsumer;
+import org.justonce.spreadsheet.TableChoices;
 import org.justonce.spreadsheet.TableException;
 import org.justonce.spreadsheet.TableProblem;
 import org.justonce.spreadsheet.TableReader;
@@ -20,12 +19,19 @@ import org.justonce.spreadsheet.TableReader;
 @ApplicationScoped
 class FileReading {
 
-  /** Rows that are in memory at once. */
-  private static final int BATCH = 500;
+  private ImportStore store;
+  private ImportRows rows;
+  private ProductQueries products;
 
-  @Inject private ImportStore store;
-  @Inject private ImportRows rows;
-  @Inject private ProductQueries products;
+  /** For the container. */
+  FileReading() {}
+
+  @Inject
+  FileReading(ImportStore store, ImportRows rows, ProductQueries products) {
+    this.store = store;
+    this.rows = rows;
+    this.products = products;
+  }
 
   /**
    * Reads the file to its end, unless it cannot be read at all.
@@ -36,15 +42,84 @@ class FileReading {
     ImportReport report = new ImportReport();
     try {
       NumberReader numbers = new NumberReader();
-      TableReader.read(file.path(), file.encoding(), ProductColumns.ALL, new Learning(numbers));
-      Staging staging = new Staging(id, new ProductLines(numbers, file.currency()), report);
-      report.found(TableReader.read(file.path(), file.encoding(), ProductColumns.ALL, staging));
+      ImportOptions options = file.options();
+      ReadTable table =
+          TableReader.read(file.path(), options.table(), ProductColumns.ALL, new Learning(numbers));
+      report.found(table);
+      checkColumns(table, options.table(), report);
+      PriceTitle title =
+          PriceTitle.of(
+              table
+                  .columns()
+                  .getOrDefault(
+                      ProductColumns.PRICE,
+                      table.columns().getOrDefault(ProductColumns.PRICE_MINOR, "")));
+      Staging staging =
+          new Staging(
+              products,
+              new ProductLines(numbers, title, options.currency()),
+              options,
+              report,
+              lines -> store.stage(id, lines));
+      TableReader.read(file.path(), options.table(), ProductColumns.ALL, staging);
       staging.flush();
       rows.doubled(id).forEach(report::refuse);
+      if (report.makesProducts() && !options.allowsSimilarSkus()) {
+        findSimilar(id, report);
+      }
     } catch (TableException e) {
       report.refuse(e.problem());
     }
     return report;
+  }
+
+  /**
+   * Of price and stock: rejects two columns, and warns if none is read though a title speaks of it.
+   */
+  private static void checkColumns(ReadTable table, TableChoices choices, ImportReport report) {
+    for (Column column : ProductColumns.ALL) {
+      String key = column.key();
+      if (key.equals(ProductColumns.PRICE) || key.equals(ProductColumns.STOCK)) {
+        String one = table.columns().get(key);
+        String other = table.columns().get(ProductColumns.alternative(key).orElseThrow());
+        if (one != null && other != null) {
+          throw new TableException(
+              new TableProblem(
+                  TableProblem.Code.DOUBLE_COLUMN,
+                  table.headerRow(),
+                  other,
+                  "Both %s and %s give the %s. Map one of them (%3$sColumn=… or %sColumn=…)."
+                      .formatted(
+                          TableProblem.quoted(one),
+                          TableProblem.quoted(other),
+                          key,
+                          ProductColumns.alternative(key).orElseThrow())));
+        }
+        if (one == null
+            && other == null
+            && table.rows() > 0
+            && !choices.titles().containsKey(key)) {
+          table.unknownColumns().stream()
+              .filter(column::isMentionedIn)
+              .forEach(
+                  title ->
+                      report.warn(
+                          table.headerRow(),
+                          title,
+                          "ignored-column",
+                          "No %s is read. If this column has it, map it (%1$sColumn=…)."
+                              .formatted(key)));
+        }
+      }
+    }
+  }
+
+  private void findSimilar(String id, ImportReport report) {
+    for (List<String> page = products.skus("", Staging.BATCH);
+        !page.isEmpty();
+        page = products.skus(page.get(page.size() - 1), Staging.BATCH)) {
+      rows.similar(id, page).forEach(report::refuse);
+    }
   }
 
   /** A number can tell what others in the file mean, also those above it. */
@@ -52,59 +127,13 @@ class FileReading {
 
     @Override
     public void accept(Row row) {
-      numbers.learn(row.cell(ProductColumns.PRICE));
-      numbers.learn(row.cell(ProductColumns.STOCK));
+      numbers.learn(ProductLines.price(row));
+      numbers.learn(ProductLines.stock(row));
     }
 
     @Override
     public void refuse(TableProblem problem) {
       // told when the file is read again
-    }
-  }
-
-  private final class Staging implements RowConsumer {
-
-    private final String id;
-    private final ProductLines lines;
-    private final ImportReport report;
-    private final Map<Integer, Row> rows = new TreeMap<>();
-
-    Staging(String id, ProductLines lines, ImportReport report) {
-      this.id = id;
-      this.lines = lines;
-      this.report = report;
-    }
-
-    @Override
-    public void accept(Row row) {
-      rows.put(row.number(), row);
-      if (rows.size() == BATCH) {
-        flush();
-      }
-    }
-
-    @Override
-    public void refuse(TableProblem problem) {
-      report.refuse(problem);
-    }
-
-    void flush() {
-      Map<String, Product> known =
-          products.named(rows.values().stream().map(ProductLines::writtenSku).toList());
-      List<ProductLine> read = new ArrayList<>();
-      List<Boolean> changing = new ArrayList<>();
-      for (Row row : rows.values()) {
-        try {
-          Product product = known.get(ProductLines.writtenSku(row));
-          ProductLine line = lines.read(row, product);
-          read.add(line);
-          changing.add(report.add(line, product));
-        } catch (TableException e) {
-          report.refuse(e.problem());
-        }
-      }
-      store.stage(id, read, changing);
-      rows.clear();
     }
   }
 }

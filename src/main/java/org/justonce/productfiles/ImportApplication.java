@@ -9,8 +9,17 @@ import org.justonce.catalogue.ManyProducts;
 @ApplicationScoped
 class ImportApplication {
 
-  @Inject private ImportStore store;
-  @Inject private ManyProducts products;
+  private ImportStore store;
+  private ManyProducts products;
+
+  /** For the container. */
+  ImportApplication() {}
+
+  @Inject
+  ImportApplication(ImportStore store, ManyProducts products) {
+    this.store = store;
+    this.products = products;
+  }
 
   /**
    * Applies what is left of an import. What throws can be tried again.
@@ -25,9 +34,7 @@ class ImportApplication {
               ready,
               rows ->
                   products.change(
-                      rows.stream().map(ProductLine::product).toList(),
-                      "import-" + ready.id(),
-                      ready.actor()));
+                      rows.stream().map(ProductLine::product).toList(), ready.source()));
     }
   }
 

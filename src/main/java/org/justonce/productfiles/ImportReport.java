@@ -6,11 +6,14 @@ import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductChange;
+import org.justonce.catalogue.StockLevel;
 import org.justonce.spreadsheet.ReadTable;
 import org.justonce.spreadsheet.TableProblem;
 
@@ -21,6 +24,8 @@ final class ImportReport {
 
   private final List<TableProblem> problems = new ArrayList<>();
   private final JsonArrayBuilder changes = JSON.createArrayBuilder();
+  private final JsonArrayBuilder warnings = JSON.createArrayBuilder();
+  private final Map<String, Integer> warned = new HashMap<>();
   private int wrong;
   private int made;
   private int changed;
@@ -38,6 +43,22 @@ final class ImportReport {
     }
   }
 
+  /** Notes what does not stop the import. Many of one code hide none of another. */
+  void warn(int row, String column, String code, String detail) {
+    if (warned.merge(code, 1, Integer::sum) <= MOST) {
+      warnings.add(
+          JSON.createObjectBuilder()
+              .add("row", row)
+              .add("column", column)
+              .add("code", code)
+              .add("detail", detail));
+    }
+  }
+
+  boolean makesProducts() {
+    return made > 0;
+  }
+
   boolean isRight() {
     return wrong == 0;
   }
@@ -48,7 +69,7 @@ final class ImportReport {
    * @param known the product; null when it is new
    * @return whether it changes anything
    */
-  boolean add(ProductLine line, Product known) {
+  boolean add(ProductLine line, Product known, StockLevel level) {
     ProductChange wanted = line.product();
     JsonObjectBuilder differences = JSON.createObjectBuilder();
     boolean differs = known == null;
@@ -59,7 +80,15 @@ final class ImportReport {
             "priceMinor",
             known == null ? null : known.priceMinor(),
             wanted.priceMinor());
-    differs |= differ(differences, "available", available(known), stock(known, wanted));
+    differs |=
+        differ(
+            differences,
+            "available",
+            level.available(),
+            wanted.count() == null ? null : level.available() + wanted.count().units());
+    differs |=
+        differ(
+            differences, "trackStock", known == null || known.tracksStock(), wanted.trackStock());
     differs |= differ(differences, "withdrawn", isWithdrawn(known), wanted.withdrawn());
     if (!differs) {
       unchanged++;
@@ -80,14 +109,6 @@ final class ImportReport {
       changed++;
     }
     return true;
-  }
-
-  private static Integer available(Product known) {
-    return known == null ? 0 : known.available();
-  }
-
-  private static Integer stock(Product known, ProductChange wanted) {
-    return wanted.pieces() == null ? null : available(known) + wanted.pieces();
   }
 
   private static Boolean isWithdrawn(Product known) {
@@ -118,12 +139,21 @@ final class ImportReport {
             .add("unchanged", unchanged)
             .add("wrong", wrong)
             .add("problems", refused)
-            .add("changes", changes);
+            .add("changes", changes)
+            .add("skipped", warned.getOrDefault("skipped", 0))
+            .add("warnings", warnings);
     if (table != null) {
+      json.add(
+              "ignoredSheets",
+              JSON.createArrayBuilder(
+                  table.sheets().stream().filter(sheet -> !sheet.equals(table.place())).toList()))
+          .add("sheets", JSON.createArrayBuilder(table.sheets()));
+    }
+    if (table != null && table.place() != null) {
       json.add("place", table.place())
           .add("headerRow", table.headerRow())
-          .add("ignoredColumns", JSON.createArrayBuilder(table.unknownColumns()))
-          .add("ignoredSheets", JSON.createArrayBuilder(table.otherTables()));
+          .add("columns", JSON.createObjectBuilder(table.columns()))
+          .add("ignoredColumns", JSON.createArrayBuilder(table.unknownColumns()));
     }
     return json.build();
   }

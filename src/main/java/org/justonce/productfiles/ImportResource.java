@@ -33,8 +33,6 @@ import org.justonce.security.Roles;
 @RolesAllowed({Roles.CATALOGUE, Roles.OPS})
 public class ImportResource {
 
-  private static final Set<String> PARAMETERS = Set.of("dryRun", "encoding", "currency");
-
   @Inject private ProductImports imports;
 
   @Context private HttpServletRequest request;
@@ -45,15 +43,11 @@ public class ImportResource {
   @Idempotent
   @FileBody
   @Consumes(MediaType.WILDCARD)
-  public Response begin(
-      @QueryParam("dryRun") String dryRun,
-      @QueryParam("encoding") String encoding,
-      @QueryParam("currency") String currency) {
+  public Response begin(@QueryParam("dryRun") String dryRun) {
     refuseOthers(uri.getQueryParameters().keySet());
     boolean isDryRun = Boolean.TRUE.equals(QueryParameter.truth("dryRun", dryRun));
-    ProductFile unnamed = ProductFile.of(null, encoding, currency);
-    ProductFile file =
-        new ProductFile(FileBodyFilter.take(request), unnamed.encoding(), unnamed.currency());
+    ImportOptions options = ImportOptions.read(uri.getQueryParameters()::getFirst);
+    ProductFile file = new ProductFile(FileBodyFilter.take(request), options);
     ProductImport begun = imports.begin(file, isDryRun, request.getUserPrincipal().getName());
     return Response.accepted(begun.json())
         .header(
@@ -65,10 +59,10 @@ public class ImportResource {
   /** A parameter that is misspelt must not change what it was to leave alone. */
   private static void refuseOthers(Set<String> given) {
     for (String name : given) {
-      if (!PARAMETERS.contains(name)) {
+      if (!name.equals("dryRun") && !ImportOptions.PARAMETERS.contains(name)) {
         throw new ProblemException(
             CommonProblem.INVALID_PARAMETER,
-            "The parameters are dryRun, encoding and currency; there is one that is none of them.");
+            "A parameter is none of dryRun, " + String.join(", ", ImportOptions.PARAMETERS) + ".");
       }
     }
   }

@@ -6,9 +6,15 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.justonce.catalogue.ProductChange;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
 import org.justonce.spreadsheet.TableProblem;
 
 /** The rows of imported files that are not applied yet. */
@@ -24,12 +30,21 @@ class ImportRows {
 
   @Inject private Database database;
 
+  /** For the container. */
+  ImportRows() {}
+
+  ImportRows(EntityManager entityManager, Database database) {
+    this.entityManager = entityManager;
+    this.database = database;
+  }
+
   /** Keeps rows that were read. Transaction: mandatory, that of the import's progress. */
   @Transactional(Transactional.TxType.MANDATORY)
-  void add(String id, List<ProductLine> lines, List<Boolean> changing) {
+  void add(String id, List<StagedLine> lines) {
     List<Object[]> rows = new ArrayList<>();
-    for (int i = 0; i < lines.size(); i++) {
-      ProductLine line = lines.get(i);
+    for (StagedLine staged : lines) {
+      ProductLine line = staged.line();
+      Optional<ProductChange.Count> count = Optional.ofNullable(line.product().count());
       ProductChange product = line.product();
       rows.add(
           new Object[] {
@@ -39,16 +54,21 @@ class ImportRows {
             product.name(),
             product.currency(),
             product.priceMinor(),
-            product.pieces(),
+            count.map(ProductChange.Count::units).orElse(null),
             number(product.withdrawn()),
-            changing.get(i) ? 1 : 0
+            number(staged.isChanging()),
+            count.map(ProductChange.Count::figure).orElse(null),
+            count.map(ProductChange.Count::countedBefore).orElse(null),
+            number(product.trackStock()),
+            staged.isNew() ? SimilarSkus.likeness(product.sku()) : null
           });
     }
     if (!rows.isEmpty()) {
       database.executeBatch(
           """
           INSERT INTO product_import_row (import_id, line, sku, name, currency, price_minor,
-            pieces, withdrawn, changing) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)""",
+            pieces, withdrawn, changing,
+            figure, counted_before, track_stock, likeness) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
           rows);
     }
   }
@@ -95,8 +115,7 @@ class ImportRows {
         entityManager
             .createNativeQuery(
                 """
-                SELECT line, sku, name, currency, price_minor, pieces, withdrawn
-                FROM product_import_row WHERE import_id = ? %s ORDER BY sku
+                SELECT line, sku, name, currency, price_minor, pieces, withdrawn, figure, counted_before, track_stock FROM product_import_row WHERE import_id = ? %s ORDER BY sku
                 FETCH FIRST %d ROWS ONLY"""
                     .formatted(ready.isDryRun() ? "" : "AND changing = 1", BATCH))
             .setParameter(1, ready.id())
@@ -112,8 +131,14 @@ class ImportRows {
             (String) row[2],
             (String) row[3],
             row[4] == null ? null : ((Number) row[4]).longValue(),
-            row[5] == null ? null : ((Number) row[5]).intValue(),
-            row[6] == null ? null : ((Number) row[6]).intValue() == 1));
+            row[5] == null
+                ? null
+                : new ProductChange.Count(
+                    ((Number) row[5]).intValue(),
+                    row[7] == null ? null : ((Number) row[7]).intValue(),
+                    row[8] == null ? 0 : ((Number) row[8]).longValue()),
+            row[6] == null ? null : ((Number) row[6]).intValue() == 1,
+            row[9] == null ? null : ((Number) row[9]).intValue() == 1));
   }
 
   /** Forgets rows that were applied. Transaction: mandatory, that in which they were. */
@@ -152,5 +177,31 @@ class ImportRows {
             .getResultList();
     delete(found.stream().map(Object[].class::cast).toList());
     return found.size() == FORGOTTEN;
+  }
+
+  /** The new products that look like one of these existing ones. Transaction: a new one. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  List<TableProblem> similar(String id, List<String> existing) {
+    Map<String, String> byLikeness =
+        existing.stream()
+            .collect(Collectors.toMap(SimilarSkus::likeness, sku -> sku, (one, other) -> one));
+    String sql =
+        "SELECT line, sku, likeness FROM product_import_row WHERE import_id = ? AND likeness IN (%s) ORDER BY line"
+            .formatted(String.join(", ", Collections.nCopies(byLikeness.size(), "?")));
+    // another import may have made the very product meanwhile
+    SqlQuery<Optional<TableProblem>> query =
+        new SqlQuery<>(
+            sql,
+            row ->
+                existing.contains(row.getString(2))
+                    ? Optional.empty()
+                    : Optional.of(
+                        SimilarSkus.problem(
+                            row.getInt(1), row.getString(2), byLikeness.get(row.getString(3)))));
+    return database
+        .read(query, Stream.concat(Stream.of(id), byLikeness.keySet().stream()).toArray())
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
   }
 }

@@ -29,6 +29,15 @@ class ImportStore {
   @Inject private Database database;
   @Inject private ImportRows rows;
 
+  /** For the container. */
+  ImportStore() {}
+
+  ImportStore(EntityManager entityManager, Database database, ImportRows rows) {
+    this.entityManager = entityManager;
+    this.database = database;
+    this.rows = rows;
+  }
+
   /** Begins an import. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   ProductImport begin(String actor, boolean dryRun) {
@@ -49,11 +58,10 @@ class ImportStore {
    *
    * <p>Transaction: a new one.
    *
-   * @param changing whether each of them changes anything
    * @throws IllegalStateException when the import was given up
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void stage(String id, List<ProductLine> lines, List<Boolean> changing) {
+  void stage(String id, List<StagedLine> lines) {
     int reading =
         database.execute(
             """
@@ -65,7 +73,7 @@ class ImportStore {
     if (reading != 1) {
       throw new IllegalStateException("the import was given up");
     }
-    rows.add(id, lines, changing);
+    rows.add(id, lines);
   }
 
   /** Ends the reading of a file, unless the import was given up. Transaction: a new one. */

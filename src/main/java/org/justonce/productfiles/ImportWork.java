@@ -96,10 +96,10 @@ public class ImportWork {
         files.remove(file);
         delete(file);
       }
+      // the next file is compared with what this one leaves
+      store.toApply().forEach(this::apply);
     }
-    for (ProductImport ready : store.toApply()) {
-      apply(ready);
-    }
+    store.toApply().forEach(this::apply);
   }
 
   /** One that fails holds up no other, and is tried again when its time is over. */

@@ -35,7 +35,8 @@ public class ProductExport {
           ProductColumns.WITHDRAWN,
           "available",
           "reserved",
-          "sold");
+          "sold",
+          ProductColumns.TRACK_STOCK);
 
   @Inject private ProductQueries products;
 
@@ -77,7 +78,8 @@ public class ProductExport {
         product.getBoolean("withdrawn") ? "yes" : "no",
         product.getJsonNumber("available").longValue(),
         product.getJsonNumber("reserved").longValue(),
-        product.getJsonNumber("sold").longValue());
+        product.getJsonNumber("sold").longValue(),
+        product.getBoolean("trackStock") ? "yes" : "no");
   }
 
   private static BigDecimal price(long minor, String currency) {

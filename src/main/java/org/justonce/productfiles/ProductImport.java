@@ -13,6 +13,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.io.StringReader;
 import java.time.Instant;
+import org.justonce.catalogue.ManyProducts;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
@@ -68,8 +69,8 @@ public class ProductImport {
     return id;
   }
 
-  String actor() {
-    return actor;
+  ManyProducts.Source source() {
+    return new ManyProducts.Source("import-" + id, actor, startedAt);
   }
 
   boolean isDryRun() {

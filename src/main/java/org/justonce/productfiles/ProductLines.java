@@ -6,9 +6,11 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductChange;
 import org.justonce.catalogue.PutProduct;
+import org.justonce.catalogue.StockLevel;
 import org.justonce.platform.StoredText;
 import org.justonce.spreadsheet.Cell;
 import org.justonce.spreadsheet.NumberReader;
@@ -27,16 +29,23 @@ final class ProductLines {
   private static final Set<String> YES = Set.of("yes", "true", "1", "x", "ja", "oui", "si", "sí");
   private static final Set<String> NO = Set.of("no", "false", "0", "nein", "non", "nee");
 
+  private static final Set<String> CURRENCIES =
+      Currency.getAvailableCurrencies().stream()
+          .map(Currency::getCurrencyCode)
+          .collect(Collectors.toUnmodifiableSet());
+
   private final NumberReader numbers;
+  private final PriceTitle priceTitle;
   private final String usualCurrency;
 
   /**
    * @param numbers has seen all of the file
    * @param usualCurrency of new products whose row names none; null for none
    */
-  ProductLines(NumberReader numbers, String usualCurrency) {
+  ProductLines(NumberReader numbers, PriceTitle priceTitle, String usualCurrency) {
     this.numbers = numbers;
-    this.usualCurrency = usualCurrency;
+    this.priceTitle = priceTitle;
+    this.usualCurrency = usualCurrency == null ? priceTitle.code().orElse(null) : usualCurrency;
   }
 
   /** The sku as it stands there, right or wrong. */
@@ -50,25 +59,17 @@ final class ProductLines {
    * @param known the product; null when it is new
    * @throws TableException when the row cannot be applied
    */
-  ProductLine read(Row row, Product known) {
-    requireText(row.cell(ProductColumns.SKU), PutProduct.MAX_SKU);
+  ProductLine read(Row row, Product known, StockLevel level) {
+    requireText(row.cell(ProductColumns.SKU), ProductColumns.SKU, PutProduct.MAX_SKU);
     if (PutProduct.isReserved(writtenSku(row))) {
       throw row.cell(ProductColumns.SKU)
           .problem(Code.RESERVED, "No product can be called import or export. Rename it.");
     }
     String currency = currency(row, known);
     Cell name = inOneLine(row.cell(ProductColumns.NAME));
-    Cell price = row.cell(ProductColumns.PRICE);
+
     if (known == null || !name.isEmpty()) {
-      requireText(name, LONGEST_NAME);
-    }
-    Long priceMinor = null;
-    if (known == null || !price.isEmpty()) {
-      priceMinor = numbers.minorUnits(price, Currency.getInstance(currency));
-      boolean isChanged = known == null || known.priceMinor() != priceMinor;
-      if (isChanged && priceMinor > PutProduct.MAX_PRICE) {
-        throw price.problem(Code.TOO_LARGE, "No price can be so large.");
-      }
+      requireText(name, ProductColumns.NAME, LONGEST_NAME);
     }
     return new ProductLine(
         row.number(),
@@ -76,9 +77,62 @@ final class ProductLines {
             writtenSku(row),
             name.isEmpty() ? null : name.text(),
             currency,
-            priceMinor,
-            pieces(row.cell(ProductColumns.STOCK), known),
-            withdrawn(row.cell(ProductColumns.WITHDRAWN))));
+            priceMinor(row, known, Currency.getInstance(currency)),
+            count(row, known, level),
+            truth(row.cell(ProductColumns.WITHDRAWN)),
+            truth(row.cell(ProductColumns.TRACK_STOCK))));
+  }
+
+  static Cell price(Row row) {
+    return row.cell(
+        row.has(ProductColumns.PRICE_MINOR) ? ProductColumns.PRICE_MINOR : ProductColumns.PRICE);
+  }
+
+  static Cell stock(Row row) {
+    return row.cell(
+        row.has(ProductColumns.ON_HAND) ? ProductColumns.ON_HAND : ProductColumns.STOCK);
+  }
+
+  private Long priceMinor(Row row, Product known, Currency currency) {
+    Cell price = price(row);
+    if (price.isEmpty()) {
+      if (known == null) {
+        throw price.problem(
+            Code.REQUIRED,
+            "A new product needs a price. Write one, map price to another column (priceColumn=…), or skip such rows (skipUnpriced=true).");
+      }
+      return null;
+    }
+    boolean isMinor = row.has(ProductColumns.PRICE_MINOR);
+    priceTitle.check(price, currency, isMinor);
+    long minor = isMinor ? numbers.pieces(price) : numbers.minorUnits(price, currency);
+    if (minor > PutProduct.MAX_PRICE && (known == null || known.priceMinor() != minor)) {
+      throw price.problem(Code.TOO_LARGE, "No price can be so large.");
+    }
+    return minor;
+  }
+
+  private ProductChange.Count count(Row row, Product known, StockLevel level) {
+    Cell cell = stock(row);
+    if (cell.isEmpty()) {
+      return null;
+    }
+    long figure = numbers.pieces(cell);
+    if (figure > MOST_PIECES) {
+      throw cell.problem(Code.TOO_LARGE, "No stock can be so large.");
+    }
+    boolean isOnHand = row.has(ProductColumns.ON_HAND);
+    if (isOnHand && figure < level.reserved()) {
+      throw cell.problem(
+          Code.NEGATIVE,
+          "Unpaid orders have reserved %d units, more than are on hand. Cancel some first, or leave the cell empty."
+              .formatted(level.reserved()));
+    }
+    long available = isOnHand ? figure - level.reserved() : figure;
+    return new ProductChange.Count(
+        (int) (available - level.available()),
+        (int) (isOnHand ? ~figure : figure),
+        known == null ? 0 : known.counted());
   }
 
   private static Cell inOneLine(Cell cell) {
@@ -86,9 +140,12 @@ final class ProductLines {
         cell.row(), cell.column(), BREAKS.matcher(cell.text()).replaceAll(" "), cell.number());
   }
 
-  private static void requireText(Cell cell, int longest) {
+  private static void requireText(Cell cell, String field, int longest) {
     if (cell.isEmpty()) {
-      throw cell.problem(Code.REQUIRED, "The cell is empty. A new product needs it.");
+      throw cell.problem(
+          Code.REQUIRED,
+          "A product needs a %s. Write one, or map %1$s to another column (%1$sColumn=…)."
+              .formatted(field));
     }
     if (cell.text().length() > longest) {
       throw cell.problem(
@@ -111,7 +168,7 @@ final class ProductLines {
       if (currency == null) {
         throw cell.problem(
             Code.REQUIRED,
-            "A new product needs a currency. Add a column \"currency\", or say one for all.");
+            "A new product needs a currency. Add a column \"currency\", or give one for all (currency=…).");
       }
       return currency;
     }
@@ -130,23 +187,10 @@ final class ProductLines {
   }
 
   static boolean isCurrency(String code) {
-    return Currency.getAvailableCurrencies().stream()
-        .anyMatch(currency -> currency.getCurrencyCode().equals(code));
+    return CURRENCIES.contains(code);
   }
 
-  /** How many more than now. */
-  private Integer pieces(Cell cell, Product known) {
-    if (cell.isEmpty()) {
-      return null;
-    }
-    long counted = numbers.pieces(cell);
-    if (counted > MOST_PIECES) {
-      throw cell.problem(Code.TOO_LARGE, "No stock can be so large.");
-    }
-    return (int) counted - (known == null ? 0 : known.available());
-  }
-
-  private static Boolean withdrawn(Cell cell) {
+  private static Boolean truth(Cell cell) {
     String text = cell.text().toLowerCase(Locale.ROOT);
     if (text.isEmpty()) {
       return null;

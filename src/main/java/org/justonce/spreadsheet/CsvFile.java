@@ -6,6 +6,7 @@ import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A text file, as a table with each of the separators that it can have. */
@@ -54,8 +55,8 @@ final class CsvFile implements RawTable.Source {
       }
 
       @Override
-      public boolean cellsCanMove() {
-        return true;
+      public Optional<Character> separator() {
+        return Optional.of(separator);
       }
 
       @Override

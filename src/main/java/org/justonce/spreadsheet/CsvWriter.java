@@ -9,6 +9,8 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.text.DecimalFormatSymbols;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import org.apache.commons.csv.CSVFormat;
@@ -38,6 +40,13 @@ final class CsvWriter implements TableWriter {
     for (Object cell : cells) {
       if (cell instanceof Number number) {
         out.print(new BigDecimal(number.toString()).toPlainString().replace('.', decimalMark));
+      } else if (cell instanceof OffsetDateTime time) {
+        // its own text would leave out seconds that are 0
+        out.print(
+            time.toLocalDateTime()
+                .toInstant(ZoneOffset.UTC)
+                .toString()
+                .replace("Z", time.getOffset().getId()));
       } else {
         out.print(cell == null ? null : CsvText.safe(Blanks.strip(cell.toString())));
       }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How people write a currency beside an amount. */
-final class CurrencySigns {
+public final class CurrencySigns {
 
   private static final Map<Currency, Set<String>> SIGNS = new ConcurrentHashMap<>();
 
@@ -21,7 +21,7 @@ final class CurrencySigns {
   private CurrencySigns() {}
 
   /** Whether it names this currency; nothing names every currency. */
-  static boolean name(String sign, Currency currency) {
+  public static boolean name(String sign, Currency currency) {
     return sign.isEmpty()
         || sign.equalsIgnoreCase(currency.getCurrencyCode())
         || sign.equals(IN_WORDS.get(currency.getCurrencyCode()))

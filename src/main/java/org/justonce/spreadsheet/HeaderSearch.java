@@ -1,69 +1,63 @@
 package org.justonce.spreadsheet;
 
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.justonce.spreadsheet.TableProblem.Code;
 
 /** Looks for the first row that has all required columns. */
 final class HeaderSearch {
+  private static final Comparator<Header> NEARER =
+      Comparator.<Header>comparingInt(header -> header.found().places().size())
+          .thenComparingInt(header -> header.allTitles().size());
 
   private final List<Column> columns;
-  private final Map<String, Header.Title> keys = new HashMap<>();
+  private final TableChoices choices;
   private Header nearest;
   private TableException failure;
 
-  /**
-   * For these columns.
-   *
-   * @throws IllegalArgumentException if two of them have a name in common
-   */
-  HeaderSearch(List<Column> columns) {
+  HeaderSearch(List<Column> columns, TableChoices choices) {
     this.columns = columns;
-    for (Column column : columns) {
-      for (int rank = 0; rank < column.names().size(); rank++) {
-        String name = column.names().get(rank);
-        Header.Title title = new Header.Title(column.key(), rank);
-        Header.Title other = keys.putIfAbsent(Column.plain(name), title);
-        if (other != null && !other.key().equals(column.key())) {
-          throw new IllegalArgumentException(name + " can mean " + other.key() + ", too");
-        }
-      }
-    }
+    this.choices = choices;
   }
 
   /**
-   * The header in the first of the tables that has one.
+   * The header; where there is none, the row that comes nearest.
    *
-   * @throws TableException if none has, or two of its columns mean the same
+   * @throws TableException if there are no rows, or it is not clear which sheet is meant
    */
   Header in(List<RawTable> tables) throws IOException {
-    for (RawTable table : tables) {
-      Header header = in(table);
-      if (header != null) {
-        header.check();
-        return header;
+    List<Header> ofSheets = new ArrayList<>();
+    for (RawTable table : chosen(tables)) {
+      Optional<Header> header = in(table);
+      if (header.isPresent() && table.separator().isPresent()) {
+        return header.get();
       }
+      header.ifPresent(ofSheets::add);
     }
-    if (failure != null && (nearest == null || nearest.known() == 0)) {
-      throw failure;
+    if (ofSheets.size() > 1) {
+      throw new TableException(
+          Code.SHEET,
+          "Each of the sheets %s can be meant. Choose one (sheet=…)."
+              .formatted(listed(ofSheets.stream().map(Header::table))));
     }
-    throw nearest == null
-        ? new TableException(Code.EMPTY, "The file is empty.")
-        : nearest.missingColumns();
+    return ofSheets.isEmpty() ? nearest() : ofSheets.get(0);
   }
 
-  private Header in(RawTable table) throws IOException {
+  private Optional<Header> in(RawTable table) throws IOException {
     try (RawTable.Rows rows = table.open()) {
       RawRow row = rows.next();
       for (int seen = 0; row != null && seen < Limits.HEADER_ROWS; seen++) {
-        if (!row.isEmpty()) {
-          Header header = new Header(table, row, columns, keys);
-          if (header.isComplete()) {
-            return header;
-          }
-          keepNearest(header);
+        Header header = new Header(table, row, new ColumnPlaces(row, columns, choices.titles()));
+        if (header.found().isHeader()) {
+          return Optional.of(header);
+        }
+        if (!row.isEmpty() && (nearest == null || NEARER.compare(header, nearest) > 0)) {
+          nearest = header;
         }
         row = rows.next();
       }
@@ -71,14 +65,39 @@ final class HeaderSearch {
       // with another separator the rows can be right
       failure = failure == null ? e : failure;
     }
-    return null;
+    return Optional.empty();
   }
 
-  private void keepNearest(Header header) {
-    if (nearest == null
-        || header.known() > nearest.known()
-        || (header.known() == nearest.known() && header.width() > nearest.width())) {
-      nearest = header;
+  private Header nearest() {
+    if (failure != null && (nearest == null || nearest.allTitles().size() < 2)) {
+      throw failure;
     }
+    if (nearest == null) {
+      throw new TableException(Code.EMPTY, "The file is empty.");
+    }
+    return nearest;
+  }
+
+  private List<RawTable> chosen(List<RawTable> tables) {
+    if (choices.sheet() == null) {
+      return tables;
+    }
+    List<RawTable> sheets = tables.stream().filter(table -> table.separator().isEmpty()).toList();
+    return List.of(
+        sheets.stream()
+            .filter(sheet -> sheet.place().strip().equalsIgnoreCase(choices.sheet()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new TableException(
+                        Code.SHEET,
+                        "There is no sheet %s. The file has %s."
+                            .formatted(
+                                TableProblem.quoted(choices.sheet()),
+                                sheets.isEmpty() ? "none" : listed(sheets.stream())))));
+  }
+
+  private static String listed(Stream<RawTable> sheets) {
+    return sheets.map(RawTable::place).map(TableProblem::quoted).collect(Collectors.joining(", "));
   }
 }

@@ -2,6 +2,7 @@ package org.justonce.spreadsheet;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.text.Normalizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.spreadsheet.RawCell.Kind;
@@ -25,6 +26,11 @@ final class NumberFormats {
   /** Zeros in front of a number, also with texts around it, as in {@code "A-"0000}. */
   private static final Pattern PADDED =
       Pattern.compile("((?:\"[^\"]*\"|\\\\.|-)*)(00+)((?:\"[^\"]*\"|\\\\.|-)*)");
+
+  /** Groups have what is shown: texts and currencies. The rest are colours, spacing and digits. */
+  private static final Pattern PART =
+      Pattern.compile(
+          "\"([^\"]*)\"|\\\\(.)|\\[\\$([^]-]*)[^]]*]|\\[[^]]*]|[_*].|(?i:general|E[+-])|[0#?.,@]");
 
   private NumberFormats() {}
 
@@ -54,7 +60,12 @@ final class NumberFormats {
       String zeros = "0".repeat(Math.max(0, padded.group(2).length() - digits.length()));
       return RawCell.text(literal(padded.group(1)) + zeros + digits + literal(padded.group(3)));
     }
-    return new RawCell(plain(number), Kind.NUMBER);
+    return new RawCell(plain(number), Kind.NUMBER, unit(code));
+  }
+
+  private static String unit(String code) {
+    String shown = PART.matcher(code.split(";", 2)[0]).replaceAll("$1$2$3");
+    return Normalizer.normalize(shown, Normalizer.Form.NFKC).replaceAll("[\\s()+']", "");
   }
 
   private static BigDecimal number(String value) {

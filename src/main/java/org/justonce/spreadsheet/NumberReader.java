@@ -73,6 +73,14 @@ public final class NumberReader {
   /** The currency is null for a number without one. */
   private BigDecimal value(Cell cell, Currency currency) {
     if (cell.number()) {
+      String unit = cell.unit().replaceAll("[.,]?\\p{Pd}+", "");
+      if (currency == null ? !isUnitOfPieces(unit) : !CurrencySigns.name(unit, currency)) {
+        throw cell.problem(
+            currency == null ? Code.NOT_A_NUMBER : Code.OTHER_CURRENCY,
+            "The format of the cell shows %s, but it must be %s. Correct the number or its format."
+                .formatted(
+                    quoted(unit), currency == null ? "a count" : "an amount in " + currency));
+      }
       return new BigDecimal(cell.text());
     }
     if (DATE.matcher(cell.text()).matches()) {
@@ -116,5 +124,11 @@ public final class NumberReader {
                 quoted(cell.text()),
                 large.toPlainString(),
                 small.stripTrailingZeros().toPlainString()));
+  }
+
+  /** Whether the text beside a number leaves it a count of single units. */
+  public static boolean isUnitOfPieces(String text) {
+    return text.isEmpty()
+        || Column.plain(text).matches("pcs?|pieces|units|ea|stk?|stück|ks|szt|шт|個");
   }
 }

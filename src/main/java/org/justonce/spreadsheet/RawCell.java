@@ -3,7 +3,7 @@ package org.justonce.spreadsheet;
 import org.justonce.spreadsheet.TableProblem.Code;
 
 /** A cell as the file has it, without blanks at the ends of its text. */
-record RawCell(String text, Kind kind) {
+record RawCell(String text, Kind kind, String unit) {
 
   static final RawCell EMPTY = new RawCell("", Kind.TEXT);
 
@@ -32,6 +32,10 @@ record RawCell(String text, Kind kind) {
     }
   }
 
+  RawCell(String text, Kind kind) {
+    this(text, kind, "");
+  }
+
   static RawCell text(String text) {
     return new RawCell(Blanks.usual(text), Kind.TEXT);
   }
@@ -47,7 +51,7 @@ record RawCell(String text, Kind kind) {
    */
   Cell in(int row, String column) {
     if (kind.code == null) {
-      return new Cell(row, column, text, kind == Kind.NUMBER);
+      return new Cell(row, column, text, kind == Kind.NUMBER, unit);
     }
     String seen = text.isEmpty() ? "" : " It has " + TableProblem.quoted(text) + ".";
     throw new TableException(new TableProblem(kind.code, row, column, kind.detail + seen));

@@ -3,6 +3,7 @@ package org.justonce.spreadsheet;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** One way to read a file as a table: a sheet, or a CSV file with one separator. */
 interface RawTable {
@@ -10,8 +11,8 @@ interface RawTable {
   /** For people. */
   String place();
 
-  /** Whether a cell too much or too few moves the cells behind it. */
-  boolean cellsCanMove();
+  /** Empty for a sheet. */
+  Optional<Character> separator();
 
   /** From the first row on. */
   Rows open() throws IOException;

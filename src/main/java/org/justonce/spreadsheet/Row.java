@@ -33,4 +33,9 @@ public final class Row {
   public String text(String key) {
     return cell(key).text();
   }
+
+  /** Whether nothing stands in the known columns. */
+  public boolean isEmpty() {
+    return cells.values().stream().allMatch(Cell::isEmpty);
+  }
 }

@@ -36,6 +36,12 @@ public record TableProblem(Code code, int row, String column, String detail) {
     MISSING_COLUMN,
     /** Two columns have one meaning. */
     DOUBLE_COLUMN,
+    /** A title may mean something else. */
+    UNCLEAR_COLUMN,
+    /** It is not clear which sheet is meant. */
+    SHEET,
+    /** A spreadsheet or a typist may have changed the sku. */
+    SIMILAR_SKU,
     /** The row has more or fewer cells than the header. */
     CELL_COUNT,
     /** The row looks like the sum of those above. */
@@ -79,7 +85,7 @@ public record TableProblem(Code code, int row, String column, String detail) {
   }
 
   /** What stands in the file, short enough for a sentence. */
-  static String quoted(String text) {
+  public static String quoted(String text) {
     String line = CONTROL.matcher(text).replaceAll(" ");
     int end = line.offsetByCodePoints(0, Math.min(QUOTED, line.codePointCount(0, line.length())));
     return '"' + (end < line.length() ? line.substring(0, end) + "…" : line) + '"';

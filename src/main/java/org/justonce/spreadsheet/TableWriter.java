@@ -20,8 +20,8 @@ public interface TableWriter extends Closeable {
    * Writes a row; the first one is the header.
    *
    * @param cells {@link String}, {@link Long}, {@link Integer}, {@link BigDecimal}, {@link
-   *     java.time.LocalDate} or {@link java.time.Instant}, or null for an empty cell. Days and
-   *     times are dates in xlsx, in UTC, and texts as RFC 3339 has them in CSV
+   *     java.time.LocalDate} or {@link java.time.OffsetDateTime}, or null for an empty cell. Days
+   *     and times are dates in xlsx, without their offset, and texts as RFC 3339 has them in CSV
    */
   void write(List<?> cells) throws IOException;
 

@@ -31,7 +31,7 @@ final class Totals {
   /** Whether the row begins with a word for a sum, and has only numbers behind it. */
   static boolean isTotal(RawRow row) {
     List<RawCell> filled = row.cells().stream().filter(cell -> !cell.isEmpty()).toList();
-    return WORDS.contains(Column.plain(filled.get(0).text()))
+    return WORDS.contains(Column.plain(filled.get(0).text().replaceFirst("[(\\[（].*", "")))
         && filled.stream().skip(1).allMatch(cell -> WrittenNumber.of(cell.text()) != null);
   }
 }

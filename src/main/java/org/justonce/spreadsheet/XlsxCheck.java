@@ -28,6 +28,7 @@ final class XlsxCheck {
   private int lastText = -1;
   private int arrayFormulas;
   private boolean hasStyles;
+  private boolean hasEmptyStyles;
 
   private XlsxCheck() {
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -37,14 +38,11 @@ final class XlsxCheck {
   /**
    * Checks a file.
    *
-   * @return whether it has formats
    * @throws TableException if it is too large, or not as spreadsheets write it
    */
-  static boolean check(ZipFile zip) throws IOException {
+  static XlsxCheck check(ZipFile zip) throws IOException {
     XlsxCheck check = new XlsxCheck();
-    List<? extends ZipEntry> parts =
-        zip.stream().filter(part -> part.getName().endsWith(".xml")).toList();
-    for (ZipEntry part : parts) {
+    for (ZipEntry part : parts(zip)) {
       try (InputStream bytes = check.new Counted(zip.getInputStream(part))) {
         check.read(check.factory.createXMLStreamReader(bytes));
       } catch (XMLStreamException e) {
@@ -54,7 +52,22 @@ final class XlsxCheck {
     if (check.lastText >= check.texts) {
       throw damaged();
     }
-    return check.hasStyles;
+    return check;
+  }
+
+  /** Those that the library may read. */
+  static List<? extends ZipEntry> parts(ZipFile zip) {
+    return zip.stream()
+        .filter(part -> part.getName().endsWith(".xml") || part.getName().endsWith(".rels"))
+        .toList();
+  }
+
+  boolean hasStyles() {
+    return hasStyles;
+  }
+
+  boolean hasEmptyStyles() {
+    return hasEmptyStyles;
   }
 
   /** The file is not whole, or no spreadsheet has written it. */
@@ -76,7 +89,10 @@ final class XlsxCheck {
         case "si" -> countText();
         case "row" -> row++;
         case "f" -> countFormula(xml);
-        case "c" -> isText = isText(xml, row);
+        case "c" -> {
+          isText = isText(xml, row);
+          hasEmptyStyles |= "".equals(xml.getAttributeValue(null, "s"));
+        }
         case "v" -> {
           if (isText) {
             lastText = Math.max(lastText, number(xml.getElementText()));
@@ -119,7 +135,7 @@ final class XlsxCheck {
 
   private static int number(String text) {
     try {
-      return Integer.parseUnsignedInt(text.strip());
+      return text.isEmpty() ? -1 : Integer.parseUnsignedInt(text.strip());
     } catch (NumberFormatException e) {
       throw damaged();
     }

@@ -3,9 +3,11 @@ package org.justonce.spreadsheet;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.dhatim.fastexcel.reader.ExcelReaderException;
@@ -30,8 +32,11 @@ final class XlsxFile implements RawTable.Source {
 
   private final ReadableWorkbook workbook;
 
-  private XlsxFile(ReadableWorkbook workbook) {
+  private final Optional<Path> copy;
+
+  private XlsxFile(ReadableWorkbook workbook, Optional<Path> copy) {
     this.workbook = workbook;
+    this.copy = copy;
   }
 
   /**
@@ -40,16 +45,25 @@ final class XlsxFile implements RawTable.Source {
    * @throws TableException if it is no xlsx file, not whole or too large
    */
   static XlsxFile open(Path file) throws IOException {
-    boolean hasStyles;
+    XlsxCheck check;
+    Optional<Path> copy;
     try (ZipFile zip = new ZipFile(file.toFile(), ISO_8859_1)) {
       refuseOthers(zip);
-      hasStyles = XlsxCheck.check(zip);
+      check = XlsxCheck.check(zip);
+      copy =
+          check.hasEmptyStyles()
+              ? Optional.of(XlsxRepair.withoutEmptyStyles(zip))
+              : Optional.empty();
     } catch (ZipException e) {
       throw XlsxCheck.damaged();
     }
     try {
-      return new XlsxFile(new ReadableWorkbook(file.toFile(), new ReadingOptions(hasStyles, true)));
+      return new XlsxFile(
+          new ReadableWorkbook(
+              copy.orElse(file).toFile(), new ReadingOptions(check.hasStyles(), true)),
+          copy);
     } catch (ExcelReaderException | IllegalArgumentException | NullPointerException e) {
+      delete(copy);
       throw XlsxCheck.damaged();
     }
   }
@@ -85,8 +99,8 @@ final class XlsxFile implements RawTable.Source {
       }
 
       @Override
-      public boolean cellsCanMove() {
-        return false;
+      public Optional<Character> separator() {
+        return Optional.empty();
       }
 
       @Override
@@ -102,6 +116,16 @@ final class XlsxFile implements RawTable.Source {
 
   @Override
   public void close() throws IOException {
-    workbook.close();
+    try {
+      workbook.close();
+    } finally {
+      delete(copy);
+    }
+  }
+
+  private static void delete(Optional<Path> copy) throws IOException {
+    if (copy.isPresent()) {
+      Files.delete(copy.get());
+    }
   }
 }

@@ -3,10 +3,8 @@ package org.justonce.spreadsheet;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
-import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
+import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
@@ -64,11 +62,8 @@ final class XlsxWriter implements TableWriter {
       } else if (cell instanceof LocalDate day) {
         sheet.value(row, column, day);
         sheet.style(row, column).format("yyyy-mm-dd").set();
-      } else if (cell instanceof Instant time) {
-        sheet.value(
-            row,
-            column,
-            LocalDateTime.ofInstant(time.truncatedTo(ChronoUnit.SECONDS), ZoneOffset.UTC));
+      } else if (cell instanceof OffsetDateTime time) {
+        sheet.value(row, column, time.toLocalDateTime().truncatedTo(ChronoUnit.SECONDS));
         sheet.style(row, column).format("yyyy-mm-dd hh:mm:ss").set();
       } else if (cell != null) {
         String text = ESCAPE.matcher(Blanks.strip(cell.toString())).replaceAll("_x005F_");

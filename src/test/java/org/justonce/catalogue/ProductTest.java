@@ -60,7 +60,7 @@ class ProductTest {
   void aWithdrawnProductIsSoldAgainWhenItIsChanged() {
     product.withdraw(Instant.EPOCH);
     assertThat(product.isWithdrawn()).isTrue();
-    product.change(new PutProduct("beans", "Beans", "USD", 1300));
+    product.change(new PutProduct("beans", "Beans", "USD", 1300, null));
     assertThat(product.isWithdrawn()).isFalse();
     assertThat(product.currency()).isEqualTo("USD");
     assertThat(product.priceMinor()).isEqualTo(1300);

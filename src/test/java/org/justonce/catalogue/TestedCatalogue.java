@@ -2,12 +2,19 @@ package org.justonce.catalogue;
 
 import org.justonce.platform.Transactions;
 
-/** Products and stock on the store harness; both join their caller's transaction. */
-public record TestedCatalogue(Catalogue catalogue, Inventory inventory) {
+/** Products and stock on the store harness; all join their caller's transaction. */
+public record TestedCatalogue(Catalogue catalogue, Inventory inventory, ManyProducts many) {
 
   public TestedCatalogue(Transactions transactions, StockLevels levels) {
     this(
         new Catalogue(transactions.entityManager, transactions.database, levels),
-        new Inventory(transactions.database));
+        new Inventory(transactions.database),
+        new ManyProducts(transactions.database));
+  }
+
+  public static ProductQueries queries(Transactions transactions, StockLevels levels) {
+    return transactions.managed(
+        ProductQueries.class,
+        new ProductQueries(transactions.entityManager, transactions.database, levels));
   }
 }

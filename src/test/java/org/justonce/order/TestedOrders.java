@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.justonce.catalogue.Product;
+import org.justonce.catalogue.StockLevels;
 import org.justonce.catalogue.TestedCatalogue;
 import org.justonce.endpoint.TestedEndpoints;
 import org.justonce.messaging.TestedMessaging;
@@ -23,6 +24,8 @@ public final class TestedOrders {
   public static final String TENANT = "acme";
 
   public final Transactions transactions;
+  public final TestedCatalogue stock;
+  public final StockLevels levels;
   public final OrderService orders;
   public final OrderQueries queries;
   public final RefundService refunds;
@@ -38,7 +41,8 @@ public final class TestedOrders {
     transactions = new Transactions(rows);
     EntityManager entities = transactions.entityManager;
     Database database = transactions.database;
-    TestedCatalogue stock = new TestedCatalogue(transactions, new OrderedPieces(entities));
+    levels = new OrderedPieces(entities);
+    stock = new TestedCatalogue(transactions, levels);
     OrderStore store =
         new OrderStore(
             entities,
@@ -61,7 +65,8 @@ public final class TestedOrders {
             new ShopNumbers(entities, database),
             store,
             Duration.ofMinutes(30),
-            Duration.ofDays(14));
+            Duration.ofDays(14),
+            Duration.ofDays(90));
     orders =
         transactions.managed(
             OrderService.class,

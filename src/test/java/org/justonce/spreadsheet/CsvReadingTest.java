@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +56,12 @@ class CsvReadingTest {
         file("names in other form", "Article_Number;PRICE [EUR]\nA;1\n", "2 A|1|"),
         file("accents in two characters", "sku;price;de\u0301signation\nA;1;x\n", "2 A|1|x"),
         file("unknown columns", "colour,sku,price\nred,A,1\n", "2 A|1|"),
-        file("more empty cells", "sku,price\nA,1,,\n", "2 A|1|"),
+        file("more empty cells", "sku;price\nA;1;;\n", "2 A|1|"),
+        file("a comma pushes an empty cell out", "sku,price,name\nA,1,299.00,\n", "2 CELL_COUNT"),
+        file(
+            "a stray quote that an inch closes",
+            "sku,name,price\nA,\"x,1\nB,y,2\nC,5\",3\n",
+            "2 QUOTES"),
         file("too many cells", "sku,price\nA,1,5\nB,2\n", "2 CELL_COUNT", "3 B|2|"),
         file("separators left off", "sku,price,name\nA,1\n", "2 A|1|"),
         file("footer", "sku;name;price\nA;x;1\nTotal; ; 1234\n", "2 A|1|x", "3 TOTAL"),
@@ -152,7 +158,11 @@ class CsvReadingTest {
   void whoeverSavedTheFileCanSayWhichEncodingItHas() throws IOException {
     Path file = Files.write(folder.resolve("a"), "sku,price\nłańcuch,1\n".getBytes("windows-1250"));
     Reading reading = new Reading();
-    TableReader.read(file, Charset.forName("windows-1250"), Reading.COLUMNS, reading);
+    TableReader.read(
+        file,
+        new TableChoices(Charset.forName("windows-1250"), null, Map.of()),
+        Reading.COLUMNS,
+        reading);
     assertThat(reading.lines).containsExactly("2 łańcuch|1|");
   }
 

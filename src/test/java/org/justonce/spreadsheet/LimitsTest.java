@@ -67,7 +67,7 @@ class LimitsTest {
       }
     }
     Memory reading = new Memory();
-    TableReader.read(file, null, Reading.COLUMNS, reading);
+    TableReader.read(file, TableChoices.NONE, Reading.COLUMNS, reading);
     assertThat(reading.rows).isEqualTo(ROWS);
     assertThat(reading.most).isLessThan(LITTLE_MEMORY);
     assertThat(writing.most).isLessThan(LITTLE_MEMORY);
@@ -97,10 +97,11 @@ class LimitsTest {
       System.arraycopy(row, 0, file, i, 4);
     }
     Path whole = Files.write(folder.resolve("whole"), Arrays.copyOf(file, file.length - 4));
-    assertThat(TableReader.read(whole, null, Reading.COLUMNS, new Memory()).rows())
+    assertThat(TableReader.read(whole, TableChoices.NONE, Reading.COLUMNS, new Memory()).rows())
         .isEqualTo(Limits.ROWS);
     Path more = Files.write(folder.resolve("more"), file);
-    assertThatThrownBy(() -> TableReader.read(more, null, Reading.COLUMNS, new Memory()))
+    assertThatThrownBy(
+            () -> TableReader.read(more, TableChoices.NONE, Reading.COLUMNS, new Memory()))
         .hasMessageStartingWith("Row 1000002: ");
   }
 

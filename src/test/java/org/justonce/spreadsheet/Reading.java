@@ -13,7 +13,7 @@ final class Reading implements RowConsumer {
   static final List<Column> COLUMNS =
       List.of(
           Column.required("sku", "sku", "article number", "Artikelnummer", "商品番号"),
-          Column.required("price", "price", "Preis", "prix", "価格"),
+          Column.required("price", "price", "Preis", "prix", "価格").understanding("EUR"::equals),
           Column.optional("name", "name", "Größe", "désignation", "商品名"));
 
   final List<String> lines = new ArrayList<>();
@@ -37,7 +37,7 @@ final class Reading implements RowConsumer {
   static Reading of(Path file) throws IOException {
     Reading reading = new Reading();
     try {
-      reading.table = TableReader.read(file, null, COLUMNS, reading);
+      reading.table = TableReader.read(file, TableChoices.NONE, COLUMNS, reading);
     } catch (TableException e) {
       reading.refuse(e.problem());
     }

@@ -11,7 +11,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /** An xlsx file, made of its parts as spreadsheets write them. */
-final class Xlsx {
+public final class Xlsx {
 
   private static final String TYPE =
       "http://schemas.openxmlformats.org/officeDocument/2006/relationships/";
@@ -21,7 +21,7 @@ final class Xlsx {
   private final StringBuilder relations = new StringBuilder();
   private int count;
 
-  Xlsx() {
+  public Xlsx() {
     with(
         "[Content_Types].xml",
         "<Types>"
@@ -40,12 +40,12 @@ final class Xlsx {
   }
 
   /** A sheet with the header in its first row and then these rows. */
-  static Xlsx of(String rows) {
+  public static Xlsx of(String rows) {
     return new Xlsx()
         .sheet("Products", "", "<row r='1'>" + text("sku") + text("price") + "</row>" + rows);
   }
 
-  static String text(String text) {
+  public static String text(String text) {
     return "<c t='inlineStr'><is><t>" + text + "</t></is></c>";
   }
 
@@ -64,7 +64,7 @@ final class Xlsx {
     return this;
   }
 
-  Xlsx sheet(String name, String state, String rows) {
+  public Xlsx sheet(String name, String state, String rows) {
     count++;
     sheets.append("<sheet name='%s' sheetId='%d' %s r:id='r%2$d'/>".formatted(name, count, state));
     relations.append(relation("r" + count, "worksheet", "worksheets/sheet" + count + ".xml"));
@@ -79,7 +79,7 @@ final class Xlsx {
   }
 
   /** Number formats; the first has the style 1. */
-  final Xlsx formats(String... codes) {
+  public final Xlsx formats(String... codes) {
     StringBuilder formats = new StringBuilder("<styleSheet><numFmts>");
     StringBuilder styles = new StringBuilder("</numFmts><cellStyleXfs><xf numFmtId='0'/>");
     styles.append("</cellStyleXfs><cellXfs><xf numFmtId='0'/>");
@@ -91,7 +91,7 @@ final class Xlsx {
     return with("xl/styles.xml", formats.append(styles) + "</cellXfs></styleSheet>");
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     with(
         "xl/workbook.xml",
         "<workbook xmlns:r='"

@@ -38,6 +38,8 @@ class XlsxReadingTest {
         cell("<c r='A2' t='str'><f>A3&amp;1</f><v>A1</v></c>", "A1"),
         cell("<c r='A2'><f>3*4</f><v>12</v></c>", "12"),
         cell("<c r='A2' t='str'><f>IF(A3,1,\"\")</f><v></v></c>", ""),
+        cell("<c r='A2' s=''><v>7</v></c>", "7"),
+        cell("<c r='A2' t='s'><v/></c>", ""),
         cell("<c r='A2' t='b'><v>1</v></c>", "TRUE"),
         cell(text(" \u00A0x "), "x"));
   }
@@ -85,7 +87,7 @@ class XlsxReadingTest {
   }
 
   @Test
-  void theFirstVisibleSheetWithAHeaderIsRead() {
+  void theOnlyVisibleSheetWithAHeaderIsRead() {
     String header = "<row r='1'>" + text("sku") + text("price") + "</row>";
     byte[] file =
         new Xlsx()

@@ -19,6 +19,7 @@ import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.time.LocalDate;
 import org.justonce.admin.MoneyFiles;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.FileAnswer;
 import org.justonce.application.FirstLanguage;
 import org.justonce.application.ListAnswer;
@@ -56,6 +57,7 @@ public class AdminMoneyResource {
             JSON.createObjectBuilder()
                 .add("from", days.from().toString())
                 .add("to", days.to().toString())
+                .add("timeZone", BusinessTime.zone().getId())
                 .add("items", items)
                 .build())
         .build();

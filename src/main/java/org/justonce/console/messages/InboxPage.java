@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.QueryParameter;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ListPage;
@@ -41,7 +42,7 @@ public class InboxPage extends ListPage<TakenMessage> {
   @Override
   protected List<FileColumn<TakenMessage>> columns() {
     return List.of(
-        new FileColumn<>("Received (UTC)", TakenMessage::receivedAt),
+        new FileColumn<>(BusinessTime.titled("Received"), TakenMessage::receivedAt),
         new FileColumn<>("Consumer", TakenMessage::consumer),
         new FileColumn<>("Message", TakenMessage::messageId),
         new FileColumn<>("SHA-256 of the body", TakenMessage::bodyHash));

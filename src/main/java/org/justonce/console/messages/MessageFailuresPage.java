@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.ClosedMessages;
 import org.justonce.admin.ConsumedQueues;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.QueryParameter;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
@@ -41,7 +42,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
   @Override
   protected List<FileColumn<FailedMessage>> columns() {
     return List.of(
-        new FileColumn<>("Failed (UTC)", FailedMessage::failedAt),
+        new FileColumn<>(BusinessTime.titled("Failed"), FailedMessage::failedAt),
         new FileColumn<>("Consumer", FailedMessage::consumer),
         new FileColumn<>("Message", FailedMessage::messageId),
         new FileColumn<>("Deliveries", FailedMessage::deliveryCount),

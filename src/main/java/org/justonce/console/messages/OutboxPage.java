@@ -6,6 +6,7 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Objects;
 import org.justonce.admin.api.OutboxSearch;
+import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
@@ -43,13 +44,13 @@ public class OutboxPage extends ListPage<StoredEvent> {
   @Override
   protected List<FileColumn<StoredEvent>> columns() {
     return List.of(
-        new FileColumn<>("Created (UTC)", StoredEvent::createdAt),
+        new FileColumn<>(BusinessTime.titled("Created"), StoredEvent::createdAt),
         new FileColumn<>("Event", StoredEvent::id),
         new FileColumn<>("Order", StoredEvent::stream),
         new FileColumn<>("Number", StoredEvent::sequence),
         new FileColumn<>("Type", StoredEvent::type),
         new FileColumn<>("State", row -> new Labels().of(row.state())),
-        new FileColumn<>("Sent (UTC)", StoredEvent::sentAt));
+        new FileColumn<>(BusinessTime.titled("Sent"), StoredEvent::sentAt));
   }
 
   public StoredEvent.State[] getStates() {

@@ -3,10 +3,13 @@ package org.justonce.console.messages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import org.justonce.admin.AskResend;
 import org.justonce.admin.AuditedEndpoints;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
@@ -100,7 +103,13 @@ public class ResendsPage {
 
   /** A browser's field for date and time gives no seconds and no zone. */
   private static String inUtc(String typed) {
-    return typed != null && typed.matches("[0-9-]{10}T[0-9]{2}:[0-9]{2}") ? typed + ":00Z" : typed;
+    try {
+      return typed == null
+          ? null
+          : LocalDateTime.parse(typed).atZone(BusinessTime.zone()).toInstant().toString();
+    } catch (DateTimeParseException e) {
+      return typed;
+    }
   }
 
   /** The name of the form. */

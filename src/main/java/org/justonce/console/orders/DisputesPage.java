@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Objects;
+import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ListPage;
@@ -35,13 +36,13 @@ public class DisputesPage extends ListPage<DisputeList.Row> {
   @Override
   protected List<FileColumn<DisputeList.Row>> columns() {
     return List.of(
-        new FileColumn<>("Opened (UTC)", DisputeList.Row::at),
+        new FileColumn<>(BusinessTime.titled("Opened"), DisputeList.Row::at),
         new FileColumn<>("Provider", DisputeList.Row::provider),
         new FileColumn<>("Dispute", DisputeList.Row::disputeRef),
         new FileColumn<>("Order", DisputeList.Row::order),
         new FileColumn<>("Currency", DisputeList.Row::currency),
         new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())),
-        new FileColumn<>("Evidence due (UTC)", DisputeList.Row::dueBy),
+        new FileColumn<>(BusinessTime.titled("Evidence due"), DisputeList.Row::dueBy),
         new FileColumn<>("Reason", DisputeList.Row::reason));
   }
 

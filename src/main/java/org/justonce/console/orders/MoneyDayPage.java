@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.justonce.admin.MoneyFiles;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.ListCursor;
 import org.justonce.application.QueryParameter;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ListedPage;
-import org.justonce.console.page.Times;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyMovement;
@@ -59,7 +59,7 @@ public class MoneyDayPage {
   }
 
   private static LocalDate day() {
-    return Objects.requireNonNullElseGet(Asked.day("day"), Times::today);
+    return Objects.requireNonNullElseGet(Asked.day("day"), BusinessTime::today);
   }
 
   public List<MoneyMovement> getItems() {

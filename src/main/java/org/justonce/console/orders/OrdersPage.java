@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
@@ -46,7 +47,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
   @Override
   protected List<FileColumn<OrderList.Row>> columns() {
     return List.of(
-        new FileColumn<>("Created (UTC)", OrderList.Row::at),
+        new FileColumn<>(BusinessTime.titled("Created"), OrderList.Row::at),
         new FileColumn<>("Order", OrderList.Row::id),
         new FileColumn<>("Shop's number", OrderList.Row::reference),
         new FileColumn<>("Tenant", OrderList.Row::tenant),

@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
@@ -45,7 +46,7 @@ public class PaymentsPage extends ListPage<PaymentList.Row> {
   @Override
   protected List<FileColumn<PaymentList.Row>> columns() {
     return List.of(
-        new FileColumn<>("Received (UTC)", PaymentList.Row::at),
+        new FileColumn<>(BusinessTime.titled("Received"), PaymentList.Row::at),
         new FileColumn<>("Payment", PaymentList.Row::id),
         new FileColumn<>("Provider", PaymentList.Row::provider),
         new FileColumn<>("Reference", PaymentList.Row::providerRef),

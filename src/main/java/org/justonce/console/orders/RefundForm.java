@@ -145,4 +145,9 @@ public class RefundForm {
   public void setReference(String reference) {
     this.reference = reference;
   }
+
+  /** The lines of products. */
+  public List<JsonObject> getReturnable() {
+    return order.getLines().stream().filter(line -> line.containsKey("sku")).toList();
+  }
 }

@@ -7,6 +7,7 @@ import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.ListCursor;
 import org.justonce.application.QueryParameter;
 import org.justonce.console.page.Amounts;
@@ -41,7 +42,8 @@ public class RefundListPage extends ListPage<JsonObject> {
   @Override
   protected List<FileColumn<JsonObject>> columns() {
     return List.of(
-        new FileColumn<>("Asked for (UTC)", row -> Instant.parse(row.getString("askedAt"))),
+        new FileColumn<>(
+            BusinessTime.titled("Asked for"), row -> Instant.parse(row.getString("askedAt"))),
         new FileColumn<>("Refund", row -> row.getString("id")),
         new FileColumn<>("Order", row -> row.getString("orderId", null)),
         new FileColumn<>("Provider", row -> row.getString("provider")),

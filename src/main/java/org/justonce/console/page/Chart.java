@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.justonce.application.BusinessTime;
 
 /**
  * Courses of a figure, to be drawn and to be read as a table.
@@ -85,7 +86,7 @@ public record Chart(
     return new Chart(
         title,
         summary,
-        "Hour (UTC)",
+        BusinessTime.titled("Hour"),
         IntStream.range(0, HOURS).mapToObj(Chart::hour).toList(),
         days);
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.justonce.application.BusinessTime;
 import org.justonce.platform.ProblemException;
 import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TableWriter;
@@ -49,7 +50,7 @@ public abstract class ListPage<T> {
       ConsolePage.sendOrTell(
           () -> format.get().write(name, ConsolePage.language(), this::writeTo),
           format.get(),
-          name + "-" + Times.today());
+          name + "-" + BusinessTime.today());
     }
   }
 
@@ -59,7 +60,8 @@ public abstract class ListPage<T> {
     List<T> rows = read(null, ROWS_AT_ONCE);
     while (!rows.isEmpty()) {
       for (T row : rows) {
-        table.write(columns.stream().map(column -> column.cell().apply(row)).toList());
+        table.write(
+            columns.stream().map(column -> BusinessTime.cell(column.cell().apply(row))).toList());
       }
       rows = read(cursor(rows.get(rows.size() - 1)), ROWS_AT_ONCE);
     }

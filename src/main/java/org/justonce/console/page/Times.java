@@ -6,22 +6,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.justonce.application.BusinessTime;
 import org.justonce.platform.StoredInstant;
 
-/** Times as operators read them: how long ago, and exactly. All are in UTC. */
+/** Times as operators read them: how long ago, and exactly. All are in the business time zone. */
 @Named("times")
 @ApplicationScoped
 public class Times {
 
   private static final String NONE = "–";
-  private static final DateTimeFormatter EXACT = format("uuuu-MM-dd HH:mm:ss 'UTC'");
+  private static final DateTimeFormatter EXACT = format("uuuu-MM-dd HH:mm:ss z");
   private static final DateTimeFormatter DAY = format("d MMM uuuu, HH:mm");
 
   private static DateTimeFormatter format(String pattern) {
-    return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).withZone(ZoneOffset.UTC);
+    return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
   }
 
   /** Whether it is an instant or the text of one, and not null or a dash. */
@@ -42,7 +42,7 @@ public class Times {
   static String near(Instant time, Instant now) {
     Duration away = Duration.between(time, now).abs();
     if (away.toDays() > 0) {
-      return DAY.format(time);
+      return DAY.format(time.atZone(BusinessTime.zone()));
     }
     if (away.toMinutes() == 0) {
       return time.isAfter(now.plusSeconds(1)) ? "within a minute" : "just now";
@@ -53,24 +53,29 @@ public class Times {
 
   /** As {@link #exact}; a dash for null. */
   public static String exactly(Instant time) {
-    return time == null ? NONE : EXACT.format(time);
+    return time == null ? NONE : EXACT.format(time.atZone(BusinessTime.zone()));
   }
 
   private static Instant instant(Object time) {
     return time instanceof Instant instant ? instant : Instant.parse(time.toString());
   }
 
-  /** The day in UTC that lies so many days back. */
+  /** The day in the business time zone that lies so many days back. */
   public LocalDate day(int back) {
-    return today().minusDays(back);
+    return BusinessTime.today().minusDays(back);
   }
 
   /** The month that lies so many months back. */
   public YearMonth month(int back) {
-    return YearMonth.from(today()).minusMonths(back);
+    return YearMonth.from(BusinessTime.today()).minusMonths(back);
   }
 
-  public static LocalDate today() {
-    return LocalDate.ofInstant(StoredInstant.now(), ZoneOffset.UTC);
+  /** The time of day, as {@code 23:59:59}. */
+  public String clock(Instant time) {
+    return format("HH:mm:ss").format(time.atZone(BusinessTime.zone()));
+  }
+
+  public String getZone() {
+    return BusinessTime.zone().getId();
   }
 }

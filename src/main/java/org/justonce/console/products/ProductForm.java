@@ -17,11 +17,13 @@ public final class ProductForm {
   private String name;
   private String currency;
   private String price;
+  private boolean untracked;
 
   /** As the product is now. */
   void fill(JsonObject product) {
     name = product.isNull("name") ? null : product.getString("name");
     currency = product.getString("currency");
+    untracked = !product.getBoolean("trackStock");
     price = Amounts.writtenNumber(product.get("priceMinor"), currency);
   }
 
@@ -34,6 +36,7 @@ public final class ProductForm {
     return new FormMembers()
         .with("name", name)
         .with("currency", currency)
+        .with("trackStock", !untracked)
         .withAmount("priceMinor", price, currency)
         .read(document -> PutProduct.read(sku, document));
   }
@@ -60,5 +63,13 @@ public final class ProductForm {
 
   public void setPrice(String price) {
     this.price = price;
+  }
+
+  public boolean isUntracked() {
+    return untracked;
+  }
+
+  public void setUntracked(boolean untracked) {
+    this.untracked = untracked;
   }
 }

@@ -11,21 +11,17 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.servlet.http.Part;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.platform.ProblemException;
+import org.justonce.productfiles.ImportOptions;
 import org.justonce.productfiles.ImportState;
-import org.justonce.productfiles.ProductFile;
 import org.justonce.productfiles.ProductImport;
 import org.justonce.productfiles.ProductImports;
 
@@ -34,20 +30,51 @@ import org.justonce.productfiles.ProductImports;
 @RequestScoped
 public class ProductImportPage {
 
-  private static final String PLACE = "product-import.xhtml?id=";
+  static final String PLACE = "product-import.xhtml?id=";
 
   /** While a file is read, the page shows itself anew after so many seconds. */
   private static final String SOON = "2";
 
   private static final Map<String, String> MEMBERS =
-      Map.of("name", "name", "priceMinor", "price", "available", "stock", "withdrawn", "withdrawn");
+      Map.of(
+          "name",
+          "name",
+          "priceMinor",
+          "price",
+          "available",
+          "stock",
+          "withdrawn",
+          "withdrawn",
+          "trackStock",
+          "stock tracking");
+
+  private static final Map<String, String> FIELDS =
+      Map.of(
+          "sku",
+          "Sku",
+          "name",
+          "Name",
+          "price",
+          "Price",
+          "priceMinor",
+          "Price in minor units",
+          "currency",
+          "Currency",
+          "stock",
+          "Stock for sale",
+          "onHand",
+          "On hand, with reserved units",
+          "withdrawn",
+          "Withdrawn",
+          "trackStock",
+          "Stock tracking");
 
   @Inject private ProductImports imports;
+  @Inject private ImportForm form;
 
   private String id;
   private Part file;
-  private String encoding;
-  private String currency;
+
   private Optional<ProductImport> shown = Optional.empty();
 
   /** A form of the page counts only if what it belongs to is known before it is read. */
@@ -70,30 +97,55 @@ public class ProductImportPage {
   }
 
   /** Reads the file and leads to what it would change. */
-  public String send() {
+  public String send() throws IOException {
     if (file == null || file.getSize() == 0) {
       ConsolePage.refusedHere("Choose a file that is not empty.");
       return null;
     }
-    try {
-      ProductFile said = ProductFile.of(null, encoding, currency);
-      ProductFile whole = new ProductFile(copy(), said.encoding(), said.currency());
-      return ConsolePage.leadTo(PLACE + imports.begin(whole, true, ConsolePage.operator()).id());
-    } catch (ProblemException e) {
-      ConsolePage.refusedHere(e.problem().detail());
-      return null;
-    }
+    return form.send(file);
   }
 
-  /** The container deletes its own one after the request. */
-  private Path copy() {
-    try (InputStream in = file.getInputStream()) {
-      Path copy = Files.createTempFile("justonce-", ".upload");
-      Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
-      return copy;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Whether its file can be read again with other choices. */
+  public boolean isAdjustable() {
+    return (isConfirmable() || shown.filter(one -> one.state() == ImportState.REFUSED).isPresent())
+        && form.hasFileOf(id);
+  }
+
+  public String readAgain() throws IOException {
+    return form.read();
+  }
+
+  /**
+   * What a column can be mapped to.
+   *
+   * @param title of the column that was taken; null for none
+   */
+  public record Field(String key, String label, String title) {}
+
+  public List<Field> getFields() {
+    return getFound() != null && getFound().get("columns") instanceof JsonObject columns
+        ? ImportOptions.FIELDS.stream()
+            .map(key -> new Field(key, FIELDS.get(key), columns.getString(key, null)))
+            .toList()
+        : List.of();
+  }
+
+  public List<Field> getTaken() {
+    return getFields().stream().filter(field -> field.title() != null).toList();
+  }
+
+  public List<String> getTitles() {
+    return Stream.concat(getTaken().stream().map(Field::title), texts("ignoredColumns").stream())
+        .distinct()
+        .toList();
+  }
+
+  public List<String> getSheets() {
+    return texts("sheets");
+  }
+
+  public List<JsonObject> getWarnings() {
+    return objects("warnings");
   }
 
   /** Whether it waits to be imported. */
@@ -117,12 +169,13 @@ public class ProductImportPage {
     int wrong = json.getInt("wrong", 0);
     String counts =
         "%d new, %d changed, %d unchanged"
-            .formatted(
-                json.getInt("made", 0), json.getInt("changed", 0), json.getInt("unchanged", 0));
+                .formatted(
+                    json.getInt("made", 0), json.getInt("changed", 0), json.getInt("unchanged", 0))
+            + (json.getInt("skipped", 0) == 0 ? "" : ", " + json.getInt("skipped") + " skipped");
     return switch (shown.orElseThrow().state()) {
       case READING -> "The file is being read: %d rows so far.".formatted(json.getInt("rowsRead"));
       case REFUSED ->
-          "%d %s wrong%s. Nothing was changed. Correct the file and send it again."
+          "%d %s wrong%s. Nothing was changed. Change how the file is read, or correct it and send it again."
               .formatted(
                   wrong,
                   wrong == 1 ? "thing is" : "things are",
@@ -140,7 +193,7 @@ public class ProductImportPage {
   /** What of the file was not read; null for nothing. */
   public String getIgnored() {
     List<String> ignored = new ArrayList<>();
-    texts("ignoredColumns").forEach(name -> ignored.add("column " + name));
+    ignored.addAll(texts("ignoredColumns"));
     texts("ignoredSheets").forEach(name -> ignored.add("sheet " + name));
     return ignored.isEmpty() ? null : "Ignored: " + String.join(", ", ignored) + ".";
   }
@@ -209,21 +262,5 @@ public class ProductImportPage {
 
   public void setFile(Part file) {
     this.file = file;
-  }
-
-  public String getEncoding() {
-    return encoding;
-  }
-
-  public void setEncoding(String encoding) {
-    this.encoding = encoding;
-  }
-
-  public String getCurrency() {
-    return currency;
-  }
-
-  public void setCurrency(String currency) {
-    this.currency = currency;
   }
 }

@@ -70,6 +70,10 @@ public class ProductPage {
     return product.map(ProductView::json).orElse(null);
   }
 
+  public boolean isTracked() {
+    return product.filter(found -> found.json().getBoolean("trackStock")).isPresent();
+  }
+
   public boolean isWithdrawable() {
     return product.filter(found -> !found.json().getBoolean("withdrawn")).isPresent();
   }

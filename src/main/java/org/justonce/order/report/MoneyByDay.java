@@ -1,5 +1,7 @@
 package org.justonce.order.report;
 
+import static org.justonce.application.BusinessTime.start;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
@@ -12,7 +14,6 @@ import java.math.BigInteger;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.justonce.platform.Database;
 
 /**
  * The money of all tenants by day, provider and currency, to be compared with what providers have
- * settled. Days are in UTC. Changes nothing.
+ * settled. Days are in the business time zone. Changes nothing.
  *
  * <ul>
  *   <li>A payment counts once, on the day on which it was first told, as what it is now: it pays an
@@ -271,10 +272,6 @@ public class MoneyByDay {
     checks
         .computeIfAbsent(more.currency(), currency -> new EnumMap<>(MoneyFigure.class))
         .merge(more.figure(), more, MoneyCheck::plus);
-  }
-
-  private static Instant start(LocalDate day) {
-    return day.atStartOfDay(ZoneOffset.UTC).toInstant();
   }
 
   private static BigInteger integer(Object sum) {

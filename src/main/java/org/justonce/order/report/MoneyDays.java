@@ -1,16 +1,15 @@
 package org.justonce.order.report;
 
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.QueryParameter;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 
 /**
- * Days in UTC, one after the other.
+ * Days in the business time zone, one after the other.
  *
  * @param from the first
  * @param to the last
@@ -30,7 +29,7 @@ public record MoneyDays(LocalDate from, LocalDate to) {
     LocalDate first = QueryParameter.day("from", from);
     LocalDate last = QueryParameter.day("to", to);
     if (last == null) {
-      last = StoredInstant.now().atZone(ZoneOffset.UTC).toLocalDate();
+      last = BusinessTime.today();
     }
     if (first == null) {
       first = last.minusDays(USUAL - 1);

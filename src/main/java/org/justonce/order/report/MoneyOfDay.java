@@ -16,7 +16,7 @@ import org.justonce.application.NullableText;
 /**
  * The money of one provider in one currency on one day, or of several together.
  *
- * @param day in UTC; null in a total
+ * @param day in the business time zone; null in a total
  * @param provider null in a total
  * @param currency null for payments without readable data
  * @param sums in minor units

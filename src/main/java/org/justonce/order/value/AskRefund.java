@@ -56,7 +56,7 @@ public record AskRefund(
             document.optionalText("reason"),
             ComposedText.of(document.optionalText("reference")),
             document.optionalObjects("returnLines", PlaceOrder.MAX_LINES).stream()
-                .map(PlaceOrder.Line::read)
+                .map(PlaceOrder.Line::readProduct)
                 .toList(),
             Identifiers.inSmallLetters(document.optionalText("paymentId")),
             null);

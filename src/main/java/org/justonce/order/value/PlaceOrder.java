@@ -7,9 +7,11 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.justonce.application.Currencies;
 import org.justonce.application.CurrencyCode;
 import org.justonce.application.RequestDocument;
+import org.justonce.catalogue.PutProduct;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
@@ -26,17 +28,39 @@ public record PlaceOrder(
     OrderDetails details) {
 
   /**
-   * One product.
+   * So many of a product, or of something that has a name and a price in place of a sku.
    *
-   * @param sku 1 to 64 characters
-   * @param quantity 1 to 1,000,000
+   * @param sku null for a line without a product
+   * @param name null for a product, as the price
    */
   public record Line(
-      @NotNull @Size(min = 1, max = LONGEST_SKU) @StoredText String sku,
-      @Min(1) @Max(MOST_PIECES) int quantity) {
+      @Size(min = 1, max = LONGEST_SKU) @StoredText String sku,
+      @Min(1) @Max(MOST_PIECES) int quantity,
+      @Size(min = 1, max = 255) @StoredText String name,
+      @Min(0) @Max(PutProduct.MAX_PRICE) Long unitPriceMinor) {
+
+    /** Of a product. */
+    public Line(String sku, int quantity) {
+      this(sku, quantity, null, null);
+    }
+
+    static Line readProduct(RequestDocument document) {
+      return new Line(document.text("sku"), document.int32("quantity"));
+    }
 
     static Line read(RequestDocument document) {
-      return new Line(document.text("sku"), document.int32("quantity"));
+      List<String> own =
+          Stream.of("name", "unitPriceMinor").filter(member -> !document.isAbsent(member)).toList();
+      if (document.isAbsent("sku") && !own.isEmpty()) {
+        return new Line(
+            null,
+            document.int32("quantity"),
+            document.text("name"),
+            document.int64("unitPriceMinor"));
+      }
+      own.forEach(
+          member -> document.note(member, "unknown-member", "is only for a line without a sku"));
+      return readProduct(document);
     }
   }
 
@@ -66,5 +90,10 @@ public record PlaceOrder(
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return command;
+  }
+
+  /** The lines that name a product. */
+  public List<Line> productLines() {
+    return lines.stream().filter(line -> line.sku() != null).toList();
   }
 }

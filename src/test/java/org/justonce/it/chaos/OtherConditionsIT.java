@@ -53,7 +53,7 @@ class OtherConditionsIT {
       """
       SELECT COUNT(*) FROM pg_stat_activity
       WHERE datname = current_database() AND wait_event_type = 'Lock'
-      AND query LIKE '%FROM product WHERE sku = $1 FOR UPDATE'""";
+      AND query LIKE '%FROM product WHERE sku = $1% FOR UPDATE'""";
 
   private final String id = UUID.randomUUID().toString();
   private final TestBed bed;

@@ -116,18 +116,20 @@ class ConsoleIT {
   @Test
   void aPriceListIsShownAndThenImported() throws IOException {
     Path file = Files.createTempFile("prices", ".csv");
-    Files.writeString(file, "Artikelnummer;Name;Preis;Bestand\n" + key + ";Tee;4,90;12\n");
+    Files.writeString(file, "Artikelnummer;Name;Preis;VK;Bestand\n" + key + ";Tee;2,00;4,90;12\n");
     logInAsOperator();
     browser.follow("Products");
     browser.follow("import the file");
     browser.assertAccessible();
     browser.choose("File", file);
     browser.press("Show what would change");
+    browser.awaitText("can be the price");
+    browser.assertServesEverybody("import-mapping");
+    browser.set("Price", "VK");
+    browser.press("Read again");
     browser.awaitText("A new product needs a currency");
-    browser.follow("Import another file");
-    browser.choose("File", file);
     browser.type("Currency of new products", "eur");
-    browser.press("Show what would change");
+    browser.press("Read again");
     browser.awaitText("New product. name Tee, price €4.90, stock 0 → 12");
     browser.assertAccessible();
     browser.press("Import");

@@ -10,6 +10,7 @@ import com.networknt.schema.SpecificationVersion;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.ServerSetup;
@@ -178,5 +180,22 @@ class AsyncApiIT {
     assertThat(new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
         .contains("operations: 4 []");
     assertThat(check.waitFor()).isZero();
+  }
+
+  @Test
+  void anInvoiceIsPlacedByMessageAndReadByHttp() {
+    String line = "{\"name\":\"Consulting\",\"quantity\":3,\"unitPriceMinor\":5000}";
+    String invoice =
+        "{\"tenant\":\"acme\",\"reference\":\"%s\",\"currency\":\"EUR\",\"lines\":[%s]}"
+            .formatted(id, line);
+    try (MessagePartner partner = MessagePartner.of(site)) {
+      JsonObject reply = partner.ask("justonce.orders", id, valid("PlaceOrder", invoice)).body();
+      assertThat(valid("OrderReply", reply)).contains(line);
+      assertThat(site.acme().get(Api.ORDERS + "/" + reply.getString("id")).send().json())
+          .isEqualTo(reply);
+      assertThat(
+              ConsolePages.of(site, Api.OPERATOR).read("order.xhtml?id=" + reply.getString("id")))
+          .contains("Consulting");
+    }
   }
 }

@@ -206,7 +206,7 @@ class PlaceOrderTest {
                     List.of(
                         new PlaceOrder.Line("a", 0),
                         new PlaceOrder.Line("a", 1_000_001),
-                        new PlaceOrder.Line(null, 1)))))
+                        new PlaceOrder.Line("x".repeat(65), 1)))))
         .extracting(violation -> violation.getPropertyPath().toString())
         .containsExactlyInAnyOrder(
             "currency", "lines[0].quantity", "lines[1].quantity", "lines[1].sku", "lines[2].sku");

@@ -1,0 +1,24 @@
+package org.justonce.application;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.inject.Inject;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+/** Sets the {@link BusinessTime} before the first request; a wrong zone stops the start. */
+@Singleton
+@Startup
+@TransactionManagement(TransactionManagementType.BEAN)
+public class BusinessTimeSetting {
+  @Inject
+  @ConfigProperty(name = "justonce.time-zone", defaultValue = "UTC")
+  private String zone;
+
+  @PostConstruct
+  void apply() {
+    BusinessTime.use(zone);
+  }
+}

@@ -1,0 +1,98 @@
+package org.justonce.productfiles;
+
+import java.nio.charset.Charset;
+import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.UnsupportedCharsetException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.justonce.application.QueryParameter;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.ProblemException;
+import org.justonce.spreadsheet.Column;
+import org.justonce.spreadsheet.TableChoices;
+
+/**
+ * What the sender says of a file of products.
+ *
+ * @param currency of new products for which the file names none; null for none
+ * @param allowsSimilarSkus whether a new sku may look like a changed form of another
+ * @param skipsUnpriced whether new products without a price are left out, such as the parents of
+ *     variants
+ */
+public record ImportOptions(
+    TableChoices table, String currency, boolean allowsSimilarSkus, boolean skipsUnpriced) {
+  /**
+   * What a column can be mapped to, by the parameter of this name with {@code Column} behind it.
+   */
+  public static final List<String> FIELDS = ProductColumns.ALL.stream().map(Column::key).toList();
+
+  static final List<String> PARAMETERS =
+      Stream.concat(
+              Stream.of("encoding", "currency", "sheet", "allowSimilarSkus", "skipUnpriced"),
+              FIELDS.stream().map(field -> field + "Column"))
+          .toList();
+
+  /**
+   * Reads them.
+   *
+   * @param parameters gives null or an empty text for one that is left out
+   * @throws ProblemException 400 {@code invalid-parameter}
+   */
+  public static ImportOptions read(UnaryOperator<String> parameters) {
+    Function<String, Optional<String>> given =
+        name ->
+            Optional.ofNullable(parameters.apply(name))
+                .map(String::strip)
+                .filter(text -> !text.isEmpty());
+    Predicate<String> isTrue =
+        name -> given.apply(name).map(text -> QueryParameter.truth(name, text)).orElse(false);
+    Map<String, String> titles = new HashMap<>();
+    FIELDS.forEach(
+        field -> given.apply(field + "Column").ifPresent(title -> titles.put(field, title)));
+    Map.copyOf(titles)
+        .forEach(
+            (field, title) -> {
+              if (!title.equals(TableChoices.NO_COLUMN)) {
+                ProductColumns.alternative(field)
+                    .ifPresent(other -> titles.putIfAbsent(other, TableChoices.NO_COLUMN));
+              }
+            });
+    return new ImportOptions(
+        new TableChoices(
+            charset(parameters.apply("encoding")), given.apply("sheet").orElse(null), titles),
+        currency(parameters.apply("currency")),
+        isTrue.test("allowSimilarSkus"),
+        isTrue.test("skipUnpriced"));
+  }
+
+  private static Charset charset(String name) {
+    if (name == null || name.isBlank()) {
+      return null;
+    }
+    try {
+      return Charset.forName(name.strip());
+    } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
+      throw new ProblemException(
+          CommonProblem.INVALID_PARAMETER, "'encoding' must be one such as windows-1250.");
+    }
+  }
+
+  private static String currency(String code) {
+    if (code == null || code.isBlank()) {
+      return null;
+    }
+    String known = code.strip().toUpperCase(Locale.ROOT);
+    if (!ProductLines.isCurrency(known)) {
+      throw new ProblemException(
+          CommonProblem.INVALID_PARAMETER, "'currency' must be a code such as EUR.");
+    }
+    return known;
+  }
+}

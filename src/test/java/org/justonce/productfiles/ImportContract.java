@@ -1,0 +1,232 @@
+package org.justonce.productfiles;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.catalogue.MoveStock;
+import org.justonce.catalogue.ProductQueries;
+import org.justonce.catalogue.PutProduct;
+import org.justonce.catalogue.TestedCatalogue;
+import org.justonce.order.TestedOrders;
+import org.justonce.platform.TestDatabase;
+import org.justonce.platform.Transactions;
+import org.justonce.spreadsheet.Xlsx;
+
+/**
+ * Files of products from reading to the stock. Each test begins with one product at 20.00 EUR, 50
+ * in stock, which files call {@code @}.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class ImportContract {
+  private TestedOrders shop;
+  private ProductQueries products;
+  private ImportStore store;
+  private FileReading reading;
+  private Path file;
+  private String sku;
+
+  @BeforeAll
+  void wire(TestDatabase database, @TempDir Path folder) {
+    file = folder.resolve("upload");
+    shop = new TestedOrders(database);
+    Transactions each = shop.transactions;
+    products = TestedCatalogue.queries(each, shop.levels);
+    ImportRows rows =
+        each.managed(ImportRows.class, new ImportRows(each.entityManager, each.database));
+    store =
+        each.managed(ImportStore.class, new ImportStore(each.entityManager, each.database, rows));
+    reading = new FileReading(store, rows, products);
+  }
+
+  @BeforeEach
+  void makeProduct() {
+    sku = shop.product(50);
+    put(sku);
+  }
+
+  private void put(String name) {
+    shop.transactions.commit(
+        () -> shop.stock.catalogue().put(new PutProduct(name, "Tea", "EUR", 2000, null)));
+  }
+
+  private ProductImport preview(byte[] content, String parameter) throws IOException {
+    String id = shop.transactions.commit(() -> store.begin("test", true)).id();
+    ImportOptions options =
+        ImportOptions.read(
+            name ->
+                parameter != null && parameter.startsWith(name + "=")
+                    ? parameter.substring(name.length() + 1)
+                    : null);
+    store.endReading(id, reading.read(id, new ProductFile(Files.write(file, content), options)));
+    return store.find(id).orElseThrow();
+  }
+
+  private ProductImport preview(String csv, String parameter) throws IOException {
+    return preview(csv.replace("@", sku).replace(" / ", "\n").getBytes(UTF_8), parameter);
+  }
+
+  /** The codes of problems and warnings, then price and stock. */
+  private String confirm(ProductImport seen) {
+    shop.transactions.commit(() -> store.confirm(store.find(seen.id()).orElseThrow()));
+    new ImportApplication(store, shop.stock.many()).apply(seen);
+    JsonObject product = products.find(sku).orElseThrow().json();
+    return Stream.of("problems", "warnings")
+            .flatMap(list -> seen.json().getJsonArray(list).stream())
+            .map(one -> one.asJsonObject().getString("code") + " ")
+            .collect(Collectors.joining())
+        + product.get("priceMinor")
+        + " "
+        + product.get("available");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sku,Price (cents) / @,2100 | | 2100 50
+          sku,Price (cents) / @,2100 | priceColumn=Price (cents) | unclear-column 2000 50
+          sku,Price (JPY) / @,2100 | | other-currency 2000 50
+          sku,Price $ / @,21 | | other-currency 2000 50
+          sku,Amount usd / @,21 | priceColumn=amount USD | other-currency 2000 50
+          sku,Preis in € / @,21 | | 2100 50
+          sku,Price (per 100) / @,21 | | unclear-column 2000 50
+          sku,Preis (EK),Verkaufspreis / @,9,21 | | 2100 50
+          sku,Preis (EK),stock / @,9,7 | | unclear-column 2000 50
+          sku,Preis (EK),stock / @,9,7 | priceColumn=- | 2000 7
+          sku,Preis,Verkaufspreis / @,9,21 | | double-column 2000 50
+          sku,Preis,Verkaufspreis / @,9,21 | priceColumn=Verkaufspreis | 2100 50
+          sku,price / @,21 | stockColumn=Lager | missing-column 2000 50
+          sku,Stock (minimum),Quantity / @,5,70 | | 2000 70
+          sku,In stock? / @,1 | | ignored-column 2000 50
+          sku,stock,on hand / @,1,2 | | double-column 2000 50
+          sku,stock,on hand / @,1,2 | onHandColumn=on hand | 2000 2
+          sku,price,stock / @,1,299.00, | | cell-count 2000 50
+          Product ID,Reference,Unit price / 1,@,21 | | 2100 50
+          Product ID,Description,Unit price / @,Tea,21 | | 2100 50
+          Product ID,Price tax excluded,Reference #,Unit price / 1,21,@, | | unclear-column 2000 50
+          Reference,Price (tax excl.),Price (tax incl.) / @,20,24 | | 2400 50
+          SKU,Name,Description,In stock?,Stock,Sale price,Regular price / @,Tea,Green,1,7,18,21 | | 2100 7
+          Handle,Title,Variant SKU,Variant Inventory Qty,Variant Price / tea,Tea,@,7,21.00 / tea,,,, | | skipped 2100 7
+          sku,price,special_price,qty,out_of_stock_qty / @,21.0000,,7.0000,0 | | 2100 7
+          Internal Reference,Sales Price,Cost,Quantity On Hand / @,21.0,9.0,7.0 | | 2100 7
+          sku,name,price / @,Tea,21 / @-set,Set, | currency=EUR | required 2000 50
+          sku,name,price / @,Tea,21 / @-set,Set, | skipUnpriced=true | skipped 2100 50
+          sku,name,price / 04-Mar,Tea,21 | currency=EUR | similar-sku 2000 50
+          sku,name,price / 3/4/2026,Tea,21 | currency=EUR | similar-sku 2000 50
+          """)
+  void aValueIsTakenOnlyIfItHasOneMeaning(String csv, String parameter, String outcome)
+      throws IOException {
+    assertThat(confirm(preview(csv, parameter))).isEqualTo(outcome);
+  }
+
+  @Test
+  void theReportNamesTheColumnsAndANewProductGetsWhatTheySay() throws IOException {
+    ProductImport seen =
+        preview("Variant SKU,Title,Price (JPY),Track stock / @-new,Tea,2000,no", null);
+    confirm(seen);
+
+    assertThat(seen.json().getJsonObject("columns").getString("price")).isEqualTo("Price (JPY)");
+    assertThat(products.find(sku + "-new").orElseThrow().json().toString())
+        .contains("\"JPY\"", ":2000,", "\"trackStock\":false");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "#,##0.00\\ [$€-407]|2100 50",
+        "_-* #,##0.00\\ \"€\"_-;-0|2100 50",
+        "General|2100 50",
+        "[$$-409]0.00|other-currency 2000 50",
+        "\"£\"0|other-currency 2000 50",
+        "0\" ct\"|other-currency 2000 50"
+      })
+  void theFormatOfACellCounts(String format, String outcome) throws IOException {
+    assertThat(
+            confirm(
+                preview(
+                    Xlsx.of("<row>" + Xlsx.text(sku) + "<c s='1'><v>21</v></c></row>")
+                        .formats(format)
+                        .bytes(),
+                    null)))
+        .isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({",sheet 2000 50", "sheet=New,2200 50", "sheet=Newer,sheet 2000 50"})
+  void ofTwoSheetsTheSenderChooses(String parameter, String outcome) throws IOException {
+    String rows = "<row>" + Xlsx.text("sku") + Xlsx.text("price") + "</row><row>" + Xlsx.text(sku);
+    byte[] book =
+        new Xlsx()
+            .sheet("Old", "", rows + Xlsx.text("21") + "</row>")
+            .sheet("New", "", rows + Xlsx.text("22") + "</row>")
+            .bytes();
+
+    assertThat(confirm(preview(book, parameter))).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Tea-Pot,TEA-POT", "00123,123", "7.10,7.1", "12E3,12000"})
+  void aSimilarSkuMakesNoSecondProductUnlessThatIsAllowed(String existing, String written)
+      throws IOException {
+    put(existing);
+    String csv = "sku,name,price,currency / " + written + ",Tea,1,EUR";
+
+    assertThat(preview(csv, null).json().getValue("/problems/0/detail").toString())
+        .contains(existing, written);
+    assertThat(preview(csv, "allowSimilarSkus=true").state()).isEqualTo(ImportState.PREVIEWED);
+  }
+
+  @Test
+  void aCountTakesEffectOnceAndSalesAndDeliveriesKeepTheirs() throws IOException {
+    ProductImport first = preview("sku,stock / @,80", null);
+    shop.place(sku, 3, false);
+    ProductImport again = preview("sku,stock / @,80", null);
+    shop.transactions.commit(
+        () -> shop.stock.catalogue().move(new MoveStock(sku, 10, "delivery", null), "test"));
+
+    assertThat(List.of(confirm(first), confirm(again)))
+        .allMatch(outcome -> outcome.endsWith(" 87"));
+    assertThat(confirm(preview("sku,stock / @,80", null))).as("counted anew").endsWith(" 80");
+  }
+
+  @Test
+  void aCorrectedCountReplacesTheOneBefore() throws IOException {
+    ProductImport first = preview("sku,stock / @,80", null);
+    ProductImport corrected = preview("sku,stock / @,70", null);
+    confirm(first);
+    shop.place(sku, 3, false);
+
+    assertThat(confirm(corrected)).isEqualTo("2000 67");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stock,50,units-reserved 2000 54",
+    "on hand,50,2000 50",
+    "on hand,3,negative 2000 50"
+  })
+  void reservedUnitsAreSubtractedOrWarnedOf(String title, int count, String outcome)
+      throws IOException {
+    String order = shop.place(sku, 4, false);
+    ProductImport seen = preview("sku," + title + " / @," + count, null);
+    shop.orders.cancel(TestedOrders.TENANT, order);
+
+    assertThat(confirm(seen)).isEqualTo(outcome);
+  }
+}

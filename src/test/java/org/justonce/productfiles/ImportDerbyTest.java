@@ -1,0 +1,6 @@
+package org.justonce.productfiles;
+
+import org.justonce.platform.OnDerby;
+
+@OnDerby
+class ImportDerbyTest extends ImportContract {}

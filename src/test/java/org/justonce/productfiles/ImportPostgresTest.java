@@ -1,0 +1,6 @@
+package org.justonce.productfiles;
+
+import org.justonce.platform.OnPostgres;
+
+@OnPostgres
+class ImportPostgresTest extends ImportContract {}
