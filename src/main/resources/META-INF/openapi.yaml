@@ -330,6 +330,7 @@ paths:
         - {name: stockColumn, in: query, description: "the title of the column with the units for sale; `-` for none", schema: {type: string}}
         - {name: onHandColumn, in: query, description: "the title of the column with the units on hand, reserved ones included; `-` for none", schema: {type: string}}
         - {name: withdrawnColumn, in: query, description: "the title of the column with yes for withdrawn products; `-` for none", schema: {type: string}}
+        - {name: handleColumn, in: query, description: "the title of the column that is equal for the variants of a product; `-` for none", schema: {type: string}}
         - {name: trackStockColumn, in: query, description: "the title of the column with no for products without stock tracking; `-` for none", schema: {type: string}}
       requestBody:
         required: true

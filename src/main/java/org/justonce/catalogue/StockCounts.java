@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
@@ -39,22 +40,25 @@ record StockCounts(Database database) {
     }
   }
 
-  /** Applies the counts, which are by sku. */
+  /** Applies the counts, which are by sku; but not over one that was sent later. */
   void apply(Map<String, ProductChange.Count> counts, ManyProducts.Source source) {
     if (counts.isEmpty()) {
       return;
     }
     String shelves =
-        "SELECT sku, available, counted, last_count, counted_at FROM product WHERE sku IN (%s)"
+        "SELECT sku, available, counted, last_count, counted_at FROM product WHERE sku IN (%s) AND (count_sent_at IS NULL OR count_sent_at <= ?)"
             .formatted(String.join(", ", Collections.nCopies(counts.size(), "?")));
     Timestamp now = Timestamp.from(StoredInstant.now());
+    Timestamp sent = Timestamp.from(source.sentAt());
     List<Object[]> products = new ArrayList<>();
     List<Object[]> movements = new ArrayList<>();
     for (Shelf shelf :
-        database.read(new SqlQuery<>(shelves, Shelf::new), counts.keySet().toArray())) {
+        database.read(
+            new SqlQuery<>(shelves, Shelf::new),
+            Stream.<Object>concat(counts.keySet().stream(), Stream.of(sent)).toArray())) {
       ProductChange.Count count = counts.get(shelf.sku());
       int units = shelf.movement(count, source.sentAt());
-      products.add(new Object[] {units, units, units, count.figure(), now, shelf.sku()});
+      products.add(new Object[] {units, units, units, count.figure(), now, sent, shelf.sku()});
       if (units != 0) {
         movements.add(
             new Object[] {
@@ -70,7 +74,7 @@ record StockCounts(Database database) {
     }
     database.executeBatch(
         """
-        UPDATE product SET available = available + ?, moved = moved + ?, counted = counted + ?, last_count = ?, counted_at = ?
+        UPDATE product SET available = available + ?, moved = moved + ?, counted = counted + ?, last_count = ?, counted_at = ?, count_sent_at = ?
         WHERE sku = ?""",
         products);
     database.executeBatch(

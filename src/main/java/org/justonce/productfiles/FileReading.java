@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.NumberReader;
@@ -43,17 +44,33 @@ class FileReading {
     try {
       NumberReader numbers = new NumberReader();
       ImportOptions options = file.options();
+      Learning learning = new Learning(numbers, new AtomicBoolean());
       ReadTable table =
-          TableReader.read(file.path(), options.table(), ProductColumns.ALL, new Learning(numbers));
+          TableReader.read(file.path(), options.table(), ProductColumns.ALL, learning);
       report.found(table);
       checkColumns(table, options.table(), report);
-      PriceTitle title =
-          PriceTitle.of(
-              table
-                  .columns()
-                  .getOrDefault(
-                      ProductColumns.PRICE,
-                      table.columns().getOrDefault(ProductColumns.PRICE_MINOR, "")));
+      String stock = table.columns().getOrDefault(ProductColumns.STOCK, "");
+      if (Column.plain(stock).equals("instock")
+          && table.rows() > 0
+          && !learning.hasCounts().get()
+          && !options.table().titles().containsKey(ProductColumns.STOCK)) {
+        report.refuse(
+            new TableProblem(
+                TableProblem.Code.UNCLEAR_COLUMN,
+                table.headerRow(),
+                stock,
+                "1 and 0 can mean yes and no. Map stock to this column (stockColumn=…), or to none (stockColumn=-)."));
+      }
+      PriceTitle title = PriceTitle.of(table);
+      if (table.rows() > 0 && !table.above().isEmpty()) {
+        report.warn(
+            0,
+            "",
+            "text-above-header",
+            "Check that "
+                + TableProblem.quoted(table.above())
+                + " does not change what the columns mean.");
+      }
       Staging staging =
           new Staging(
               products,
@@ -123,12 +140,14 @@ class FileReading {
   }
 
   /** A number can tell what others in the file mean, also those above it. */
-  private record Learning(NumberReader numbers) implements RowConsumer {
+  private record Learning(NumberReader numbers, AtomicBoolean hasCounts) implements RowConsumer {
 
     @Override
     public void accept(Row row) {
       numbers.learn(ProductLines.price(row));
       numbers.learn(ProductLines.stock(row));
+      hasCounts.compareAndSet(
+          false, !List.of("", "0", "1").contains(ProductLines.stock(row).text()));
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.justonce.spreadsheet.Cell;
 import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.CurrencySigns;
+import org.justonce.spreadsheet.ReadTable;
 import org.justonce.spreadsheet.TableProblem.Code;
 
 /**
@@ -29,7 +30,33 @@ record PriceTitle(List<String> currencies, boolean saysCents) {
       Pattern.compile(
           "|in|vk|each|perunit|gross|brutto|ttc|税込|tax(incl|included)|(incl|inkl)(tax|vat|mwst|ust)");
 
-  static PriceTitle of(String title) {
+  /** In running text, many words would be codes of currencies. */
+  private static final Pattern UNIT_IN_TEXT =
+      Pattern.compile(
+          "\\p{Sc}|\\b(USD|EUR|GBP|CHF|JPY|CAD|AUD)\\b|(?<=\\bin )([A-Z]{3}|[Cc]ents?)\\b");
+
+  /**
+   * Where no column says otherwise, a heading such as "Prices in USD" counts, and so does the name
+   * of the sheet.
+   */
+  static PriceTitle of(ReadTable table) {
+    String title =
+        table
+            .columns()
+            .getOrDefault(
+                ProductColumns.PRICE, table.columns().getOrDefault(ProductColumns.PRICE_MINOR, ""));
+    PriceTitle own = of(title);
+    return !own.currencies().isEmpty() || table.columns().containsKey(ProductColumns.CURRENCY)
+        ? own
+        : of(
+            UNIT_IN_TEXT
+                .matcher(table.above() + " " + table.place())
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining(" ", title + " ", "")));
+  }
+
+  private static PriceTitle of(String title) {
     return new PriceTitle(
         words(title).map(PriceTitle::currency).flatMap(Optional::stream).toList(),
         CENTS.matcher(title).find());
@@ -70,13 +97,13 @@ record PriceTitle(List<String> currencies, boolean saysCents) {
         || (saysCents && currency.getDefaultFractionDigits() != 2)) {
       throw price.problem(
           Code.OTHER_CURRENCY,
-          "The product is sold in %s, and the title of the column names another currency."
+          "The product is sold in %s, and the title of the column, the sheet or the text above names another currency."
               .formatted(currency));
     }
     if (!isMinor && (saysCents || Column.plain(price.column()).contains("minor"))) {
       throw price.problem(
           Code.UNCLEAR_COLUMN,
-          "The title says that these are minor units. Map priceMinor to this column, not price.");
+          "The title or the text above says that these are minor units. Map priceMinor to this column, not price.");
     }
   }
 }

@@ -16,6 +16,7 @@ final class ProductColumns {
   static final String STOCK = "stock";
   static final String WITHDRAWN = "withdrawn";
   static final String PRICE_MINOR = "priceMinor";
+  static final String HANDLE = "handle";
   static final String ON_HAND = "onHand";
   static final String TRACK_STOCK = "trackStock";
 
@@ -135,7 +136,9 @@ final class ProductColumns {
                   "moneda",
                   "valuta",
                   "通貨",
-                  "currency code")
+                  "currency code",
+                  "curr.",
+                  "ccy")
               .understanding(any -> true),
           Column.optional(
                   STOCK,
@@ -173,6 +176,7 @@ final class ProductColumns {
               .understanding(NumberReader::isUnitOfPieces),
           Column.optional(WITHDRAWN, "withdrawn", "discontinued", "ausgelaufen")
               .understanding(any -> true),
+          Column.optional(HANDLE, HANDLE, "URL handle"),
           Column.optional(TRACK_STOCK, TRACK_STOCK).understanding(any -> true));
 
   private ProductColumns() {}

@@ -61,6 +61,12 @@ final class ProductLines {
    */
   ProductLine read(Row row, Product known, StockLevel level) {
     requireText(row.cell(ProductColumns.SKU), ProductColumns.SKU, PutProduct.MAX_SKU);
+    if (!row.cell(ProductColumns.SKU).unit().isEmpty()) {
+      throw row.cell(ProductColumns.SKU)
+          .problem(
+              Code.SIMILAR_SKU,
+              "The cell shows more than its number. Format it as text, and type the sku again.");
+    }
     if (PutProduct.isReserved(writtenSku(row))) {
       throw row.cell(ProductColumns.SKU)
           .problem(Code.RESERVED, "No product can be called import or export. Rename it.");
@@ -116,6 +122,10 @@ final class ProductLines {
     Cell cell = stock(row);
     if (cell.isEmpty()) {
       return null;
+    }
+    if (cell.text().startsWith("+")) {
+      throw cell.problem(
+          Code.AMBIGUOUS_NUMBER, "This looks like a change. Write how many units there are.");
     }
     long figure = numbers.pieces(cell);
     if (figure > MOST_PIECES) {

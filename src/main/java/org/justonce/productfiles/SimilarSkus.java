@@ -33,11 +33,11 @@ final class SimilarSkus {
 
   /** Throws if the cell of a new product shows the work of a spreadsheet. */
   static void check(Cell sku) {
-    if (!sku.unit().isEmpty() || MANGLED.matcher(sku.text()).matches()) {
+    if (MANGLED.matcher(sku.text()).matches()) {
       throw sku.problem(
           Code.SIMILAR_SKU,
           TableProblem.quoted(sku.text())
-              + " looks changed by a spreadsheet: a date, a formatted number, or with an apostrophe in front."
+              + " looks changed by a spreadsheet: a date, or with an apostrophe in front."
               + REMEDY);
     }
   }

@@ -27,6 +27,7 @@ final class Staging implements RowConsumer {
   private final ImportOptions options;
   private final ImportReport report;
   private final Consumer<List<StagedLine>> store;
+  private final VariantRows variants = new VariantRows();
   private final List<Row> rows = new ArrayList<>();
 
   Staging(
@@ -44,7 +45,7 @@ final class Staging implements RowConsumer {
 
   @Override
   public void accept(Row row) {
-    rows.add(row);
+    rows.add(variants.completed(row));
     if (rows.size() == BATCH) {
       flush();
     }
@@ -77,7 +78,15 @@ final class Staging implements RowConsumer {
       try {
         read(row, known.get(sku), levels.getOrDefault(sku, NO_STOCK)).ifPresent(right::add);
       } catch (TableException e) {
-        report.refuse(e.problem());
+        TableProblem problem = e.problem();
+        report.refuse(
+            sku.isEmpty()
+                ? problem
+                : new TableProblem(
+                    problem.code(),
+                    problem.row(),
+                    problem.column(),
+                    problem.detail() + " Its sku is " + TableProblem.quoted(sku) + "."));
       }
     }
     store.accept(right);
@@ -85,20 +94,28 @@ final class Staging implements RowConsumer {
   }
 
   private Optional<StagedLine> read(Row row, Product known, StockLevel level) {
-    if (row.isEmpty()
+    boolean isEmpty = row.isEmptyBut(ProductColumns.NAME, ProductColumns.HANDLE);
+    if (isEmpty
         || (options.skipsUnpriced() && known == null && ProductLines.price(row).isEmpty())) {
       report.warn(
           row.number(),
           "",
           "skipped",
-          row.isEmpty()
-              ? "Skipped: the columns that are read are empty."
-              : "Skipped: a new product without a price.");
+          isEmpty ? "Skipped: no sku, price or stock." : "Skipped: a new product without a price.");
       return Optional.empty();
     }
     ProductLine line = lines.read(row, known, level);
     if (known == null && !options.allowsSimilarSkus()) {
       SimilarSkus.check(row.cell(ProductColumns.SKU));
+    }
+    if (known == null
+        && line.product().count() == null
+        && !Boolean.FALSE.equals(line.product().trackStock())) {
+      report.warn(
+          row.number(),
+          "",
+          "no-stock",
+          "The new product is sold out. Give it stock, or \"no\" in a column \"track stock\".");
     }
     if (level.reserved() > 0 && row.has(ProductColumns.STOCK)) {
       report.warn(

@@ -32,6 +32,7 @@ public record Column(
     Predicate<String> understands,
     boolean hasKinds) {
   private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]*)[)\\]]");
+  private static final Pattern CHANGE = Pattern.compile("[%+±]");
   private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
 
   /** What a title is to a column. */
@@ -70,6 +71,9 @@ public record Column(
     // "In stock?" is a question, and no count
     if (text.contains("?") && !understands.test("?")) {
       return Fit.OTHER;
+    }
+    if (CHANGE.matcher(text).find() && isName(text)) {
+      return Fit.UNCLEAR;
     }
     if (names.contains(plain(text)) && !hasKinds) {
       return Fit.NAME;

@@ -68,7 +68,7 @@ final class ColumnPlaces {
       doubt(
           Code.UNCLEAR_COLUMN,
           title(unclear.get(0)),
-          "%s may not be the %s that is meant here. Map %2$s to the right column, or to none (%2$sColumn=-)."
+          "%s may not be the %s that is meant here. Map %2$s to this or another column (%2$sColumn=…), or to none (%2$sColumn=-)."
               .formatted(listed(unclear), column.key()));
     }
   }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** The row of a table that has the titles, and the rows below by them. */
-record Header(RawTable table, RawRow titles, ColumnPlaces found) {
+/** The row of a table that has the titles, and the rows below by them; with the text above it. */
+record Header(RawTable table, RawRow titles, ColumnPlaces found, String above) {
 
   private String title(int place) {
     return titles.cell(place).text();

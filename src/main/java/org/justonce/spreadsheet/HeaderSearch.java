@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.spreadsheet.TableProblem.Code;
@@ -50,15 +51,21 @@ final class HeaderSearch {
 
   private Optional<Header> in(RawTable table) throws IOException {
     try (RawTable.Rows rows = table.open()) {
+      StringJoiner above = new StringJoiner(" ");
       RawRow row = rows.next();
       for (int seen = 0; row != null && seen < Limits.HEADER_ROWS; seen++) {
-        Header header = new Header(table, row, new ColumnPlaces(row, columns, choices.titles()));
+        Header header =
+            new Header(
+                table, row, new ColumnPlaces(row, columns, choices.titles()), above.toString());
         if (header.found().isHeader()) {
           return Optional.of(header);
         }
         if (!row.isEmpty() && (nearest == null || NEARER.compare(header, nearest) > 0)) {
           nearest = header;
         }
+        header.allTitles().stream()
+            .takeWhile(any -> above.length() < Limits.CHARACTERS)
+            .forEach(above::add);
         row = rows.next();
       }
     } catch (TableException e) {

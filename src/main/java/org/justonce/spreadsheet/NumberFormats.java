@@ -3,6 +3,7 @@ package org.justonce.spreadsheet;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.text.Normalizer;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.spreadsheet.RawCell.Kind;
@@ -32,6 +33,9 @@ final class NumberFormats {
       Pattern.compile(
           "\"([^\"]*)\"|\\\\(.)|\\[\\$([^]-]*)[^]]*]|\\[[^]]*]|[_*].|(?i:general|E[+-])|[0#?.,@]");
 
+  /** Formats of money; a file spells them out unless they have this sign. */
+  private static final Set<Integer> DOLLARS = Set.of(5, 6, 7, 8, 42, 44);
+
   private NumberFormats() {}
 
   /**
@@ -60,7 +64,8 @@ final class NumberFormats {
       String zeros = "0".repeat(Math.max(0, padded.group(2).length() - digits.length()));
       return RawCell.text(literal(padded.group(1)) + zeros + digits + literal(padded.group(3)));
     }
-    return new RawCell(plain(number), Kind.NUMBER, unit(code));
+    return new RawCell(
+        plain(number), Kind.NUMBER, code.isEmpty() && DOLLARS.contains(format) ? "$" : unit(code));
   }
 
   private static String unit(String code) {

@@ -11,6 +11,7 @@ import java.util.Map;
  * @param headerRow as in {@link TableProblem#row()}
  * @param columns by {@link Column#key()}, the titles of the columns that were taken
  * @param titles all of the header
+ * @param above the text above the header
  * @param sheets all that people see
  * @param rows how many were accepted or refused; empty ones do not count
  */
@@ -19,6 +20,7 @@ public record ReadTable(
     int headerRow,
     Map<String, String> columns,
     List<String> titles,
+    String above,
     List<String> sheets,
     int rows) {
   /** The titles of the columns that were ignored. */

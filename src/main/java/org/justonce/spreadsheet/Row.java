@@ -1,5 +1,7 @@
 package org.justonce.spreadsheet;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** A row below the header, with the columns that the caller knows. */
@@ -34,8 +36,16 @@ public final class Row {
     return cell(key).text();
   }
 
-  /** Whether nothing stands in the known columns. */
-  public boolean isEmpty() {
-    return cells.values().stream().allMatch(Cell::isEmpty);
+  /** Whether nothing stands in the known columns, but perhaps in these. */
+  public boolean isEmptyBut(String... keys) {
+    return cells.entrySet().stream()
+        .allMatch(cell -> cell.getValue().isEmpty() || List.of(keys).contains(cell.getKey()));
+  }
+
+  /** The same with another text in a column. */
+  public Row with(String key, String text) {
+    Map<String, Cell> changed = new HashMap<>(cells);
+    changed.put(key, new Cell(number, cell(key).column(), text, false));
+    return new Row(number, changed);
   }
 }

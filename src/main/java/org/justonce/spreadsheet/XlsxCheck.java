@@ -28,7 +28,7 @@ final class XlsxCheck {
   private int lastText = -1;
   private int arrayFormulas;
   private boolean hasStyles;
-  private boolean hasEmptyStyles;
+  private boolean needsRepair;
 
   private XlsxCheck() {
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -66,8 +66,8 @@ final class XlsxCheck {
     return hasStyles;
   }
 
-  boolean hasEmptyStyles() {
-    return hasEmptyStyles;
+  boolean needsRepair() {
+    return needsRepair;
   }
 
   /** The file is not whole, or no spreadsheet has written it. */
@@ -79,6 +79,7 @@ final class XlsxCheck {
 
   private void read(XMLStreamReader xml) throws XMLStreamException {
     boolean isText = false;
+    boolean isNumber = false;
     int row = 0;
     while (xml.hasNext()) {
       if (xml.next() != XMLStreamReader.START_ELEMENT) {
@@ -91,11 +92,14 @@ final class XlsxCheck {
         case "f" -> countFormula(xml);
         case "c" -> {
           isText = isText(xml, row);
-          hasEmptyStyles |= "".equals(xml.getAttributeValue(null, "s"));
+          isNumber = XlsxRepair.isNumber(xml.getAttributeValue(null, "t"));
+          needsRepair |= "".equals(xml.getAttributeValue(null, "s"));
         }
         case "v" -> {
           if (isText) {
             lastText = Math.max(lastText, number(xml.getElementText()));
+          } else if (isNumber) {
+            needsRepair |= xml.getElementText().isEmpty();
           }
         }
         default -> {

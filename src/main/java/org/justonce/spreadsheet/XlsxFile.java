@@ -50,10 +50,7 @@ final class XlsxFile implements RawTable.Source {
     try (ZipFile zip = new ZipFile(file.toFile(), ISO_8859_1)) {
       refuseOthers(zip);
       check = XlsxCheck.check(zip);
-      copy =
-          check.hasEmptyStyles()
-              ? Optional.of(XlsxRepair.withoutEmptyStyles(zip))
-              : Optional.empty();
+      copy = check.needsRepair() ? Optional.of(XlsxRepair.copyOf(zip)) : Optional.empty();
     } catch (ZipException e) {
       throw XlsxCheck.damaged();
     }

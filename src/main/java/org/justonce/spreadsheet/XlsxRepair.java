@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import javax.xml.namespace.QName;
 import javax.xml.stream.XMLEventFactory;
 import javax.xml.stream.XMLEventReader;
 import javax.xml.stream.XMLEventWriter;
@@ -22,13 +23,14 @@ import javax.xml.stream.events.StartElement;
 import javax.xml.stream.events.XMLEvent;
 
 /**
- * Some programs write cells with {@code s=""}. Spreadsheets read them, and the library does not.
+ * Some programs write cells with {@code s=""}. The library fails at them. Others give a formula
+ * without a result an empty value, which it takes for an empty text.
  */
 final class XlsxRepair {
   private XlsxRepair() {}
 
   /** A temporary copy of a workbook that has passed {@link XlsxCheck}; the caller deletes it. */
-  static Path withoutEmptyStyles(ZipFile zip) throws IOException {
+  static Path copyOf(ZipFile zip) throws IOException {
     Path copy = Files.createTempFile("justonce-", ".upload");
     boolean isWhole = false;
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(copy))) {
@@ -54,9 +56,17 @@ final class XlsxRepair {
     input.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     XMLEventReader reader = input.createXMLEventReader(in);
     XMLEventWriter writer = XMLOutputFactory.newDefaultFactory().createXMLEventWriter(out, "UTF-8");
+    boolean isNumber = false;
     while (reader.hasNext()) {
       XMLEvent event = reader.nextEvent();
-      if (!event.isStartDocument()) {
+      String name = event.isStartElement() ? event.asStartElement().getName().getLocalPart() : "";
+      if (name.equals("c")) {
+        Attribute type = event.asStartElement().getAttributeByName(new QName("t"));
+        isNumber = isNumber(type == null ? null : type.getValue());
+      }
+      if (isNumber && name.equals("v") && reader.peek().isEndElement()) {
+        reader.nextEvent();
+      } else if (!event.isStartDocument()) {
         writer.add(event.isStartElement() ? repaired(event.asStartElement()) : event);
       }
     }
@@ -71,5 +81,10 @@ final class XlsxRepair {
         ? XMLEventFactory.newDefaultFactory()
             .createStartElement(element.getName(), kept.iterator(), element.getNamespaces())
         : element;
+  }
+
+  /** By the attribute {@code t} of a cell. */
+  static boolean isNumber(String type) {
+    return type == null || type.equals("n");
   }
 }

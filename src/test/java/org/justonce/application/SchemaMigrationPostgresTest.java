@@ -96,7 +96,10 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
   @Test
   void anUpgradeWaitsForABackupToEndAndWritersGetThroughMeanwhile(DataSource dataSource)
       throws Exception {
-    SchemaMigration.migrate(dataSource, false);
+    SchemaUpgrade.configure(dataSource, "classpath:sql/migration", "schema_history")
+        .target("16")
+        .load()
+        .migrate();
     List<LogRecord> told = new CopyOnWriteArrayList<>();
     log.setFilter(told::add);
     try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
@@ -106,7 +109,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         Connection client = dataSource.getConnection();
         Statement dump = backup.createStatement();
         Statement write = client.createStatement()) {
-      takeTheLastVersionsBack(write);
+
       write.execute("SET lock_timeout = '500ms'");
       dump.execute("SET application_name = 'pg_dump'");
       backup.setAutoCommit(false);
@@ -156,29 +159,6 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
     assertThatThrownBy(migration::prepare)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContainingAll(name, encoding, "ENCODING 'UTF8' TEMPLATE template0");
-  }
-
-  private static void takeTheLastVersionsBack(Statement statement) throws Exception {
-    statement.execute(
-        """
-        ALTER TABLE customer_order DROP reference, DROP metadata, DROP adjustments,
-          DROP partial_payments, DROP paid_minor, DROP refunded_minor, DROP disputed_minor,
-          DROP provider_wait, DROP held_until,
-          DROP CONSTRAINT customer_order_total_not_negative,
-          ADD CONSTRAINT customer_order_total_positive CHECK (total_minor > 0)""");
-    statement.execute(
-        "DROP TABLE refund, money_back, provider_event, order_note, payment_attempt, product_import_row, product_import, reply");
-    statement.execute("DROP TABLE order_reference, idempotency_tombstone, event_resend");
-    statement.execute(
-        "DROP TABLE webhook_attempt, webhook_delivery, webhook_endpoint, webhook_subscription");
-    statement.execute(
-        "DROP TABLE hourly_figure, key_refusal, closed_message, provider_account, pending_refund");
-    statement.execute(
-        """
-        ALTER TABLE idempotency_record DROP first_request,
-          ADD CONSTRAINT idempotency_record_answer CHECK (state = 'PROCESSING' OR status IS NOT NULL)""");
-    statement.execute("DROP INDEX payment_resolved, payment_settled");
-    statement.execute("DELETE FROM schema_history WHERE version::integer >= 17");
   }
 
   private static boolean isWaitedFor(Statement statement) throws Exception {

@@ -59,7 +59,7 @@ public final class TestDatabase implements AutoCloseable {
     if (!isMigrated) {
       // the effect of the contracts
       execute(
-          "CREATE TABLE product (sku VARCHAR(64) PRIMARY KEY, available BIGINT CHECK (available >= 0), currency CHAR(3), moved BIGINT, name VARCHAR(255), price_minor BIGINT CHECK (price_minor >= 0), withdrawn_at TIMESTAMP NULL)");
+          "CREATE TABLE product (sku VARCHAR(64) PRIMARY KEY, available BIGINT CHECK (available >= 0), currency CHAR(3), moved BIGINT, counted BIGINT, track_stock SMALLINT, name VARCHAR(255), price_minor BIGINT CHECK (price_minor >= 0), withdrawn_at TIMESTAMP NULL)");
     }
   }
 

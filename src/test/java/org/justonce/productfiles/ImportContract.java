@@ -112,6 +112,15 @@ abstract class ImportContract {
           sku,Preis,Verkaufspreis / @,9,21 | priceColumn=Verkaufspreis | 2100 50
           sku,price / @,21 | stockColumn=Lager | missing-column 2000 50
           sku,Stock (minimum),Quantity / @,5,70 | | 2000 70
+          sku,In stock / @,1 | | unclear-column 2000 50
+          sku,In stock / @,7 | | 2000 7
+          sku,Stock +/- / @,7 | | unclear-column 2000 50
+          sku,Price % / @,7 | | unclear-column 2000 50
+          sku,stock / @,+7 | | ambiguous-number 2000 50
+          Prices in USD / sku,price / @,21 | | other-currency text-above-header 2000 50
+          Prices in cents / sku,price / @,21 | | unclear-column text-above-header 2000 50
+          All prices / sku,price / @,21 | | text-above-header 2100 50
+          Handle,Title,Variant SKU,Variant Price / tea,Tea,@,21 / tea,,'4138,22 | currency=EUR | no-stock 2100 50
           sku,In stock? / @,1 | | ignored-column 2000 50
           sku,stock,on hand / @,1,2 | | double-column 2000 50
           sku,stock,on hand / @,1,2 | onHandColumn=on hand | 2000 2
@@ -208,11 +217,12 @@ abstract class ImportContract {
   @Test
   void aCorrectedCountReplacesTheOneBefore() throws IOException {
     ProductImport first = preview("sku,stock / @,80", null);
+    ProductImport forgotten = preview("sku,stock / @,10", null);
     ProductImport corrected = preview("sku,stock / @,70", null);
     confirm(first);
     shop.place(sku, 3, false);
 
-    assertThat(confirm(corrected)).isEqualTo("2000 67");
+    assertThat(List.of(confirm(corrected), confirm(forgotten))).containsOnly("2000 67");
   }
 
   @ParameterizedTest
@@ -228,5 +238,15 @@ abstract class ImportContract {
     shop.orders.cancel(TestedOrders.TENANT, order);
 
     assertThat(confirm(seen)).isEqualTo(outcome);
+  }
+
+  @Test
+  void aBuiltInFormatOfMoneyIsInDollars() throws IOException {
+    Xlsx book =
+        Xlsx.of("<row>" + Xlsx.text(sku) + "<c s='0'><v>21</v></c></row>")
+            .with(
+                "xl/styles.xml", "<styleSheet><cellXfs><xf numFmtId='7'/></cellXfs></styleSheet>");
+
+    assertThat(confirm(preview(book.bytes(), null))).isEqualTo("other-currency 2000 50");
   }
 }

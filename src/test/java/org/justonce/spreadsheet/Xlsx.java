@@ -59,7 +59,7 @@ public final class Xlsx {
     return "<Relationship Id='%s' Type='%s' Target='%s'/>".formatted(id, TYPE + type, target);
   }
 
-  final Xlsx with(String part, String content) {
+  public final Xlsx with(String part, String content) {
     parts.put(part, content);
     return this;
   }

@@ -71,6 +71,7 @@ class XlsxReadingTest {
     "<c r='A2' s='3'><v>45000</v></c>, DATE",
     "<c r='A2' t='e'><v>#REF!</v></c>, FORMULA",
     "<c r='A2'><f>1+2</f></c>, FORMULA",
+    "<c r='A2'><f>1+2</f><v/></c>, FORMULA",
     "<c r='A2' t='str'><f>A3</f><v>#REF!</v></c>, FORMULA",
     "<c r='A2'><v>1234567890123456</v></c>, LOST_DIGITS",
   })

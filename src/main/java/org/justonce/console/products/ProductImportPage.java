@@ -50,6 +50,8 @@ public class ProductImportPage {
 
   private static final Map<String, String> FIELDS =
       Map.of(
+          "handle",
+          "Shared by variants",
           "sku",
           "Sku",
           "name",

@@ -13,13 +13,18 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that are too large, and large ones that need little memory. */
-class LimitsTest {
+@Tag("proof")
+@Tag("not-per-server")
+@Isolated
+class LimitsIT {
 
   private static final int ROWS = 200_000;
   private static final long LITTLE_MEMORY = 40L << 20;
@@ -108,7 +113,7 @@ class LimitsTest {
   @Test
   void tooManyColumnsAndTooLongTextsAreRefused() {
     String header = "sku,price\n";
-    assertThat(Reading.of((header + "A,1" + ",".repeat(198)).getBytes(US_ASCII)).lines)
+    assertThat(Reading.of(("sku;price\nA;1" + ";".repeat(198)).getBytes(US_ASCII)).lines)
         .containsExactly("2 A|1|");
     assertThat(Reading.of((header + "A,1" + ",".repeat(199)).getBytes(US_ASCII)).lines)
         .containsExactly("2 TOO_LARGE");
