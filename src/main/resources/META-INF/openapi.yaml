@@ -33,6 +33,8 @@ tags:
     description: Orders of all tenants.
   - name: admin payments
     description: Payments of all tenants, and those that could not be applied to an order.
+  - name: admin approvals
+    description: Large amounts that wait for a second person.
   - name: admin dead letters
     description: Messages that the broker gave up.
   - name: admin outbox
@@ -140,8 +142,8 @@ paths:
       operationId: payOrder
       tags: [payments]
       summary: Record a payment for an order
-      description: One payment (provider and reference) takes effect once, whether it arrives by API, callback or message. Role `payments`.
-      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, payment-reference-used, amount-mismatch]
+      description: One payment (provider and reference) takes effect once, whether it arrives by API, callback or message. Role `payments` or `payments-in`.
+      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, payment-reference-used, amount-mismatch, provider-not-allowed]
       requestBody:
         required: true
         content:
@@ -170,8 +172,8 @@ paths:
       summary: Open a payment at a provider
       description: >-
         Calls the provider's HTTP API. The provider gets the same key on every try, so a retry opens no second payment. When the payment has failed,
-        expired or been cancelled there, the next request opens a new one. Role `payments`.
-      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, provider-failed, provider-timeout]
+        expired or been cancelled there, the next request opens a new one. Role `payments` or `payments-in`.
+      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, provider-failed, provider-timeout, provider-not-allowed]
       requestBody:
         required: true
         content:
@@ -192,7 +194,7 @@ paths:
       operationId: listRefunds
       tags: [refunds]
       summary: List the refunds of an order, oldest first
-      description: Those that were asked for here. Role `payments`.
+      description: Those that were asked for here. Role `payments` or `payments-in`.
       x-problems: [order-not-found]
       responses:
         "200":
@@ -737,7 +739,7 @@ paths:
       tags: [admin payments]
       summary: List the money of each day by provider and currency, last day first
       description: >-
-        Days are in the business time zone. A CSV file has decimal amounts, in the form of the first language in `Accept-Language`. Role `ops`.
+        Days are in the business time zone. A CSV file has decimal amounts, in the form of the first language in `Accept-Language`. Role `viewer` or above.
       x-problems: [invalid-parameter]
       parameters:
         - name: from
@@ -748,6 +750,7 @@ paths:
           in: query
           description: last day; today if it is left out
           schema: {type: string, format: date}
+        - {name: tenant, in: query, description: only the money of its orders, schema: {type: string}}
       responses:
         "200":
           description: The sums.
@@ -780,7 +783,7 @@ paths:
       operationId: listMoneyOfDay
       tags: [admin payments]
       summary: List each payment, refund and dispute of a day, first one first
-      description: Follow the `Link` header for the next page. A CSV file has them all. Role `ops`.
+      description: Follow the `Link` header for the next page. A CSV file has them all. Role `viewer` or above.
       x-problems: [invalid-parameter]
       parameters:
         - name: provider
@@ -791,6 +794,7 @@ paths:
           schema: {type: string}
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
+        - {name: tenant, in: query, description: only the money of its orders, schema: {type: string}}
       responses:
         "200":
           description: A page of movements, or all of them as a file.
@@ -810,7 +814,7 @@ paths:
       summary: List payments of all tenants, oldest first
       description: >-
         `status=UNAPPLIED` lists the payments that need an operator, oldest first. Follow the `Link` header for the next page. Payments that
-        arrive in the meantime appear at the end; one recorded at the same moment as the last one read may appear only next time. Role `ops`.
+        arrive in the meantime appear at the end; one recorded at the same moment as the last one read may appear only next time. Role `viewer` or above.
       x-problems: [invalid-parameter]
       parameters:
         - name: status
@@ -836,7 +840,7 @@ paths:
       operationId: readPayment
       tags: [admin payments]
       summary: Read a payment of any tenant
-      description: Role `ops`.
+      description: Role `viewer` or above.
       x-problems: [payment-not-found]
       responses:
         "200":
@@ -852,7 +856,7 @@ paths:
       operationId: refundUnappliedPayment
       tags: [admin payments]
       summary: Refund an unapplied payment through its provider
-      description: Refunds what is left of it, once. The payment becomes `REFUNDED` when the provider has done so. Role `ops`.
+      description: Refunds what is left of it, once. The payment becomes `REFUNDED` when the provider has done so. Role `finance` or above.
       x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict]
       requestBody:
         $ref: "#/components/requestBodies/Reason"
@@ -869,6 +873,12 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/RefundOfAnyTenant"
+        "202":
+          description: The amount needs a second person. No money has moved.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
   /api/v1/admin/payments/{id}/resolution:
     parameters:
       - $ref: "#/components/parameters/paymentId"
@@ -878,8 +888,8 @@ paths:
       summary: Resolve an unapplied payment
       description: >-
         A payment can be resolved once. The same decision again changes nothing; a different one is refused. The payment and the order's
-        history keep who decided what, when and why. Role `ops`.
-      x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict, order-not-found, order-state-conflict, payment-reference-used, amount-mismatch]
+        history keep who decided what, when and why. Role `finance` or above.
+      x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict, order-not-found, order-state-conflict, payment-reference-used, amount-mismatch, provider-not-allowed]
       requestBody:
         required: true
         content:
@@ -893,12 +903,18 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ResolvedPayment"
+        "202":
+          description: The amount needs a second person. No money has moved.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
   /api/v1/admin/orders:
     get:
       operationId: searchOrders
       tags: [admin orders]
       summary: Search the orders of all tenants, newest first
-      description: Returns orders that match all parameters. Follow the `Link` header for the next page. Role `ops`.
+      description: Returns orders that match all parameters. Follow the `Link` header for the next page. Role `viewer` or above.
       x-problems: [invalid-parameter]
       parameters:
         - name: tenant
@@ -939,7 +955,7 @@ paths:
       operationId: readOrderOfAnyTenant
       tags: [admin orders]
       summary: Read an order of any tenant
-      description: Role `ops`.
+      description: Role `viewer` or above.
       x-problems: [order-not-found]
       responses:
         "200":
@@ -958,8 +974,8 @@ paths:
       description: >-
         Checks the payment like `payOrder`. The same payment by callback, message or API takes effect once, before or after. Money that is
         already recorded as an unapplied payment is refused here (`payment-reference-used`); use `resolvePayment` for it. The audit log and,
-        for operators, the order's history keep who did this and why. Role `ops`.
-      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, payment-reference-used, amount-mismatch]
+        for operators, the order's history keep who did this and why. Role `finance` or above.
+      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, payment-reference-used, amount-mismatch, provider-not-allowed]
       requestBody:
         required: true
         content:
@@ -979,6 +995,12 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/OrderMarkedPaid"
+        "202":
+          description: The amount needs a second person. No money has moved.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
   /api/v1/admin/orders/{id}/payment-requests:
     parameters:
       - $ref: "#/components/parameters/orderId"
@@ -986,7 +1008,7 @@ paths:
       operationId: listPaymentAttempts
       tags: [admin orders]
       summary: List the attempts to have an order paid at providers, oldest first
-      description: Role `ops`.
+      description: Role `viewer` or above.
       x-problems: [order-not-found]
       responses:
         "200":
@@ -1007,7 +1029,7 @@ paths:
       tags: [admin orders]
       summary: End the attempt to have an order paid at a provider
       description: >-
-        The next payment request opens a new payment, under a new key. Money that comes for the old one all the same is not lost. Role `ops`.
+        The next payment request opens a new payment, under a new key. Money that comes for the old one all the same is not lost. Role `support` or above.
       x-problems: [malformed-request, validation-failed, order-not-found]
       requestBody:
         required: true
@@ -1029,7 +1051,7 @@ paths:
       operationId: listRefundsOfAnyTenantsOrder
       tags: [admin orders]
       summary: List the refunds of an order of any tenant, oldest first
-      description: Those that were asked for here. Role `ops`.
+      description: Those that were asked for here. Role `viewer` or above.
       x-problems: [order-not-found]
       responses:
         "200":
@@ -1043,7 +1065,7 @@ paths:
       tags: [admin orders]
       summary: Give money of any tenant's paid order back
       description: >-
-        As for the tenant, but a reason is required. The provider is asked right afterwards, with one key until it answers, so the refund is made once. Role `ops`.
+        As for the tenant, but a reason is required. The provider is asked right afterwards, with one key until it answers, so the refund is made once. Role `support` or above.
       x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict, payment-not-found, refund-reference-used, refund-too-high, return-too-high]
       requestBody:
         required: true
@@ -1064,12 +1086,110 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/RefundOfAnyTenant"
+        "202":
+          description: The amount needs a second person. No money has moved.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
+  /api/v1/admin/orders/{id}/erasure:
+    parameters:
+      - $ref: "#/components/parameters/orderId"
+    post:
+      operationId: eraseMetadata
+      tags: [admin orders]
+      summary: Erase the metadata of an order from all tables
+      description: Stored responses and replies lose it too, and are still replayed. Role `support` or above.
+      x-problems: [malformed-request, validation-failed, order-not-found]
+      requestBody:
+        $ref: "#/components/requestBodies/Reason"
+      responses:
+        "200":
+          description: The order.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderOfAnyTenant"
+  /api/v1/admin/approvals:
+    get:
+      operationId: listApprovals
+      tags: [admin approvals]
+      summary: List approval requests, oldest first
+      description: Role `viewer` or above.
+      x-problems: [invalid-parameter]
+      parameters:
+        - name: status
+          in: query
+          schema:
+            $ref: "#/components/schemas/ApprovalStatus"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of requests.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ApprovalList"
+  /api/v1/admin/approvals/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: readApproval
+      tags: [admin approvals]
+      summary: Read an approval request
+      description: Role `viewer` or above.
+      x-problems: [approval-not-found]
+      responses:
+        "200":
+          description: The request.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
+  /api/v1/admin/approvals/{id}/approval:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: approveRequest
+      tags: [admin approvals]
+      summary: Approve another person's request, and carry it out
+      description: Role `finance` or above.
+      x-problems: [approval-not-found, approval-state-conflict, second-person-required]
+      responses:
+        "200":
+          description: It is approved, or was before.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
+  /api/v1/admin/approvals/{id}/rejection:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: rejectRequest
+      tags: [admin approvals]
+      summary: Reject a request, or withdraw your own
+      description: Role `support` or above.
+      x-problems: [malformed-request, validation-failed, approval-not-found, approval-state-conflict]
+      requestBody:
+        $ref: "#/components/requestBodies/Reason"
+      responses:
+        "200":
+          description: It is rejected, or was before.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
   /api/v1/admin/refunds:
     get:
       operationId: listAllRefunds
       tags: [admin payments]
       summary: List the refunds of all orders, oldest first
-      description: Follow the `Link` header for the next page. Role `ops`.
+      description: Follow the `Link` header for the next page. Role `viewer` or above.
       x-problems: [invalid-parameter]
       parameters:
         - name: status
@@ -1098,7 +1218,7 @@ paths:
       operationId: endRefund
       tags: [admin payments]
       summary: Say how a refund ended that its provider does not end
-      description: Sends no money. Before `failed` is accepted, the provider is asked where that is possible. Role `ops`.
+      description: Sends no money. Before `failed` is accepted, the provider is asked where that is possible. Role `finance` or above.
       x-problems: [malformed-request, validation-failed, refund-not-found, refund-state-conflict, provider-failed, provider-timeout]
       requestBody:
         required: true
@@ -1120,7 +1240,7 @@ paths:
       operationId: readHistoryOfAnyTenantsOrder
       tags: [admin orders]
       summary: Read what happened to an order of any tenant, oldest first
-      description: Follow the `Link` header for the next page. Role `ops`.
+      description: Follow the `Link` header for the next page. Role `viewer` or above.
       x-problems: [invalid-parameter, order-not-found]
       parameters:
         - $ref: "#/components/parameters/limit"
@@ -1928,7 +2048,7 @@ components:
     apiKey:
       type: http
       scheme: bearer
-      description: The API key of a client. It has roles and may belong to a tenant.
+      description: The API key of a client, or an access token of the configured OpenID Connect provider. It has roles and may belong to a tenant.
   parameters:
     endpointId:
       name: id
@@ -2094,9 +2214,7 @@ components:
           items:
             $ref: "#/components/schemas/RowProblem"
         columns:
-          type: object
-          description: the title of the column that was taken for each field
-          additionalProperties: {type: string}
+          $ref: "#/components/schemas/ImportColumns"
         sheets:
           type: array
           items: {type: string}
@@ -2106,6 +2224,10 @@ components:
         ignoredSheets:
           type: array
           items: {type: string}
+    ImportColumns:
+      type: object
+      description: the title of the column that was taken for each field
+      additionalProperties: {type: string}
     RowProblem:
       type: object
       properties:
@@ -2274,17 +2396,54 @@ components:
           items:
             type: string
             enum: [manual, store-failures, unreadable]
+    ApprovalStatus:
+      type: string
+      enum: [WAITING, APPROVED, REJECTED, FAILED]
+      description: "`FAILED` means that order or payment no longer allowed it when it was approved"
+    Approval:
+      type: object
+      properties:
+        id: {type: string, format: uuid}
+        status:
+          $ref: "#/components/schemas/ApprovalStatus"
+        kind: {type: string, enum: [REFUND, MANUAL_PAYMENT, REFUND_OF_UNAPPLIED_PAYMENT, APPLY_PAYMENT]}
+        subjectId: {type: string, description: the order or payment that the request was sent to}
+        orderId: {type: [string, "null"]}
+        tenant: {type: [string, "null"]}
+        amountMinor: {type: integer, format: int64}
+        currency: {type: string}
+        details:
+          $ref: "#/components/schemas/ApprovalDetails"
+        reason: {type: string}
+        requestedBy: {type: string}
+        requestedAt: {type: string, format: date-time}
+        decidedBy: {type: [string, "null"]}
+        decidedAt: {type: [string, "null"], format: date-time}
+        note: {type: [string, "null"], description: why it was rejected or has failed}
+    ApprovalDetails:
+      type: object
+      description: the other members of the request
+    ApprovalList:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Approval"
     AuditEntry:
       type: object
       properties:
         id: {type: string}
         doneAt: {type: string, format: date-time}
         actor: {type: string, description: the operator}
+        credential: {type: [string, "null"], description: "the API key and its maker, or the account at the identity provider"}
         action:
           type: string
           enum: [FAIL_FAST_CLOSED, FAIL_FAST_AUTOMATIC, PAYMENT_APPLIED, PAYMENT_REFUNDED, PAYMENT_DISMISSED, DEAD_LETTER_REDRIVEN, DEAD_LETTERS_REDRIVEN, DEAD_LETTER_DISCARDED, FAILURE_ACKNOWLEDGED, KEY_RELEASED,
             OUTBOX_EVENT_RETRIED, OUTBOX_EVENT_PARKED,
-            ORDER_MARKED_PAID, RECORD_EXPIRED, API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED, ENDPOINT_ENABLED, ENDPOINT_DISABLED, EVENTS_RESENT]
+            ORDER_MARKED_PAID, RECORD_EXPIRED, API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED, ENDPOINT_ENABLED, ENDPOINT_DISABLED, EVENTS_RESENT,
+            LOGGED_IN, LOGIN_FAILED, LOGGED_OUT, ORDER_REFUNDED, REFUND_RESOLVED, PAYMENT_ATTEMPT_ENDED, PROVIDER_ASKED, PROVIDER_CHECKED, METADATA_ERASED,
+            APPROVAL_REQUESTED, APPROVAL_GRANTED, APPROVAL_REJECTED, PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED, PRODUCTS_IMPORTED]
         target: {type: [string, "null"], description: "what was changed, for example a payment's id"}
         reason: {type: [string, "null"]}
     Endpoint:
@@ -2514,7 +2673,9 @@ components:
             $ref: "#/components/schemas/Role"
         createdAt: {type: string, format: date-time}
         disabledAt: {type: [string, "null"], format: date-time, description: when it was disabled}
-        expiresAt: {type: [string, "null"], format: date-time, description: "when it stops working because it was replaced"}
+        expiresAt: {type: [string, "null"], format: date-time, description: "when it stops working"}
+        seesAllTenants: {type: boolean, description: "true for `ops`, even with a tenant, and for other operators without one"}
+        createdBy: {type: [string, "null"]}
     NewApiKey:
       allOf:
         - $ref: "#/components/schemas/ApiKey"
@@ -2539,6 +2700,7 @@ components:
           maxLength: 64
           description: >-
             required for the roles `orders` and `payments`; must not start with `user:` or consist of 64 hexadecimal digits
+        expiresAt: {type: string, format: date-time, description: when it stops working}
         roles:
           type: array
           minItems: 1
@@ -2548,7 +2710,7 @@ components:
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log}
     Role:
       type: string
-      enum: [orders, payments, catalogue, gateway, ops]
+      enum: [orders, payments, payments-in, catalogue, gateway, viewer, support, finance, ops]
     PaymentStatus:
       type: string
       enum: [APPLIED, UNAPPLIED, REFUNDED, DISMISSED]

@@ -10,6 +10,9 @@
       <url-pattern>/api/v1/admin/*</url-pattern>
     </web-resource-collection>
     <auth-constraint>
+      <role-name>viewer</role-name>
+      <role-name>support</role-name>
+      <role-name>finance</role-name>
       <role-name>ops</role-name>
     </auth-constraint>
   </security-constraint>
@@ -20,6 +23,9 @@
       <url-pattern>/admin/*</url-pattern>
     </web-resource-collection>
     <auth-constraint>
+      <role-name>viewer</role-name>
+      <role-name>support</role-name>
+      <role-name>finance</role-name>
       <role-name>ops</role-name>
     </auth-constraint>
   </security-constraint>
@@ -29,6 +35,18 @@
       <url-pattern>/admin/login.xhtml</url-pattern>
     </web-resource-collection>
   </security-constraint>
+  <security-role>
+    <role-name>viewer</role-name>
+  </security-role>
+  <security-role>
+    <role-name>support</role-name>
+  </security-role>
+  <security-role>
+    <role-name>finance</role-name>
+  </security-role>
+  <security-role>
+    <role-name>payments-in</role-name>
+  </security-role>
   <security-role>
     <role-name>ops</role-name>
   </security-role>

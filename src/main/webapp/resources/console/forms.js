@@ -33,7 +33,7 @@
   const valueOf = field => field.type === 'checkbox' ? field.checked : field.value;
   const kept = JSON.parse(sessionStorage.getItem(ENTRIES));
 
-  if (document.getElementById('form:key')) {
+  if (document.querySelector('[id="form:key"], .sign-on')) {
     if (kept && document.getElementById('ended')) {
       sessionStorage.setItem(ENTRIES, JSON.stringify({...kept, refused: true}));
     } else if (!kept?.refused) {

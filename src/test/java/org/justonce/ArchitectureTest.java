@@ -94,6 +94,7 @@ class ArchitectureTest {
           entry(
               "admin",
               Set.of(
+                  "inquiry",
                   "broker",
                   "endpoint",
                   "spreadsheet",
@@ -105,7 +106,7 @@ class ArchitectureTest {
                   "security",
                   "application",
                   "platform")),
-          entry("inquiry", Set.of("order", "application", "platform")),
+          entry("inquiry", Set.of("order", "security", "application", "platform")),
           entry(
               "console",
               Set.of(
@@ -358,6 +359,8 @@ class ArchitectureTest {
             "org.mozilla.universalchardet.",
             "org.primefaces.",
             "com.stripe.",
+            "com.nimbusds.",
+            "net.minidev.json.",
             "org.apache.hc.",
             "org.apache.commons.pool2.",
             "org.apache.james.mime4j.",

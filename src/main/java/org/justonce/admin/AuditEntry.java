@@ -12,6 +12,8 @@ import org.justonce.application.NullableText;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
+import org.justonce.security.ApiClient;
+import org.justonce.security.AuditAction;
 
 /** One deed of an operator. */
 @Entity
@@ -27,6 +29,9 @@ public class AuditEntry {
 
   private String actor;
 
+  /** Null when that is not known. */
+  private String credential;
+
   /** An {@link AuditAction}, or one that a later release knows. */
   private String action;
 
@@ -37,10 +42,16 @@ public class AuditEntry {
   /** For JPA. */
   protected AuditEntry() {}
 
-  AuditEntry(String actor, AuditAction action, String target, String reason) {
+  AuditEntry(String actor, ApiClient caller, AuditAction action, String target, String reason) {
     this.id = Identifiers.next();
     this.doneAt = StoredInstant.now();
     this.actor = actor;
+    this.credential =
+        caller == null
+            ? null
+            : storable(
+                (caller.name().equals(actor) ? "" : "approved by " + caller.name() + ", ")
+                    + caller.credential());
     this.action = action.name();
     this.target = target == null ? null : storable(target);
     this.reason = reason;
@@ -81,6 +92,7 @@ public class AuditEntry {
         .add("id", id)
         .add("doneAt", doneAt.toString())
         .add("actor", actor)
+        .add("credential", NullableText.of(credential))
         .add("action", action())
         .add("target", NullableText.of(target))
         .add("reason", NullableText.of(reason))

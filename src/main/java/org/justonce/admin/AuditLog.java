@@ -7,16 +7,30 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.justonce.platform.Database;
+import org.justonce.security.ApiClient;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
+import org.justonce.security.CurrentCaller;
 
 /** What operators have done: who, when, what, to what, and why. Rows are only ever added. */
 @ApplicationScoped
-public class AuditLog {
+public class AuditLog implements AuditTrail {
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
   @Inject private Database database;
+
+  /** For the container. */
+  public AuditLog() {}
+
+  AuditLog(EntityManager entityManager, Database database) {
+    this.entityManager = entityManager;
+    this.database = database;
+  }
 
   /**
    * Notes a deed, with the deed: it is not done if it cannot be noted.
@@ -30,7 +44,8 @@ public class AuditLog {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   void record(String actor, AuditAction action, String target, String reason) {
-    entityManager.persist(new AuditEntry(actor, action, target, reason));
+    entityManager.persist(
+        new AuditEntry(actor, CurrentCaller.find().orElse(null), action, target, reason));
   }
 
   /**
@@ -41,7 +56,8 @@ public class AuditLog {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void recordAhead(String actor, AuditAction action, String target, String reason) {
-    entityManager.persist(new AuditEntry(actor, action, target, reason));
+    entityManager.persist(
+        new AuditEntry(actor, CurrentCaller.find().orElse(null), action, target, reason));
   }
 
   /**
@@ -72,5 +88,33 @@ public class AuditLog {
       page.setParameter("after", after);
     }
     return page.setMaxResults(limit).getResultList();
+  }
+
+  @Override
+  @Transactional
+  public <T> T noting(
+      AuditAction action, String target, String reason, Supplier<T> work, Predicate<T> hasChanged) {
+    T result = work.get();
+    if (hasChanged.test(result)) {
+      note(action, target, reason);
+    }
+    return result;
+  }
+
+  @Override
+  @Transactional
+  public void note(AuditAction action, String target, String reason) {
+    CurrentCaller.find()
+        .filter(caller -> caller.isOperator() || action == AuditAction.ORDER_REFUNDED)
+        .ifPresent(caller -> record(caller.name(), action, target, reason));
+  }
+
+  @Override
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public void noteSession(AuditAction action, ApiClient client, String address, String reason) {
+    database.connect();
+    entityManager.persist(
+        new AuditEntry(
+            client == null ? "(unknown)" : client.name(), client, action, address, reason));
   }
 }

@@ -5,8 +5,10 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.security.ApiClient;
 import org.justonce.security.ApiKeyService;
 import org.justonce.security.ApiKeyView;
+import org.justonce.security.AuditAction;
 import org.justonce.security.IssuedKey;
 import org.justonce.security.KeyChange;
 import org.justonce.security.NewApiKey;
@@ -21,7 +23,7 @@ import org.justonce.security.Roles;
 public class AuditedApiKeys {
 
   /** The client of the key that comes from a setting, and the actor who has made it. */
-  private static final String BOOTSTRAP = "bootstrap";
+  private static final String BOOTSTRAP = ApiClient.BOOTSTRAP;
 
   @Inject private ApiKeyService keys;
   @Inject private AuditLog log;

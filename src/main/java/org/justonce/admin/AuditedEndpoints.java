@@ -10,6 +10,7 @@ import org.justonce.endpoint.EndpointService;
 import org.justonce.endpoint.Resend;
 import org.justonce.endpoint.Resends;
 import org.justonce.platform.ProblemException;
+import org.justonce.security.AuditAction;
 
 /**
  * Switches webhook endpoints and sends events again, and notes who has done so and why.

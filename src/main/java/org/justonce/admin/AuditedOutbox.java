@@ -7,6 +7,7 @@ import org.justonce.messaging.EventParking;
 import org.justonce.messaging.EventParking.Parking;
 import org.justonce.messaging.EventParking.Retry;
 import org.justonce.platform.Database;
+import org.justonce.security.AuditAction;
 
 /** Parks and retries events of the outbox, and notes who has done so and why. */
 @ApplicationScoped

@@ -7,6 +7,7 @@ import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.IdempotencyRecords.Expiry;
 import org.justonce.idempotency.IdempotencyRecords.Release;
 import org.justonce.idempotency.RecordId;
+import org.justonce.security.AuditAction;
 
 /** Changes records and notes who has done so and why. */
 @ApplicationScoped

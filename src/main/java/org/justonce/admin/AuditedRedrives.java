@@ -8,6 +8,7 @@ import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.messaging.Redrive;
+import org.justonce.security.AuditAction;
 
 /**
  * Sends dead letters again or discards them, and notes who has done so and why: before it is tried,

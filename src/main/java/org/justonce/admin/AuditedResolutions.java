@@ -10,16 +10,34 @@ import org.justonce.order.ResolutionResult;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.order.value.Decision;
 import org.justonce.provider.PaymentProviders;
+import org.justonce.security.AuditAction;
 
 /** Resolves unapplied payments and notes who has done so and why. */
 @ApplicationScoped
 public class AuditedResolutions {
 
-  @Inject private PaymentResolutionService resolutions;
-  @Inject private UnappliedPayments unapplied;
-  @Inject private PaymentQueries payments;
-  @Inject private PaymentProviders providers;
-  @Inject private AuditLog log;
+  private PaymentResolutionService resolutions;
+  private UnappliedPayments unapplied;
+  private PaymentQueries payments;
+  private PaymentProviders providers;
+  private AuditLog log;
+
+  /** For the container. */
+  public AuditedResolutions() {}
+
+  @Inject
+  AuditedResolutions(
+      PaymentResolutionService resolutions,
+      UnappliedPayments unapplied,
+      PaymentQueries payments,
+      PaymentProviders providers,
+      AuditLog log) {
+    this.resolutions = resolutions;
+    this.unapplied = unapplied;
+    this.payments = payments;
+    this.providers = providers;
+    this.log = log;
+  }
 
   /**
    * As {@link PaymentResolutionService} resolves; a resolution that changes something is noted.

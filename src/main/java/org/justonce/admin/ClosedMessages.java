@@ -14,6 +14,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
+import org.justonce.security.AuditAction;
 
 /** What is left of the messages that operators have given up. Each is also in the audit log. */
 @ApplicationScoped

@@ -2,13 +2,17 @@ package org.justonce.admin;
 
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.justonce.application.RequestDocument;
+import org.justonce.application.TimeMember;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredInstant;
 import org.justonce.platform.StoredText;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.NewApiKey;
 import org.justonce.security.Roles;
 
@@ -19,7 +23,7 @@ import org.justonce.security.Roles;
  */
 public record CreateApiKey(NewApiKey key, String reason, String operator) {
 
-  private static final int MOST_ROLES = 4;
+  private static final int MOST_ROLES = 9;
 
   private record Members(
       @NotNull @Size(min = 1, max = 64) @StoredText String client,
@@ -49,10 +53,19 @@ public record CreateApiKey(NewApiKey key, String reason, String operator) {
     if (isRight(document, "tenant")) {
       checkTenant(document, members.tenant(), members.roles());
     }
+    Instant expiresAt = TimeMember.optional(document, "expiresAt");
+    if (expiresAt != null && !expiresAt.isAfter(StoredInstant.now())) {
+      document.note("expiresAt", "range", "must be in the future");
+    }
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return new CreateApiKey(
-        new NewApiKey(members.client(), members.tenant(), members.roles()),
+        new NewApiKey(
+            members.client(),
+            members.tenant(),
+            members.roles(),
+            expiresAt,
+            CurrentCaller.find().orElse(null)),
         members.reason(),
         operator);
   }

@@ -124,21 +124,26 @@ public class MoneyFiles {
         table -> {
           table.write(format == TableFormat.XLSX ? plainMovement() : MOVEMENT);
           for (LocalDate day : days.from().datesUntil(days.to().plusDays(1)).toList()) {
-            writeDay(table, format, day, provider, currency);
+            writeDay(table, format, days.tenant(), day, provider, currency);
           }
         });
   }
 
   private void writeDay(
-      TableWriter table, TableFormat format, LocalDate day, String provider, String currency)
+      TableWriter table,
+      TableFormat format,
+      String tenant,
+      LocalDate day,
+      String provider,
+      String currency)
       throws IOException {
-    List<MoneyMovement> page = money.ofDay(day, provider, currency, null, PAGE);
+    List<MoneyMovement> page = money.ofDay(tenant, day, provider, currency, null, PAGE);
     while (!page.isEmpty()) {
       for (MoneyMovement one : page) {
         table.write(format == TableFormat.XLSX ? withSign(one) : row(one));
       }
       MoneyMovement last = page.get(page.size() - 1);
-      page = money.ofDay(day, provider, currency, last.cursor(), PAGE);
+      page = money.ofDay(tenant, day, provider, currency, last.cursor(), PAGE);
     }
   }
 

@@ -13,6 +13,7 @@ import org.justonce.order.value.FoundData;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
+import org.justonce.security.AuditAction;
 
 /**
  * The command to resolve an unapplied payment.

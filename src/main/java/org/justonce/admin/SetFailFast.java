@@ -7,6 +7,7 @@ import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.FailFastMode;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
+import org.justonce.security.AuditAction;
 
 /** The command to set the fail-fast switch. */
 public record SetFailFast(FailFastMode mode, String reason, String operator) {

@@ -40,14 +40,14 @@ public class ProductResource {
   /** It may hold a slash, which stands for itself in the path: servers refuse an encoded one. */
   private static final String SKU = "{sku: .+}";
 
-  @Inject private Catalogue catalogue;
+  @Inject private AuditedCatalogue catalogue;
   @Inject private ProductQueries queries;
 
   @Context private HttpServletRequest request;
 
   /** 200 with a page of products by sku; the Link header leads to the next page; 400. */
   @GET
-  @RolesAllowed({Roles.CATALOGUE, Roles.OPS, Roles.ORDERS, Roles.PAYMENTS})
+  @RolesAllowed({Roles.CATALOGUE, Roles.OPS, Roles.ORDERS, Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response list(
       @QueryParam("search") String search,
       @QueryParam("withdrawn") String withdrawn,
@@ -77,7 +77,7 @@ public class ProductResource {
   /** 200 with the product; 404. */
   @GET
   @Path(SKU)
-  @RolesAllowed({Roles.CATALOGUE, Roles.OPS, Roles.ORDERS, Roles.PAYMENTS})
+  @RolesAllowed({Roles.CATALOGUE, Roles.OPS, Roles.ORDERS, Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response read(@PathParam("sku") String sku) {
     return queries
         .find(whole(sku))

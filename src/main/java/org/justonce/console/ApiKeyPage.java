@@ -62,7 +62,7 @@ public class ApiKeyPage {
   public ApiKeyView getReplaced() {
     return Optional.ofNullable(ConsolePage.request().getParameter("replaces"))
         .flatMap(keys::find)
-        .filter(old -> old.expiresAt() != null && !old.id().equals(id))
+        .filter(old -> old.isReplaced() && !old.id().equals(id))
         .filter(old -> key.map(ApiKeyView::client).equals(Optional.of(old.client())))
         .orElse(null);
   }
@@ -77,7 +77,7 @@ public class ApiKeyPage {
   }
 
   public boolean isReplaceable() {
-    return key.filter(one -> one.disabledAt() == null && one.expiresAt() == null).isPresent();
+    return key.filter(one -> one.disabledAt() == null && !one.isReplaced()).isPresent();
   }
 
   /**

@@ -4,8 +4,9 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.justonce.admin.AuditedApiKeys;
 import org.justonce.admin.CreateApiKey;
 import org.justonce.admin.NewKeys;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.ListCursor;
 import org.justonce.application.QueryParameter;
 import org.justonce.console.page.ConsolePage;
@@ -34,7 +36,16 @@ public class ApiKeysPage {
 
   private static final Map<String, String> LABELS =
       Map.of(
-          "client", "Client name", "tenant", "Client tenant", "roles", "Roles", "reason", "Reason");
+          "client",
+          "Client name",
+          "tenant",
+          "Client tenant",
+          "roles",
+          "Roles",
+          "expiresAt",
+          "Last day",
+          "reason",
+          "Reason");
 
   @Inject private ApiKeyService keys;
   @Inject private AuditedApiKeys changes;
@@ -49,11 +60,9 @@ public class ApiKeysPage {
   private String form;
   private String newClient;
   private String newTenant;
-  private boolean forOrders;
-  private boolean forPayments;
-  private boolean forCatalogue;
-  private boolean forGateway;
-  private boolean forOperators;
+  private String lastDay;
+  private final Map<String, Boolean> ticked = new HashMap<>();
+
   private String reason;
 
   /** Reads the page that the parameters name. */
@@ -102,10 +111,10 @@ public class ApiKeysPage {
     if (key.disabledAt() != null) {
       return "DISABLED";
     }
-    if (key.expiresAt() == null) {
-      return "ENABLED";
+    if (key.expiresAt() != null && !key.expiresAt().isAfter(StoredInstant.now())) {
+      return "OVER";
     }
-    return key.expiresAt().isAfter(StoredInstant.now()) ? "REPLACED" : "OVER";
+    return key.isReplaced() ? "REPLACED" : "ENABLED";
   }
 
   /**
@@ -137,23 +146,11 @@ public class ApiKeysPage {
   }
 
   private FormMembers members() {
-    List<String> roles = new ArrayList<>();
-    if (forOrders) {
-      roles.add(Roles.ORDERS);
-    }
-    if (forPayments) {
-      roles.add(Roles.PAYMENTS);
-    }
-    if (forCatalogue) {
-      roles.add(Roles.CATALOGUE);
-    }
-    if (forGateway) {
-      roles.add(Roles.GATEWAY);
-    }
-    if (forOperators) {
-      roles.add(Roles.OPS);
-    }
+    List<String> roles =
+        Roles.ALL.stream().filter(role -> Boolean.TRUE.equals(ticked.get(role))).toList();
+    LocalDate day = QueryParameter.day("Last day", lastDay);
     return new FormMembers()
+        .with("expiresAt", day == null ? null : BusinessTime.start(day.plusDays(1)).toString())
         .with("client", newClient)
         .with("tenant", newTenant)
         .with("roles", roles)
@@ -212,51 +209,24 @@ public class ApiKeysPage {
     this.newTenant = newTenant;
   }
 
-  public boolean isForOrders() {
-    return forOrders;
-  }
-
-  public void setForOrders(boolean forOrders) {
-    this.forOrders = forOrders;
-  }
-
-  public boolean isForPayments() {
-    return forPayments;
-  }
-
-  public void setForPayments(boolean forPayments) {
-    this.forPayments = forPayments;
-  }
-
-  public boolean isForCatalogue() {
-    return forCatalogue;
-  }
-
-  public void setForCatalogue(boolean forCatalogue) {
-    this.forCatalogue = forCatalogue;
-  }
-
-  public boolean isForGateway() {
-    return forGateway;
-  }
-
-  public void setForGateway(boolean forGateway) {
-    this.forGateway = forGateway;
-  }
-
-  public boolean isForOperators() {
-    return forOperators;
-  }
-
-  public void setForOperators(boolean forOperators) {
-    this.forOperators = forOperators;
-  }
-
   public String getReason() {
     return reason;
   }
 
   public void setReason(String reason) {
     this.reason = reason;
+  }
+
+  /** By role. */
+  public Map<String, Boolean> getTicked() {
+    return ticked;
+  }
+
+  public String getLastDay() {
+    return lastDay;
+  }
+
+  public void setLastDay(String lastDay) {
+    this.lastDay = lastDay;
   }
 }

@@ -6,12 +6,15 @@ import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Concern;
+import org.justonce.security.CurrentCaller;
+import org.justonce.security.Roles;
 
 /** What needs an operator, as one page shows it: on the overview, in the menu, above a list. */
 @Named("attention")
 @RequestScoped
 public class Attention {
 
+  @Inject private BusinessConcerns business;
   @Inject private RecentConcerns recent;
   @Inject private Address address;
 
@@ -19,7 +22,9 @@ public class Attention {
 
   /** The most urgent first; on the overview as they are now. */
   public List<Concern> getAll() {
-    if (concerns == null) {
+    if (concerns == null && !CurrentCaller.get().isAtLeast(Roles.OPS)) {
+      concerns = business.find();
+    } else if (concerns == null) {
       concerns = address.getPage().equals("index.xhtml") ? recent.now() : recent.recently();
     }
     return concerns;

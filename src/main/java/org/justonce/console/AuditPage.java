@@ -6,7 +6,6 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.justonce.admin.AuditAction;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Asked;
@@ -15,6 +14,7 @@ import org.justonce.console.page.ListPage;
 import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.AuditList;
 import org.justonce.inquiry.Sort;
+import org.justonce.security.AuditAction;
 
 /** The audit log in the console. */
 @Named("audit")
@@ -45,7 +45,8 @@ public class AuditPage extends ListPage<AuditList.Row> {
         new FileColumn<>("Operator", AuditList.Row::actor),
         new FileColumn<>("Action", row -> new Labels().of(row.action())),
         new FileColumn<>("Target", AuditList.Row::target),
-        new FileColumn<>("Reason", AuditList.Row::reason));
+        new FileColumn<>("Reason", AuditList.Row::reason),
+        new FileColumn<>("Credential", AuditList.Row::credential));
   }
 
   /** All who have done something. */
@@ -77,7 +78,19 @@ public class AuditPage extends ListPage<AuditList.Row> {
   private static String pageOf(AuditAction action, String target) {
     return switch (action) {
       case FAIL_FAST_CLOSED, FAIL_FAST_AUTOMATIC -> "fail-fast.xhtml";
-      case ORDER_MARKED_PAID -> Address.of("order", "id", target);
+      case LOGGED_IN, LOGIN_FAILED, LOGGED_OUT -> Address.of("audit", "target", target);
+      case APPROVAL_REQUESTED, APPROVAL_GRANTED, APPROVAL_REJECTED ->
+          Address.of("approval", "id", target);
+      case PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED -> Address.of("product", "sku", target);
+      case PRODUCTS_IMPORTED -> Address.of("product-import", "id", target);
+      case PROVIDER_CHECKED -> Address.of("provider", "id", target);
+      case REFUND_RESOLVED -> Address.of("refund", "id", target);
+      case ORDER_MARKED_PAID,
+          ORDER_REFUNDED,
+          PAYMENT_ATTEMPT_ENDED,
+          PROVIDER_ASKED,
+          METADATA_ERASED ->
+          Address.of("order", "id", target);
       case PAYMENT_APPLIED, PAYMENT_REFUNDED, PAYMENT_DISMISSED ->
           Address.of("payment", "id", target);
       case DEAD_LETTER_REDRIVEN -> Address.of("search", "q", target);

@@ -39,6 +39,7 @@ class Concerns {
 
   @EJB private OutboxRelay relay;
   @EJB private DeadLetterFigures deadLetters;
+  @Inject private BusinessConcerns business;
   @Inject private FailFastSwitch failFast;
   @Inject private IdempotencyRecords records;
   @Inject private Figures figures;
@@ -58,7 +59,7 @@ class Concerns {
     deadLetters.queues().stream().map(Concerns::dead).forEach(found::add);
     slowRequests().ifPresent(found::add);
     try {
-      Stream.of(ofMoney(), ofProviders(), ofTheRest())
+      Stream.of(ofMoney(), Stream.of(business.approvals()), ofProviders(), ofTheRest())
           .flatMap(some -> some)
           .filter(concern -> concern.count() > 0)
           .forEach(found::add);

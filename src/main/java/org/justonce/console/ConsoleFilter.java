@@ -17,6 +17,7 @@ import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoreFailure;
 import org.justonce.security.ConsoleAnswer;
+import org.justonce.security.CurrentCaller;
 import org.primefaces.csp.CspException;
 
 /**
@@ -42,6 +43,7 @@ public class ConsoleFilter extends HttpFilter {
   /** In the names of the classes by which an implementation of Faces finds the view of a form. */
   private static final String FINDS_THE_VIEW = "RestoreView";
 
+  @Inject private transient Access access;
   @Inject private transient Database database;
   @Inject private transient RecentConcerns concerns;
 
@@ -80,7 +82,9 @@ public class ConsoleFilter extends HttpFilter {
             "You are not logged in. Allow scripts for this page in your browser, then open it again.");
         return;
       }
-      chain.doFilter(request, served);
+      if (access.admits(request, response)) {
+        CurrentCaller.serve(request, served, chain);
+      }
     } catch (ServletException | RuntimeException e) {
       if (served.isCommitted()) {
         throw e;

@@ -5,14 +5,19 @@ import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.net.URI;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoreFailure;
+import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.ConsoleSession;
+import org.justonce.security.LoginAddress;
+import org.justonce.security.SingleSignOn;
 
 /** Logs operators in and out of the console. */
 @Named("login")
@@ -21,10 +26,7 @@ public class LoginPage {
 
   private static final Log LOG = Log.of(LoginPage.class);
 
-  /** A page of the console and its parameters, and nothing else. */
-  private static final Pattern PAGE =
-      Pattern.compile("/admin/[a-z-]{1,40}\\.xhtml(\\?[\\x21-\\x7e]{0,2000})?");
-
+  @Inject private SingleSignOn singleSignOn;
   @Inject private ConsoleSession session;
   @Inject private Database database;
 
@@ -64,10 +66,7 @@ public class LoginPage {
   /** Back to the page that was asked for without a session; else to the overview. */
   private static String toPage() throws IOException {
     HttpServletRequest request = ConsolePage.request();
-    String page = request.getParameter("page");
-    if (page == null || !PAGE.matcher(page).matches()) {
-      return "/admin/index.xhtml?faces-redirect=true";
-    }
+    String page = LoginAddress.pageOrOverview(request.getParameter("page"));
     FacesContext.getCurrentInstance()
         .getExternalContext()
         .redirect(request.getContextPath() + page);
@@ -77,14 +76,41 @@ public class LoginPage {
   private static String text(ConsoleSession.Refusal refusal) {
     return switch (refusal) {
       case NOT_AN_OPERATORS_KEY -> "This is not a valid API key with operator rights.";
+      case KEYS_ARE_OFF -> "Login by API key is switched off. Use single sign-on.";
       case TOO_MANY_FAILED ->
           "Too many invalid API keys from your address. Wait a while, then try again.";
     };
   }
 
-  /** Back to the login. */
-  public String logout() {
-    session.logout(ConsolePage.request());
-    return "/admin/login.xhtml?faces-redirect=true";
+  public boolean isByKey() {
+    return singleSignOn.takesKeys();
+  }
+
+  /** Where single sign-on begins; null without it. */
+  public String getSignOn() {
+    HttpServletRequest request = ConsolePage.request();
+    String page =
+        request.getParameter(request.getParameter("refused") == null ? "page" : "refused");
+    return singleSignOn.isConfigured()
+        ? request.getContextPath()
+            + "/sso/login?"
+            + Address.pair("page", LoginAddress.pageOrOverview(page))
+        : null;
+  }
+
+  /** Back to the login, by way of the identity provider if the session has come from there. */
+  public String logout() throws IOException {
+    Optional<URI> atProvider = session.logout(ConsolePage.request());
+    if (atProvider.isEmpty()) {
+      return "/admin/login.xhtml?faces-redirect=true";
+    }
+    FacesContext faces = FacesContext.getCurrentInstance();
+    ConsoleAnswer.leadTo(
+        ConsolePage.request(),
+        (HttpServletResponse) faces.getExternalContext().getResponse(),
+        "You are logged out",
+        atProvider.get().toString());
+    faces.responseComplete();
+    return null;
   }
 }

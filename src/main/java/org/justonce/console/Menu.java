@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.stream.Stream;
+import org.justonce.security.CurrentCaller;
 
 /** The pages of the console, in groups. */
 @Named("menu")
@@ -20,6 +21,7 @@ public class Menu {
                   entry("Orders", "orders", "order"),
                   entry("Payments", "payments", "payment"),
                   entry("Refunds", "refunds", "refund"),
+                  entry("Approvals", "approvals", "approval"),
                   entry("Disputes", "disputes"),
                   entry("Daily totals", "money", "money-day"),
                   entry("Products", "products", "product", "product-import"))),
@@ -71,7 +73,17 @@ public class Menu {
     return new Entry(label, Stream.of(pages).map(page -> page + ".xhtml").toList());
   }
 
+  /** As far as the operator may open them. */
   public List<Group> getGroups() {
-    return GROUPS;
+    return GROUPS.stream()
+        .map(
+            group ->
+                new Group(
+                    group.title(),
+                    group.entries().stream()
+                        .filter(entry -> Access.mayOpen(CurrentCaller.get(), entry.page()))
+                        .toList()))
+        .filter(group -> !group.entries().isEmpty())
+        .toList();
   }
 }

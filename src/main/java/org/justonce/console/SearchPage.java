@@ -20,6 +20,8 @@ import org.justonce.inquiry.Search;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.platform.ProblemException;
+import org.justonce.security.CurrentCaller;
+import org.justonce.security.Roles;
 
 /** The search box of the console: leads to the one thing that has an id, or lists several. */
 @Named("search")
@@ -55,7 +57,8 @@ public class SearchPage {
     if (text == null) {
       return;
     }
-    List<Found> deadLetters = deadLetters(text);
+    List<Found> deadLetters =
+        CurrentCaller.get().isAtLeast(Roles.OPS) ? deadLetters(text) : List.of();
     Search.Result found = search.find(text);
     items =
         Stream.concat(

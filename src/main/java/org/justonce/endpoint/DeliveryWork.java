@@ -29,7 +29,7 @@ import org.justonce.platform.PeriodicWork;
 /** Sends events to endpoints, on every node. It looks for work five times a second. */
 @Singleton
 @Startup
-@DependsOn("PeriodicWork")
+@DependsOn("SecretsWork")
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class DeliveryWork {

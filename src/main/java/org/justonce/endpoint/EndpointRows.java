@@ -50,8 +50,8 @@ final class EndpointRows {
             row ->
                 new Locked(
                     of(row, null),
-                    new Secrets(row.getString("secrets")),
-                    new EndpointHeaders(row.getString("headers"))));
+                    new Secrets(SecretKeys.configured().open(row.getString("secrets"))),
+                    new EndpointHeaders(SecretKeys.configured().open(row.getString("headers")))));
     return database.lock(query, id).stream().findFirst();
   }
 
@@ -70,7 +70,7 @@ final class EndpointRows {
         row.getString("tenant"),
         row.getString("url"),
         List.of(row.getString("events").split(" ")),
-        new EndpointHeaders(row.getString("headers")).names(),
+        new EndpointHeaders(SecretKeys.configured().open(row.getString("headers"))).names(),
         Endpoint.State.valueOf(row.getString("state")),
         Columns.instant(row, "created_at"),
         Columns.instant(row, "off_since"),
@@ -93,7 +93,7 @@ final class EndpointRows {
         tenant,
         url,
         String.join(" ", events),
-        secrets.stored(),
+        SecretKeys.configured().seal(secrets.stored()),
         Columns.of(Columns.now(database)));
     subscribe(tenant, id, events);
     return id;
@@ -167,14 +167,19 @@ final class EndpointRows {
   }
 
   void setSecrets(String id, Secrets secrets) {
-    database.execute("UPDATE webhook_endpoint SET secrets = ? WHERE id = ?", secrets.stored(), id);
+    database.execute(
+        "UPDATE webhook_endpoint SET secrets = ? WHERE id = ?",
+        SecretKeys.configured().seal(secrets.stored()),
+        id);
   }
 
   /** Null leaves them as they are. */
   void setHeaders(String id, EndpointHeaders headers) {
     if (headers != null) {
       database.execute(
-          "UPDATE webhook_endpoint SET headers = ? WHERE id = ?", headers.stored(), id);
+          "UPDATE webhook_endpoint SET headers = ? WHERE id = ?",
+          SecretKeys.configured().seal(headers.stored()),
+          id);
     }
   }
 }

@@ -23,7 +23,7 @@ import org.justonce.platform.PeriodicWork;
 /** Works off the resends, a page of each in turn, on every node. */
 @Singleton
 @Startup
-@DependsOn("PeriodicWork")
+@DependsOn("SecretsWork")
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class ResendWork {

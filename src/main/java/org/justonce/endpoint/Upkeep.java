@@ -6,10 +6,13 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.PurgeRule;
+import org.justonce.platform.SqlQuery;
 
 /** What time does to endpoints and their events. Transaction: a new one for each method. */
 @ApplicationScoped
@@ -125,5 +128,37 @@ class Upkeep {
 
   private static boolean isUpTo(Instant time, Instant limit) {
     return time != null && !time.isAfter(limit);
+  }
+
+  /**
+   * The endpoints whose secrets are not under the first key. Throws if one is under a key that this
+   * node lacks.
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  List<String> toReseal() {
+    SecretKeys keys = SecretKeys.configured();
+    SqlQuery<Optional<String>> query =
+        new SqlQuery<>(
+            "SELECT id, secrets, headers FROM webhook_endpoint" + database.withoutWaiting(),
+            row -> {
+              List<String> stale =
+                  Stream.of(row.getString(2), row.getString(3))
+                      .filter(stored -> !keys.isCurrent(stored))
+                      .map(keys::open)
+                      .toList();
+              return stale.isEmpty() ? Optional.empty() : Optional.of(row.getString(1));
+            });
+    return database.read(query).stream().flatMap(Optional::stream).toList();
+  }
+
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  void reseal(String id) {
+    EndpointRows rows = new EndpointRows(database);
+    rows.lock(id)
+        .ifPresent(
+            locked -> {
+              rows.setSecrets(id, locked.secrets());
+              rows.setHeaders(id, locked.headers());
+            });
   }
 }

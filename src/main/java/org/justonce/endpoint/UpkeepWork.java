@@ -25,7 +25,7 @@ import org.justonce.platform.PeriodicWork;
  */
 @Singleton
 @Startup
-@DependsOn("PeriodicWork")
+@DependsOn("SecretsWork")
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class UpkeepWork {

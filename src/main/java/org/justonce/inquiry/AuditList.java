@@ -15,13 +15,19 @@ import org.justonce.platform.SqlQuery;
 public class AuditList {
 
   private static final String SELECT =
-      "SELECT id, done_at, actor, action, target, reason FROM audit_entry";
+      "SELECT id, done_at, actor, action, target, reason, credential FROM audit_entry";
 
   @Inject private Database database;
 
-  /** An action; its target and its reason may be null. */
+  /** An action; its target, reason and credential may be null. */
   public record Row(
-      String id, Instant at, String actor, String action, String target, String reason)
+      String id,
+      Instant at,
+      String actor,
+      String action,
+      String target,
+      String reason,
+      String credential)
       implements Sort.Row {
 
     @Override
@@ -54,7 +60,8 @@ public class AuditList {
                     row.getString(3),
                     row.getString(4),
                     row.getString(5),
-                    row.getString(6)));
+                    row.getString(6),
+                    row.getString(7)));
   }
 
   /** All who have done something, in the order of the alphabet. Transaction: required. */

@@ -20,8 +20,8 @@ public class DisputeList {
   private static final String SELECT =
       """
       SELECT id, told_at, provider, back_ref, COALESCE(order_id, (
-          SELECT p.order_id FROM payment p WHERE p.provider = b.provider AND p.provider_ref = b.provider_ref)),
-        amount_minor, currency, state, due_by, reason FROM money_back b""";
+          SELECT p.order_id FROM payment p WHERE p.provider = money_back.provider AND p.provider_ref = money_back.provider_ref)),
+        amount_minor, currency, state, due_by, reason FROM money_back""";
 
   private static final int MOST_OF_AN_ORDER = 100;
 
@@ -70,7 +70,9 @@ public class DisputeList {
   }
 
   private static Selection all() {
-    return new Selection(SELECT, "told_at", "amount_minor").and("kind = ?", "DISPUTE");
+    return new Selection(SELECT, "told_at", "amount_minor")
+        .and("kind = ?", "DISPUTE")
+        .visible(Owned.MONEY_BACK);
   }
 
   private static Row row(ResultSet row) throws SQLException {

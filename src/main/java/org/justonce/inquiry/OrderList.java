@@ -14,7 +14,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 
-/** The orders of all tenants as rows of a list. */
+/** The orders that the caller may see as rows of a list. */
 @ApplicationScoped
 @Transactional(dontRollbackOn = ProblemException.class)
 public class OrderList {
@@ -104,7 +104,7 @@ public class OrderList {
   }
 
   private static Selection all() {
-    return new Selection(SELECT, "created_at", "total_minor");
+    return new Selection(SELECT, "created_at", "total_minor").visible(Owned.CUSTOMER_ORDER);
   }
 
   private static Row row(ResultSet row) throws SQLException {

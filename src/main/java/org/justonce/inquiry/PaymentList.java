@@ -106,7 +106,8 @@ public class PaymentList {
   }
 
   private static Selection all() {
-    return new Selection(SELECT, "recorded_at", "COALESCE(amount_minor, -1)");
+    return new Selection(SELECT, "recorded_at", "COALESCE(amount_minor, -1)")
+        .visible(Owned.PAYMENT);
   }
 
   private static Row row(ResultSet row) throws SQLException {

@@ -19,6 +19,8 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
+import org.justonce.security.CurrentCaller;
+import org.justonce.security.Roles;
 
 /**
  * Finds whatever has an id, by what somebody has pasted. It asks the cheapest first, and stops at
@@ -95,6 +97,10 @@ public class Search {
   private static List<Hit> inAll(Function<Searched, Stream<Hit>> look) {
     Map<List<Object>, Hit> hits = new LinkedHashMap<>();
     Searched.ALL.stream()
+        .filter(
+            table ->
+                CurrentCaller.get().isAtLeast(Roles.OPS)
+                    || Owned.ofTable(table.table()).isPresent())
         .flatMap(table -> look.apply(table).limit(MOST_HITS))
         .filter(hit -> hit.id() != null)
         .forEach(hit -> hits.putIfAbsent(hit.identity(), hit));
@@ -108,7 +114,7 @@ public class Search {
         .flatMap(
             condition ->
                 forms.stream()
-                    .flatMap(form -> read(table, table.table() + " WHERE " + condition, form)));
+                    .flatMap(form -> read(table, visible(table) + " AND " + condition, form)));
   }
 
   private static boolean isBeginningOfAnId(String text) {
@@ -122,7 +128,7 @@ public class Search {
     return table.whole().contains(Searched.BY_ID)
         ? read(
             table,
-            table.table() + " WHERE id >= ? AND id <= ?",
+            visible(table) + " AND id >= ? AND id <= ?",
             text + LOWEST_ID.substring(text.length()),
             text + HIGHEST_ID.substring(text.length()))
         : Stream.empty();
@@ -134,13 +140,22 @@ public class Search {
         "(SELECT %s FROM %s ORDER BY %s DESC FETCH FIRST %s ROWS ONLY) newest WHERE %s"
             .formatted(
                 table.names(),
-                table.table(),
+                visible(table),
                 table.newest(),
                 NEWEST_ROWS,
                 table.parts().stream()
                     .map("LOWER(%s) LIKE ? ESCAPE '!'"::formatted)
                     .collect(Collectors.joining(" OR ")));
     return read(table, rows, Collections.nCopies(table.parts().size(), pattern).toArray());
+  }
+
+  /** The table and a first condition; {@link #read} gives that its tenant. */
+  private static String visible(Searched table) {
+    return table.table()
+        + " WHERE "
+        + (CurrentCaller.boundTenant() == null
+            ? "1 = 1"
+            : Owned.ofTable(table.table()).orElseThrow().condition());
   }
 
   private Stream<Hit> read(Searched table, String rows, Object... values) {
@@ -156,6 +171,11 @@ public class Search {
                 row.getString(3),
                 row.getString(4),
                 StoredInstant.of(row.getTimestamp(5)));
-    return database.read(new SqlQuery<>(sql, reader), values).stream();
+    return database
+        .read(
+            new SqlQuery<>(sql, reader),
+            Stream.concat(Stream.ofNullable(CurrentCaller.boundTenant()), Stream.of(values))
+                .toArray())
+        .stream();
   }
 }

@@ -15,6 +15,7 @@ import org.justonce.application.QueryParameter;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.SqlQuery;
+import org.justonce.security.CurrentCaller;
 
 /** A query of one table that is narrowed step by step, then read page by page. */
 final class Selection {
@@ -84,6 +85,11 @@ final class Selection {
                 currency -> Math.max(0, currency.getDefaultFractionDigits()),
                 Collectors.mapping(
                     currency -> "'" + currency.getCurrencyCode() + "'", Collectors.joining(", "))));
+  }
+
+  /** Narrows it to what the current caller may see. */
+  Selection visible(Owned rows) {
+    return and(rows.condition(), CurrentCaller.boundTenant());
   }
 
   Selection within(Span span) {

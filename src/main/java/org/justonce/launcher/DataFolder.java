@@ -61,9 +61,7 @@ final class DataFolder implements AutoCloseable {
     Path root = settings.dataFolder();
     if (!Files.isDirectory(root)) {
       Files.createDirectories(root);
-      if (Files.getFileStore(root).supportsFileAttributeView("posix")) {
-        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
-      }
+      closeToOthers(root);
     }
     DataFolder folder = new DataFolder(root, settings.databaseKind());
     if (folder.lock.tryLock() == null) {
@@ -194,12 +192,21 @@ final class DataFolder implements AutoCloseable {
       if (!Files.exists(keystorePasswordFile()) || !read(stamp).equals(Optional.of(content))) {
         Files.writeString(stamp, "");
         delete(liberty());
+        closeToOthers(Files.createDirectory(liberty()));
         extract(zip);
         Files.writeString(keystorePasswordFile(), UUID.randomUUID().toString());
         Files.writeString(stamp, content);
       }
     }
+    closeToOthers(liberty());
     copyOwnConfiguration();
+  }
+
+  /** Open Liberty writes the passwords of its configuration into its work area. */
+  private static void closeToOthers(Path folder) throws IOException {
+    if (Files.getFileStore(folder).supportsFileAttributeView("posix")) {
+      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+    }
   }
 
   private static String contentOf(ZipFile zip) {

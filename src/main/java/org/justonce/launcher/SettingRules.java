@@ -52,6 +52,7 @@ final class SettingRules {
           Map.entry("WEBHOOK_SECRETS", TEXT),
           Map.entry("LOOKUPS", TRUTH),
           Map.entry("POLL_INTERVAL", duration(MILLISECOND, "P1D")),
+          Map.entry("TENANTS", TEXT),
           Map.entry("ACCOUNT", TEXT));
 
   private static final Pattern OF_A_PROVIDER =
@@ -105,7 +106,18 @@ final class SettingRules {
             .secret(),
         "bootstrap.ops-key");
     add(oneOf("simple", "json"), "log.format");
-    add(TRUTH, "dev-data");
+    add(TRUTH, "dev-data", "login.keys");
+    add(URL, "oidc.issuer", "oidc.public-url");
+    add(
+        TEXT,
+        "oidc.client-id",
+        "oidc.client-secret",
+        "oidc.audience",
+        "oidc.scopes",
+        "oidc.groups",
+        "oidc.groups-claim");
+    add(duration("PT1M", "P1D"), "oidc.session");
+    add(TEXT, "approval.thresholds", "secrets.keys");
   }
 
   private static void database() {

@@ -53,6 +53,11 @@ import org.justonce.platform.SqlChange;
 @Table(name = "customer_order")
 public class Order {
 
+  /**
+   * In place of metadata that there was. Any other fits it, so that a retry still finds its order.
+   */
+  private static final String ERASED = "{}";
+
   @Id private String id;
 
   private String tenant;
@@ -179,7 +184,7 @@ public class Order {
             .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
     return currency().equals(command.currency())
         && own.equals(wanted)
-        && metadata().equals(command.details().metadata())
+        && (ERASED.equals(metadata) || metadata().equals(command.details().metadata()))
         && adjustments().equals(command.details().adjustments())
         && balance.takesParts() == command.details().partialPayments();
   }
@@ -392,6 +397,10 @@ public class Order {
   /** The shop's own number of it; null for none. */
   String reference() {
     return reference;
+  }
+
+  void eraseMetadata() {
+    metadata = metadata == null ? null : ERASED;
   }
 
   JsonObject metadata() {

@@ -87,10 +87,13 @@ class OrderPlacement {
         .orElseGet(() -> reserveNew(tenant, command, products, newest));
   }
 
-  /** What the order with the same reference means; empty when it has made room for another. */
+  /**
+   * What the order with the same reference means; empty when it has made room for another. It is
+   * locked, so that no response is stored with metadata that is being erased.
+   */
   private Optional<Draft> placedBefore(PlaceOrder command, OrderReference known) {
     return orders
-        .find(null, known.orderId())
+        .lock(null, known.orderId())
         .filter(Order::isLive)
         .map(order -> placedBefore(command, order));
   }

@@ -24,19 +24,26 @@ class OrderSettlement {
   private final PaymentLedger payments;
   private final MoneyBackLedger moneyBack;
   private final OrderHistory history;
+  private final ProviderTenants accounts;
 
   @Inject
   OrderSettlement(
-      OrderStore orders, PaymentLedger payments, MoneyBackLedger moneyBack, OrderHistory history) {
+      OrderStore orders,
+      PaymentLedger payments,
+      MoneyBackLedger moneyBack,
+      OrderHistory history,
+      ProviderTenants accounts) {
     this.orders = orders;
     this.payments = payments;
     this.moneyBack = moneyBack;
     this.history = history;
+    this.accounts = accounts;
   }
 
   /** The insert of the payment decides whether the fact is new; only otherwise is it looked for. */
   PaymentResult settle(Order order, PaymentFact fact, Arrival arrival, Instant now) {
-    Optional<Refusal> refusal = order.refusalToPay(fact);
+    Optional<Refusal> refusal =
+        accounts.refusal(fact.provider(), order.tenant()).or(() -> order.refusalToPay(fact));
     Optional<PaymentLedger.Recorded> recorded =
         refusal.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
     if (recorded.isPresent()) {

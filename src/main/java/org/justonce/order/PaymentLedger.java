@@ -103,18 +103,24 @@ class PaymentLedger {
    * @param status null for any
    * @param after the last payment of the page before; null for the first page
    */
-  List<Payment> page(Payment.Status status, ListCursor after, int limit) {
+  List<Payment> page(String tenant, Payment.Status status, ListCursor after, int limit) {
     TypedQuery<Payment> page =
         entityManager
             .createQuery(
                 "SELECT p FROM Payment p WHERE (p.recordedAt > :at OR (p.recordedAt = :at AND p.id >"
                     + " :id))"
+                    + (tenant == null
+                        ? ""
+                        : " AND EXISTS (SELECT o FROM Order o WHERE o.tenant = :tenant AND o.id = COALESCE(p.orderId, p.claimedOrderId))")
                     + (status == null ? "" : " AND p.status = :status")
                     + " ORDER BY p.recordedAt, p.id",
                 Payment.class)
             .setParameter("at", after == null ? Instant.EPOCH : after.createdAt())
             .setParameter("id", after == null ? "" : after.id())
             .setMaxResults(limit);
+    if (tenant != null) {
+      page.setParameter("tenant", tenant);
+    }
     if (status != null) {
       page.setParameter("status", status);
     }

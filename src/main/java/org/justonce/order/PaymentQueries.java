@@ -13,9 +13,19 @@ import org.justonce.platform.SqlQuery;
 @Stateless
 public class PaymentQueries {
 
-  @Inject private PaymentLedger payments;
-  @Inject private MoneyBackLedger moneyBack;
-  @Inject private Database database;
+  private PaymentLedger payments;
+  private MoneyBackLedger moneyBack;
+  private Database database;
+
+  /** For the container. */
+  public PaymentQueries() {}
+
+  @Inject
+  PaymentQueries(PaymentLedger payments, MoneyBackLedger moneyBack, Database database) {
+    this.payments = payments;
+    this.moneyBack = moneyBack;
+    this.database = database;
+  }
 
   /**
    * How much of a payment was given back or is disputed, in minor units; 0 for one that is unknown.
@@ -43,9 +53,9 @@ public class PaymentQueries {
    * @param after the last payment of the page before; null for the first page
    * @param limit at least 1
    */
-  public List<PaymentView> list(Payment.Status status, ListCursor after, int limit) {
+  public List<PaymentView> list(String tenant, Payment.Status status, ListCursor after, int limit) {
     database.connect();
-    return payments.page(status, after, limit).stream().map(PaymentView::of).toList();
+    return payments.page(tenant, status, after, limit).stream().map(PaymentView::of).toList();
   }
 
   /**

@@ -40,6 +40,7 @@ public class PaymentResolutionService {
   private Refundables refundables;
   private OrderHistory history;
   private Database database;
+  private ProviderTenants accounts;
 
   /** For the container. */
   public PaymentResolutionService() {}
@@ -52,7 +53,8 @@ public class PaymentResolutionService {
       MoneyBackLedger moneyBack,
       Refundables refundables,
       OrderHistory history,
-      Database database) {
+      Database database,
+      ProviderTenants accounts) {
     this.orders = orders;
     this.settlement = settlement;
     this.payments = payments;
@@ -60,6 +62,7 @@ public class PaymentResolutionService {
     this.refundables = refundables;
     this.history = history;
     this.database = database;
+    this.accounts = accounts;
   }
 
   /**
@@ -93,6 +96,10 @@ public class PaymentResolutionService {
     }
     if (order.isEmpty()) {
       return new ResolutionResult.Refused(Refusal.orderNotFound(orderId));
+    }
+    Optional<Refusal> foreign = accounts.refusal(payment.get().provider(), order.get().tenant());
+    if (foreign.isPresent()) {
+      return new ResolutionResult.Refused(foreign.get());
     }
     List<FieldError> errors = errors(payment.get(), found);
     if (!errors.isEmpty()) {

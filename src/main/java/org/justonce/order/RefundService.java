@@ -83,6 +83,16 @@ public class RefundService {
    * @throws ProblemException 422 when the shelf takes no more pieces; nothing is recorded
    */
   public RefundResult ask(String tenant, String orderId, AskRefund command, Arrival arrival) {
+    RefundResult result = plan(tenant, orderId, command, arrival.actor());
+    if (result instanceof RefundResult.Asked planned) {
+      Order order = orders.find(tenant, orderId).orElseThrow();
+      planned.parts().forEach(refund -> record(order, refund, arrival));
+    }
+    return result;
+  }
+
+  /** What {@link #ask} would return. Takes its locks, and changes nothing. */
+  public RefundResult plan(String tenant, String orderId, AskRefund command, String operator) {
     database.connect();
     pieces.lockBeforeOrder(command.returnLines());
     Optional<Order> found = orders.lock(tenant, orderId);
@@ -115,14 +125,10 @@ public class RefundService {
               ? referenceUsed(id)
               : tooHigh(order, left));
     }
-    List<Refund> recorded =
+    return new RefundResult.Asked(
         parts.stream()
-            .map(
-                part ->
-                    new Refund(id, part, order.id(), order.currency(), command, arrival.actor()))
-            .toList();
-    recorded.forEach(refund -> record(order, refund, arrival));
-    return new RefundResult.Asked(recorded);
+            .map(part -> new Refund(id, part, order.id(), order.currency(), command, operator))
+            .toList());
   }
 
   private RefundResult repeated(Order order, Refund first, List<Refund> all, AskRefund command) {
@@ -256,11 +262,11 @@ public class RefundService {
   /**
    * A page of the refunds of all orders, the first ones first. Transaction: required.
    *
-   * @param status null for any
+   * @param status null for any, as the tenant
    * @param after the last one of the page before; null for the first page
    */
-  public List<Refund> list(RefundStatus status, ListCursor after, int limit) {
+  public List<Refund> list(String tenant, RefundStatus status, ListCursor after, int limit) {
     database.connect();
-    return refunds.page(status, after, limit);
+    return refunds.page(tenant, status, after, limit);
   }
 }

@@ -38,6 +38,12 @@ class RefundStore {
                   row.getLong(3),
                   RefundStatus.valueOf(row.getString(4))));
 
+  private static final String OF_TENANT =
+      """
+       AND (EXISTS (SELECT o FROM Order o WHERE o.tenant = :tenant AND o.id = r.orderId)
+      OR r.orderId IS NULL AND EXISTS (SELECT p FROM Payment p, Order c WHERE p.provider = r.provider
+        AND p.providerRef = r.providerRef AND c.id = COALESCE(p.orderId, p.claimedOrderId) AND c.tenant = :tenant))""";
+
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
@@ -103,17 +109,21 @@ class RefundStore {
    * @param status null for any
    * @param after the last one of the page before; null for the first page
    */
-  List<Refund> page(RefundStatus status, ListCursor after, int limit) {
+  List<Refund> page(String tenant, RefundStatus status, ListCursor after, int limit) {
     TypedQuery<Refund> page =
         entityManager
             .createQuery(
                 "SELECT r FROM Refund r WHERE (r.askedAt > :at OR (r.askedAt = :at AND r.id > :id))"
+                    + (tenant == null ? "" : OF_TENANT)
                     + (status == null ? "" : " AND r.status = :status")
                     + " ORDER BY r.askedAt, r.id",
                 Refund.class)
             .setParameter("at", after == null ? Instant.EPOCH : after.createdAt())
             .setParameter("id", after == null ? "" : after.id())
             .setMaxResults(limit);
+    if (tenant != null) {
+      page.setParameter("tenant", tenant);
+    }
     if (status != null) {
       page.setParameter("status", status);
     }

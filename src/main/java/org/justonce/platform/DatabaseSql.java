@@ -145,4 +145,12 @@ public abstract class DatabaseSql {
     return SqlFailures.hasState(
         thrown, state -> state.matches("5[358].*") && !state.equals(SqlDialect.LOCK_NOT_AVAILABLE));
   }
+
+  /**
+   * A condition that holds at least for the rows whose binary column has the bytes of one
+   * parameter.
+   */
+  public String mayContain(String column) {
+    return dialect().mayContain(column);
+  }
 }

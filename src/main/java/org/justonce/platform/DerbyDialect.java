@@ -117,4 +117,10 @@ class DerbyDialect extends PlainDialect {
       return bind(statement, values).executeUpdate() == 1 ? Claim.WON : Claim.LOST;
     }
   }
+
+  /** Derby cannot search in a BLOB. */
+  @Override
+  String mayContain(String column) {
+    return "LENGTH(" + column + ") >= LENGTH(CAST(? AS VARCHAR(255) FOR BIT DATA))";
+  }
 }

@@ -268,4 +268,9 @@ public abstract class SqlDialect {
         ? StoreFailure.UNAVAILABLE
         : StoreFailure.OTHER;
   }
+
+  /** As {@link Database#mayContain}. */
+  String mayContain(String column) {
+    return "POSITION(? IN " + column + ") > 0";
+  }
 }

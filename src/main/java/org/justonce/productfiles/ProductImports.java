@@ -7,6 +7,8 @@ import jakarta.transaction.Transactional;
 import java.util.Optional;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
 
 /**
  * Takes files of products. Each is read in the background; its products are changed only when all
@@ -16,6 +18,7 @@ import org.justonce.platform.ProblemException;
 @Transactional
 public class ProductImports {
 
+  @Inject private AuditTrail audit;
   @Inject private ImportStore store;
   @Inject private Event<ReceivedFile> received;
 
@@ -29,6 +32,9 @@ public class ProductImports {
    */
   public ProductImport begin(ProductFile file, boolean dryRun, String actor) {
     ProductImport begun = store.begin(actor, dryRun);
+    if (!dryRun) {
+      audit.note(AuditAction.PRODUCTS_IMPORTED, begun.id(), null);
+    }
     received.fire(new ReceivedFile(begun.id(), file));
     return begun;
   }
@@ -61,6 +67,7 @@ public class ProductImports {
           Problem.of(
               ImportProblem.IMPORT_NOT_PREVIEWED, "The import is " + known.state().name() + "."));
     }
+    audit.note(AuditAction.PRODUCTS_IMPORTED, id, null);
     return known;
   }
 }

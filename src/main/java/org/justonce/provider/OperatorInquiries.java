@@ -17,6 +17,8 @@ import org.justonce.order.Refusal;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
 
 /**
  * What operators have a provider asked at once.
@@ -31,6 +33,7 @@ public class OperatorInquiries {
   private PaymentPages pages;
   private OrderQueries orders;
   private RefundAnswers answers;
+  private AuditTrail audit;
 
   /** For the container. */
   public OperatorInquiries() {}
@@ -41,12 +44,14 @@ public class OperatorInquiries {
       ProviderChecks checks,
       PaymentPages pages,
       OrderQueries orders,
-      RefundAnswers answers) {
+      RefundAnswers answers,
+      AuditTrail audit) {
     this.providers = providers;
     this.checks = checks;
     this.pages = pages;
     this.orders = orders;
     this.answers = answers;
+    this.audit = audit;
   }
 
   /**
@@ -96,7 +101,12 @@ public class OperatorInquiries {
               OrderProblem.REFUND_STATE_CONFLICT,
               "The provider is still working on this refund. Cancel it there, or wait."));
     }
-    return answers.decide(refundId, isMade, refundRef, decision);
+    return audit.noting(
+        AuditAction.REFUND_RESOLVED,
+        refundId,
+        decision.note(),
+        () -> answers.decide(refundId, isMade, refundRef, decision),
+        RefundResult.Asked.class::isInstance);
   }
 
   private boolean isPendingAtProvider(RefundRequest refund) {

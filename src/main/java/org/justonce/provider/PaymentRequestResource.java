@@ -15,6 +15,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.order.ProviderTenants;
+import org.justonce.order.Refusal;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.Refusals;
 import org.justonce.platform.CallerTenant;
@@ -26,9 +28,10 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @OfOrder
-@RolesAllowed(Roles.PAYMENTS)
+@RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
 public class PaymentRequestResource {
 
+  @Inject private ProviderTenants accounts;
   @Inject private PaymentProviders providers;
   @Inject private PaymentRequestService service;
 
@@ -42,6 +45,10 @@ public class PaymentRequestResource {
     String tenant = CallerTenant.require(request);
     RequestPayment command = RequestPayment.read(body);
     PaymentProvider provider = provider(body, command);
+    Optional<Refusal> foreign = accounts.refusal(provider.name(), tenant);
+    if (foreign.isPresent()) {
+      return Refusals.toResponse(foreign.get());
+    }
     PaymentRequestState state =
         service.open(tenant, Identifiers.inSmallLetters(orderId), provider, command);
     if (state instanceof PaymentRequestState.Opened opened) {

@@ -4,9 +4,11 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.justonce.platform.StoredInstant;
 
 /**
  * A caller's key, as far as it is stored: its hash, and whom it names. It is taken until it is
@@ -36,21 +38,42 @@ public class ApiKey {
   @Column(name = "expires_at")
   private Instant expiresAt;
 
+  @Column(name = "planned_end")
+  private Instant plannedEnd;
+
+  @Column(name = "created_by")
+  private String createdBy;
+
+  /** The {@link ApiClient#person} of its maker; null if the key stands for a person of its own. */
+  private String holder;
+
   /** For JPA. */
   protected ApiKey() {}
 
   /** The client that the key names. */
   ApiClient client() {
-    return new ApiClient(client, tenant, Set.copyOf(roles()));
+    return new ApiClient(
+        client,
+        tenant,
+        Set.copyOf(roles()),
+        holder == null ? ApiClient.personOfClient(client) : holder,
+        "API key " + id + (createdBy == null ? "" : ", made by " + createdBy));
   }
 
   private List<String> roles() {
     return List.of(roles.strip().split("\\s*,\\s*"));
   }
 
-  /** What a key for the same client is made of. */
-  NewApiKey successor() {
-    return new NewApiKey(client, tenant, roles());
+  /** What a key for the same client is made of; it lasts as long as this one was to. */
+  NewApiKey successor(ApiClient maker) {
+    return new NewApiKey(
+        client,
+        tenant,
+        roles(),
+        plannedEnd == null
+            ? null
+            : StoredInstant.now().plus(Duration.between(createdAt, plannedEnd)),
+        maker);
   }
 
   String id() {
@@ -65,19 +88,20 @@ public class ApiKey {
     return disabledAt != null;
   }
 
-  /** Whether it will stop by itself, or has. */
+  /** Whether it has a successor, and stops by itself. */
   boolean isReplaced() {
-    return expiresAt != null;
+    return expiresAt != null && !expiresAt.equals(plannedEnd);
   }
 
   /**
    * Whether an operator can rely on it: it is one's key, and goes on until somebody disables it.
    */
   boolean isLastingOperators() {
-    return !isDisabled() && !isReplaced() && roles().contains(Roles.OPS);
+    return !isDisabled() && expiresAt == null && roles().contains(Roles.OPS);
   }
 
   ApiKeyView view() {
-    return new ApiKeyView(id, client, tenant, roles(), createdAt, disabledAt, expiresAt);
+    return new ApiKeyView(
+        id, client, tenant, roles(), createdAt, disabledAt, expiresAt, isReplaced(), createdBy);
   }
 }

@@ -96,7 +96,7 @@ public class ApiKeyService {
     if (overlap.isZero() && isLastOfOperators(old)) {
       return lastOfOperators();
     }
-    IssuedKey successor = issue(old.successor());
+    IssuedKey successor = issue(old.successor(CurrentCaller.find().orElse(null)));
     if (overlap.isZero()) {
       disable(old);
     } else {

@@ -13,6 +13,7 @@ import org.justonce.application.NullableText;
  * @param tenant null for an operator
  * @param disabledAt null until it is disabled
  * @param expiresAt when it stops by itself; null when it does not
+ * @param createdBy null when that is not known
  */
 public record ApiKeyView(
     String id,
@@ -21,7 +22,15 @@ public record ApiKeyView(
     List<String> roles,
     Instant createdAt,
     Instant disabledAt,
-    Instant expiresAt) {
+    Instant expiresAt,
+    boolean isReplaced,
+    String createdBy) {
+
+  /** Whether it reads the orders of all tenants, as {@code ops} does even with a tenant. */
+  public boolean seesAllTenants() {
+    return roles.contains(Roles.OPS)
+        || (tenant == null && roles.stream().anyMatch(Roles.OF_OPERATORS::contains));
+  }
 
   /** As the API shows it. */
   public JsonObject json() {
@@ -33,6 +42,8 @@ public record ApiKeyView(
         .add("createdAt", createdAt.toString())
         .add("disabledAt", NullableText.of(text(disabledAt)))
         .add("expiresAt", NullableText.of(text(expiresAt)))
+        .add("seesAllTenants", seesAllTenants())
+        .add("createdBy", NullableText.of(createdBy))
         .build();
   }
 

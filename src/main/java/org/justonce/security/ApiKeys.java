@@ -7,6 +7,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceException;
 import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -135,17 +136,23 @@ class ApiKeys {
    */
   Optional<ApiKey> add(NewApiKey wanted, String keyHash) {
     String id = Identifiers.next();
+    Timestamp end = wanted.expiresAt() == null ? null : Timestamp.from(wanted.expiresAt());
+    ApiClient maker = wanted.maker();
     boolean added =
         database.insertIfAbsent(
             """
-            INSERT INTO api_key (id, key_hash, client, tenant, roles, created_at)
-            VALUES (?, ?, ?, ?, ?, %s)"""
+            INSERT INTO api_key (id, key_hash, client, tenant, roles, expires_at, planned_end, created_by, holder, created_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, %s)"""
                 .formatted(database.now()),
             id,
             keyHash,
             wanted.client(),
             wanted.tenant(),
-            String.join(",", wanted.roles()));
+            String.join(",", wanted.roles()),
+            end,
+            end,
+            maker == null ? null : maker.name(),
+            maker == null || maker.isBootstrap() ? null : maker.person());
     return added ? find(id) : Optional.empty();
   }
 
@@ -154,9 +161,15 @@ class ApiKeys {
     change(key, "disabled_at = " + database.now());
   }
 
-  /** Lets a key stop by itself after the time, in whole seconds. To be guarded. */
+  /**
+   * Lets a key stop by itself after the time, in whole seconds, unless it stops before. To be
+   * guarded.
+   */
   void expire(ApiKey key, Duration rest) {
-    change(key, "expires_at = " + database.nowPlus(rest));
+    change(
+        key,
+        "planned_end = NULL, expires_at = CASE WHEN expires_at < %1$s THEN expires_at ELSE %1$s END"
+            .formatted(database.nowPlus(rest)));
   }
 
   private void change(ApiKey key, String change) {

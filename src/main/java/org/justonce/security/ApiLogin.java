@@ -1,5 +1,6 @@
 package org.justonce.security;
 
+import com.nimbusds.jwt.JWT;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -8,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import org.justonce.platform.AsciiClass;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.CommonProblem;
@@ -22,8 +24,8 @@ import org.justonce.platform.Sha256;
 import org.justonce.platform.StoreFailure;
 
 /**
- * Who calls the API: a Bearer API key on each request tells. No session, no redirect, and cookies
- * mean nothing.
+ * Who calls the API: a Bearer API key or access token on each request tells. No session, no
+ * redirect, and cookies mean nothing.
  *
  * <p>Source: RFC 6750, section 2.1 (the header) and section 3 (the challenge).
  */
@@ -33,12 +35,14 @@ public class ApiLogin {
   private static final Log LOG = Log.of(ApiLogin.class);
 
   private static final String BEARER = "Bearer ";
+  private static final Pattern JWT = Pattern.compile("eyJ[\\w-]++\\.[\\w-]++\\.[\\w-]*+");
   private static final AsciiClass BLANK = new AsciiClass(" ");
 
   @Inject private KnownKeys knownKeys;
   @Inject private Database database;
   @Inject private KeyHeader keyHeader;
   @Inject private FailedLogins failedLogins;
+  @Inject private SingleSignOn singleSignOn;
 
   /**
    * The caller, whose tenant is set in the request. Who is not known is answered here: 401 {@code
@@ -56,6 +60,9 @@ public class ApiLogin {
           response,
           CommonProblem.UNAUTHENTICATED,
           "Send exactly one Authorization header with 'Bearer <api key>'.");
+    }
+    if (isJwt(token)) {
+      return admitByJwt(token, request, response);
     }
     String keyHash = Sha256.hex(token);
     OptionalInt wait = failedLogins.secondsToWait(request.getRemoteAddr(), keyHash);
@@ -76,13 +83,39 @@ public class ApiLogin {
       return refuse(request, response, CommonProblem.UNAUTHENTICATED, "The API key is not valid.");
     }
     failedLogins.succeeded(keyHash);
-    String tenant = client.get().tenant();
+    return admitted(request, client.get());
+  }
+
+  /** No API key is so long, and no signed token so short. */
+  private static boolean isJwt(String token) {
+    return !ApiKeyText.isToken(token) && JWT.matcher(token).matches();
+  }
+
+  private Optional<ApiClient> admitByJwt(
+      String token, HttpServletRequest request, HttpServletResponse response) {
+    try {
+      return admitted(request, singleSignOn.provider().callerOf(token));
+    } catch (SignOnException e) {
+      return refuse(request, response, CommonProblem.UNAUTHENTICATED, e.getMessage());
+    } catch (IOException e) {
+      LOG.trace("Cannot check an access token", e);
+      return refuse(
+          request,
+          response,
+          unavailable(request),
+          "The access token cannot be checked: its issuer does not respond.");
+    }
+  }
+
+  private static Optional<ApiClient> admitted(HttpServletRequest request, ApiClient client) {
+    CurrentCaller.admit(request, client);
+    String tenant = client.tenant();
     if (tenant == null) {
       CallerTenant.setNone(request);
     } else {
       CallerTenant.set(request, tenant);
     }
-    return client;
+    return Optional.of(client);
   }
 
   /** Null unless there is exactly one Authorization header, of the Bearer scheme. */
@@ -95,7 +128,7 @@ public class ApiLogin {
       return null;
     }
     String token = header.substring(BLANK.endOfRun(header, BEARER.length()));
-    return ApiKeyText.isToken(token) ? token : null;
+    return ApiKeyText.isToken(token) || isJwt(token) ? token : null;
   }
 
   /** What changes something is behind the idempotency layer, or may be sent again as it is. */

@@ -36,15 +36,15 @@ public class ApiLoginFilter implements Filter {
     HttpServletRequest asked = (HttpServletRequest) request;
     HttpServletResponse answer = (HttpServletResponse) response;
     String path = ApiAuthenticationMechanism.path(asked);
-    boolean isLoggedIn = isBelow(path, OPERATORS) && asked.getUserPrincipal() != null;
+    boolean isLoggedIn = isBelow(path, OPERATORS) && CurrentCaller.of(asked).isPresent();
     if (isBelow(path, CALLBACKS) || isLoggedIn) {
-      chain.doFilter(request, response);
+      CurrentCaller.serve(asked, response, chain);
       return;
     }
     Optional<ApiClient> client =
         RequestContext.of(asked, answer, keyHeader).call(() -> login.admit(asked, answer));
     if (client.isPresent()) {
-      chain.doFilter(new CallersRequest(asked, client.get()), response);
+      CurrentCaller.serve(new CallersRequest(asked, client.get()), response, chain);
     }
   }
 

@@ -65,4 +65,30 @@ public final class ConsoleAnswer {
         "The database does not respond",
         "Try again in a moment. If you were changing something, check first whether it was saved.");
   }
+
+  /**
+   * A page that goes on by itself. After a redirect the browser would keep back the session's
+   * cookie, or refuse to leave a form's site.
+   */
+  public static void leadTo(
+      HttpServletRequest request, HttpServletResponse response, String title, String address)
+      throws IOException {
+    response.setHeader("Refresh", "0; url=" + address);
+    page(request, response, HttpServletResponse.SC_OK, title, "One moment, please.");
+  }
+
+  /** As {@link #page}: 403. */
+  public static void forbidden(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    page(
+        request,
+        response,
+        HttpServletResponse.SC_FORBIDDEN,
+        "Your role does not allow this",
+        "Nothing was changed.");
+  }
+
+  static String escaped(String text) {
+    return text.replace("&", "&amp;").replace("<", "&lt;");
+  }
 }

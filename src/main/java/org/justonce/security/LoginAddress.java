@@ -4,13 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URLEncoder;
+import java.util.regex.Pattern;
 import org.justonce.platform.KeyHeader;
 
 /** The address of the console's login for who is not logged in, or not any more. */
-final class LoginAddress {
+public final class LoginAddress {
 
   private static final String LOGIN = "/admin/login.xhtml";
   private static final String OVERVIEW = "/admin/index.xhtml";
+
+  /** A page of the console and its parameters, and nothing else. */
+  private static final Pattern PAGE =
+      Pattern.compile("/admin/[a-z-]{1,40}\\.xhtml(\\?[\\x21-\\x7e]{0,2000})?");
 
   private LoginAddress() {}
 
@@ -28,5 +33,10 @@ final class LoginAddress {
       return login;
     }
     return login + (wasForm ? "?refused=" : "?page=") + URLEncoder.encode(page, UTF_8);
+  }
+
+  /** Where to go after a login that was to lead to this page. */
+  public static String pageOrOverview(String page) {
+    return page != null && PAGE.matcher(page).matches() ? page : OVERVIEW;
   }
 }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.application.SchemaMigration;
 import org.justonce.broker.EmbeddedBroker;
 import org.justonce.platform.PeriodicWork;
+import org.justonce.security.Roles;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
@@ -29,9 +30,9 @@ class WebDescriptorTest {
         .isEqualTo(
             Map.of(
                 "/api/v1/admin/*",
-                List.of("ops"),
+                Roles.OF_OPERATORS,
                 "/admin/*",
-                List.of("ops"),
+                Roles.OF_OPERATORS,
                 "/admin/login.xhtml",
                 List.of()));
   }

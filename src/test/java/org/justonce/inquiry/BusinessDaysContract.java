@@ -57,7 +57,8 @@ abstract class BusinessDaysContract {
                 Timestamp.from(start.plus(Duration.ofHours(hour))));
           }
           assertThat(
-                  new MoneyDays(day.minusDays(1), day.plusDays(1)).list(new MoneyByDay(entities)))
+                  new MoneyDays(day.minusDays(1), day.plusDays(1), null)
+                      .list(new MoneyByDay(entities)))
               .extracting(one -> one.sum(MoneyFigure.WAITING).longValue())
               .containsExactly(1L, hours, 1L);
           List<Long> byHour = new HourlyFigures(sql).ofDay(HourlyFigure.PAYMENTS_RECEIVED, day);

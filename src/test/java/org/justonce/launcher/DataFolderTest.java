@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -63,5 +64,17 @@ class DataFolderTest {
     Files.delete(own);
     unpack("wlp/a.jar");
     assertThat(used).doesNotExist();
+  }
+
+  @Test
+  void noOtherAccountReadsTheServerInAFolderThatIsOpen() throws Exception {
+    unpack("wlp/a.jar");
+    Files.setPosixFilePermissions(
+        root.resolve("wlp"), PosixFilePermissions.fromString("rwxr-xr-x"));
+
+    unpack("wlp/a.jar");
+
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("wlp"))))
+        .isEqualTo("rwx------");
   }
 }

@@ -29,7 +29,7 @@ import org.justonce.platform.TestDatabase;
 abstract class MoneyByDayContract {
 
   private static final MoneyDays ALL =
-      new MoneyDays(LocalDate.parse("2026-03-01"), LocalDate.parse("2026-03-31"));
+      new MoneyDays(LocalDate.parse("2026-03-01"), LocalDate.parse("2026-03-31"), null);
 
   private static final String MONDAY = "2026-03-02";
   private static final String TUESDAY = "2026-03-03";
@@ -143,7 +143,7 @@ abstract class MoneyByDayContract {
   }
 
   private List<MoneyMovement> movements(String day) {
-    return read(money -> money.ofDay(LocalDate.parse(day), provider, null, null, 100));
+    return read(money -> money.ofDay(null, LocalDate.parse(day), provider, null, null, 100));
   }
 
   @Test
@@ -265,7 +265,7 @@ abstract class MoneyByDayContract {
       assertThat(walk(size)).as("pages of %d", size).isEqualTo(all);
     }
     List<MoneyMovement> dollars =
-        read(money -> money.ofDay(LocalDate.parse(MONDAY), provider, "USD", null, 100));
+        read(money -> money.ofDay(null, LocalDate.parse(MONDAY), provider, "USD", null, 100));
     assertThat(dollars).isEmpty();
   }
 
@@ -274,7 +274,8 @@ abstract class MoneyByDayContract {
     List<MoneyMovement> page = List.of();
     do {
       ListCursor after = seen.isEmpty() ? null : seen.get(seen.size() - 1).cursor();
-      page = read(money -> money.ofDay(LocalDate.parse(MONDAY), provider, "EUR", after, size));
+      page =
+          read(money -> money.ofDay(null, LocalDate.parse(MONDAY), provider, "EUR", after, size));
       seen.addAll(page);
     } while (page.size() == size);
     return seen;

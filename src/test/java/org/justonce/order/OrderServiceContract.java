@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Rivals;
@@ -196,5 +197,22 @@ abstract class OrderServiceContract {
     assertThat(shop.orders.expire(order)).isFalse();
     assertThat(shop.orders.cancel(TENANT, order)).isInstanceOf(CancelResult.Refused.class);
     assertThat(shop.available(sku)).isEqualTo(8);
+  }
+
+  @Test
+  void theProviderOfAnotherTenantPaysNoOrderAndItsMoneyIsKept() {
+    shop.orders.markPaid(
+        null,
+        new PaymentFact("of-globex", sku, order, 200, "EUR"),
+        new Arrival(Door.CALLBACK, "delivery", "{}"));
+    String kept =
+        shop.strings(
+                "SELECT id FROM payment WHERE provider_ref = ? AND reason = 'provider-not-allowed'",
+                sku)
+            .get(0);
+
+    assertThat(shop.resolutions.apply(kept, order, null, false, new Decision("ann", "fits")))
+        .isInstanceOf(ResolutionResult.Refused.class);
+    assertThat(payments()).containsExactly("UNAPPLIED");
   }
 }

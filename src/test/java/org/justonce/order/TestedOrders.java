@@ -5,6 +5,7 @@ import jakarta.json.JsonValue;
 import jakarta.persistence.EntityManager;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.StockLevels;
@@ -28,6 +29,8 @@ public final class TestedOrders {
   public final StockLevels levels;
   public final OrderService orders;
   public final OrderQueries queries;
+  public final ManualAmounts amounts;
+  public final PaymentQueries paymentQueries;
   public final RefundService refunds;
   public final RefundAnswers answers;
   public final UnappliedPayments unapplied;
@@ -59,6 +62,11 @@ public final class TestedOrders {
     RefundStore refundStore =
         transactions.managed(RefundStore.class, new RefundStore(entities, database));
     Refundables refundables = new Refundables(payments, ledger, refundStore);
+    ProviderTenants accounts =
+        new ProviderTenants(
+            name -> Optional.of("globex").filter(any -> name.endsWith(".of-globex.tenants")));
+    amounts = new ManualAmounts(store, payments, refundables, database);
+    paymentQueries = new PaymentQueries(payments, ledger, database);
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),
@@ -73,7 +81,7 @@ public final class TestedOrders {
             new OrderService(
                 store,
                 placement,
-                new OrderSettlement(store, payments, ledger, history),
+                new OrderSettlement(store, payments, ledger, history, accounts),
                 stock.inventory(),
                 reserved,
                 payments,
@@ -111,7 +119,7 @@ public final class TestedOrders {
         transactions.managed(
             PaymentResolutionService.class,
             new PaymentResolutionService(
-                store, orders, payments, ledger, refundables, history, database));
+                store, orders, payments, ledger, refundables, history, database, accounts));
     moneyBack = new MoneyBackService(store, payments, ledger, refundStore, history, database);
     answers =
         transactions.managed(

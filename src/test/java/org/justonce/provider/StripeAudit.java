@@ -31,7 +31,7 @@ record StripeAudit(StripeShop shop) {
     stripe
         .all("payment_intent", "status", "succeeded")
         .forEach(intent -> checkPayment(intent.getString("id")));
-    shop.books.refunds.list(null, null, 1000).forEach(refund -> checkRefund(refund.json()));
+    shop.books.refunds.list(null, null, null, 1000).forEach(refund -> checkRefund(refund.json()));
     for (String link : links) {
       if (stripe.isOpen(link)) {
         assertThat(

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.justonce.admin.AuditLog;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
@@ -98,7 +99,9 @@ final class StripeShop implements AutoCloseable {
     requests = new PaymentRequestService(attempts, accounts);
     sender = new RefundSender(providers, checks, books.answers);
     reconciliation = new Reconciliation(accounts, pages, checks, deliveries, books.answers);
-    operator = new OperatorInquiries(providers, checks, pages, books.queries, books.answers);
+    operator =
+        new OperatorInquiries(
+            providers, checks, pages, books.queries, books.answers, new AuditLog());
     sku = books.product(Integer.MAX_VALUE / 2);
     TABLES.forEach(
         table ->

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.platform.Problem;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.Sha256;
+import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
 /** What the API keys promise, on any database. */
@@ -142,7 +143,11 @@ abstract class ApiKeyServiceContract {
   void withAnOverlapBothKeysAreTakenUntilTheDatabasesClockSaysOtherwise() {
     IssuedKey old = issue(SHOP);
     KeyChange.Rotated rotated = (KeyChange.Rotated) rotate(old.key().id(), HOUR);
-    assertThat(clientOf(old.text())).isEqualTo(clientOf(rotated.text())).isNotNull();
+    assertThat(clientOf(old.text()))
+        .isNotNull()
+        .usingRecursiveComparison()
+        .ignoringFields("credential")
+        .isEqualTo(clientOf(rotated.text()));
     assertThat(rotated.replaced().disabledAt()).isNull();
     assertThat(Duration.between(rotated.key().createdAt(), rotated.replaced().expiresAt()))
         .isBetween(HOUR.minusSeconds(1), HOUR.plusMinutes(1));
@@ -295,5 +300,41 @@ abstract class ApiKeyServiceContract {
       createdAt = page.get(page.size() - 1).createdAt();
       id = page.get(page.size() - 1).id();
     }
+  }
+
+  private IssuedKey issueBy(IssuedKey maker, String client) {
+    return issue(new NewApiKey(client, null, List.of("ops"), null, clientOf(maker.text())));
+  }
+
+  @Test
+  void aKeyIsThePersonWhoHasSeenItUnlessTheBootstrapKeyHasMadeIt() {
+    IssuedKey first = issue(new NewApiKey(ApiClient.BOOTSTRAP, null, List.of("ops")));
+    IssuedKey ann = issueBy(first, "ann");
+    IssuedKey ben = issueBy(first, "ben");
+    IssuedKey posing = issueBy(issueBy(ann, ApiClient.BOOTSTRAP), "ben");
+    KeyChange.Rotated taken =
+        (KeyChange.Rotated)
+            TestedCaller.as(clientOf(ann.text()), () -> rotate(ben.key().id(), HOUR));
+
+    assertThat(List.of(ann.text(), posing.text(), taken.text(), ben.text()))
+        .extracting(text -> clientOf(text).person())
+        .containsExactly("key:ann", "key:ann", "key:ann", "key:ben");
+  }
+
+  @Test
+  void aKeyExpiresAndNoRotationProlongsIt() {
+    Instant end = StoredInstant.now().plus(HOUR);
+    IssuedKey over =
+        issue(
+            new NewApiKey(
+                "shop", "acme", List.of("orders"), end.minus(HOUR.multipliedBy(2)), null));
+    String id = issueId(new NewApiKey("shop", "acme", List.of("orders"), end, null));
+
+    KeyChange.Rotated rotated = (KeyChange.Rotated) rotate(id, Duration.ofDays(1));
+
+    assertThat(clientOf(over.text())).isNull();
+    assertThat(rotated.replaced().expiresAt()).isEqualTo(end);
+    assertThat(rotated.key().expiresAt()).isBetween(end.minusSeconds(60), end.plusSeconds(60));
+    assertRefused(rotate(id, HOUR), ApiKeyProblem.API_KEY_STATE_CONFLICT);
   }
 }

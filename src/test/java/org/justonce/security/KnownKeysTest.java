@@ -22,7 +22,8 @@ class KnownKeysTest {
 
   private static final int CALLERS = 8;
   private static final String KEY = "hash";
-  private static final ApiClient CLIENT = new ApiClient("client", "acme", Set.of(Roles.ORDERS));
+  private static final ApiClient CLIENT =
+      new ApiClient("client", "acme", Set.of(Roles.ORDERS), "key:client", "API key 1");
 
   private final Rivals rivals = new Rivals();
   private final AtomicInteger looks = new AtomicInteger();

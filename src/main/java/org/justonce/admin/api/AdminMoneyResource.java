@@ -28,7 +28,10 @@ import org.justonce.application.QueryParameter;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyMovement;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.PageLimit;
+import org.justonce.platform.ProblemException;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
 
@@ -49,8 +52,9 @@ public class AdminMoneyResource {
 
   /** 200 with the sums of each day, the last day first; 400. */
   @GET
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(@QueryParam("from") String from, @QueryParam("to") String to) {
-    MoneyDays days = MoneyDays.read(from, to);
+    MoneyDays days = MoneyDays.read(from, to, tenant());
     JsonArrayBuilder items = JSON.createArrayBuilder();
     days.list(money).forEach(one -> items.add(one.json()));
     return Response.ok(
@@ -66,12 +70,13 @@ public class AdminMoneyResource {
   /** As {@link #list}, as a file. */
   @GET
   @Produces(CSV)
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response listAsFile(
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @HeaderParam("Accept-Language") String languages)
       throws IOException {
-    MoneyDays days = MoneyDays.read(from, to);
+    MoneyDays days = MoneyDays.read(from, to, tenant());
     return FileAnswer.of(
         files.ofDays(days, TableFormat.CSV, FirstLanguage.of(languages)),
         TableFormat.CSV.mediaType(),
@@ -82,6 +87,10 @@ public class AdminMoneyResource {
   @GET
   @Path("check")
   public Response check() {
+    if (tenant() != null) {
+      throw new ProblemException(
+          CommonProblem.INVALID_PARAMETER, "The check is of all tenants together.");
+    }
     JsonArrayBuilder items = JSON.createArrayBuilder();
     money.check().forEach(one -> items.add(one.json()));
     return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
@@ -90,6 +99,7 @@ public class AdminMoneyResource {
   /** 200 with a page of a day's movements, the first ones first; the Link header leads on; 400. */
   @GET
   @Path("{day}")
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response ofDay(
       @PathParam("day") String day,
       @QueryParam("provider") String provider,
@@ -100,6 +110,7 @@ public class AdminMoneyResource {
     int size = PageLimit.read(limit);
     return ListAnswer.of(
         money.ofDay(
+            tenant(),
             wanted,
             QueryParameter.text("provider", provider),
             QueryParameter.text("currency", currency),
@@ -109,6 +120,7 @@ public class AdminMoneyResource {
         MoneyMovement::json,
         last ->
             NextLink.to(request.getContextPath() + "/api/v1/admin/money/" + wanted)
+                .with("tenant", tenant())
                 .with("provider", provider)
                 .with("currency", currency)
                 .behind(last.cursor().encode(), size));
@@ -118,6 +130,7 @@ public class AdminMoneyResource {
   @GET
   @Path("{day}")
   @Produces(CSV)
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response ofDayAsFile(
       @PathParam("day") String day,
       @QueryParam("provider") String provider,
@@ -127,12 +140,17 @@ public class AdminMoneyResource {
     LocalDate wanted = QueryParameter.day("day", day);
     return FileAnswer.of(
         files.ofMovements(
-            new MoneyDays(wanted, wanted),
+            new MoneyDays(wanted, wanted, tenant()),
             QueryParameter.text("provider", provider),
             QueryParameter.text("currency", currency),
             TableFormat.CSV,
             FirstLanguage.of(languages)),
         TableFormat.CSV.mediaType(),
         TableFormat.CSV.fileName(MoneyFiles.nameOf(wanted)));
+  }
+
+  private String tenant() {
+    return CurrentCaller.tenantFilter(
+        QueryParameter.text("tenant", request.getParameter("tenant")));
   }
 }

@@ -13,15 +13,15 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.inquiry.Owned;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.RefundResource;
-import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
-import org.justonce.order.value.Decision;
 import org.justonce.platform.KeyHeader;
 import org.justonce.security.Roles;
 
@@ -31,10 +31,12 @@ import org.justonce.security.Roles;
 @RequestScoped
 @OfOrder
 @RolesAllowed(Roles.OPS)
+@OfOwnTenant(Owned.CUSTOMER_ORDER)
 public class AdminOrderRefundResource {
 
   private static final String ANY_TENANT = null;
 
+  @Inject private OperatorMoney money;
   @Inject private RefundService refunds;
   @Inject private KeyHeader keys;
 
@@ -44,18 +46,21 @@ public class AdminOrderRefundResource {
   @POST
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response ask(@PathParam("id") String orderId, RequestDocument body) {
     body.text("reason");
     AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
-    Decision decision = new Decision(request.getUserPrincipal().getName(), command.reason());
-    return RefundResource.toResponse(
-        refunds.ask(ANY_TENANT, orderId, command, Arrival.byOperator(decision)),
-        Response.Status.CREATED,
-        Refund::forOperators);
+    return money
+        .refund(orderId, command)
+        .map(
+            result ->
+                RefundResource.toResponse(result, Response.Status.CREATED, Refund::forOperators),
+            AdminApprovalResource::accepted);
   }
 
   /** 200 with all refunds that were asked for here, the first ones first; 404. */
   @GET
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(@PathParam("id") String orderId) {
     return RefundResource.listOf(
         refunds.ofOrder(ANY_TENANT, orderId), orderId, Refund::forOperators);

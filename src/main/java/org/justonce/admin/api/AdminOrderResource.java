@@ -20,11 +20,14 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.admin.AuditedOrders;
 import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.Reason;
+import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.application.ListAnswer;
 import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.inquiry.Owned;
+import org.justonce.order.MetadataErasure;
 import org.justonce.order.OrderQueries;
 import org.justonce.order.OrderView;
 import org.justonce.order.api.HistoryPage;
@@ -35,7 +38,11 @@ import org.justonce.order.api.Refusals;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
+import org.justonce.platform.Identifiers;
 import org.justonce.provider.PaymentAttempts;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /** The orders of all tenants: search, read, what has happened to them, settle. */
@@ -44,20 +51,24 @@ import org.justonce.security.Roles;
 @RequestScoped
 @OfOrder
 @RolesAllowed(Roles.OPS)
+@OfOwnTenant(Owned.CUSTOMER_ORDER)
 public class AdminOrderResource {
 
   private static final String ANY_TENANT = null;
 
+  @Inject private MetadataErasure erasure;
+  @Inject private AuditTrail audit;
   @Inject private OrderQueries orders;
-  @Inject private AuditedOrders changes;
+  @Inject private OperatorMoney money;
   @Inject private PaymentAttempts attempts;
 
   @Context private HttpServletRequest request;
 
   /** 200 with a page of orders, newest first; the Link header leads to the next page; 400. */
   @GET
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(@BeanParam OrderSearch search) {
-    OrderSearch.Page page = search.read();
+    OrderSearch.Page page = search.read(CurrentCaller::tenantFilter);
     List<OrderView> found = orders.list(page.filter(), page.after(), page.limit() + 1);
     return ListAnswer.of(
         found,
@@ -73,6 +84,7 @@ public class AdminOrderResource {
   /** 200 with the order and its tenant; 404. */
   @GET
   @Path("{id}")
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response read(@PathParam("id") String id) {
     return orders
         .find(ANY_TENANT, id)
@@ -83,6 +95,7 @@ public class AdminOrderResource {
   /** 200 with a page of what has happened, oldest first, with operators' notes; 400, 404. */
   @GET
   @Path("{id}/history")
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response history(
       @PathParam("id") String id,
       @QueryParam("limit") String limit,
@@ -94,6 +107,7 @@ public class AdminOrderResource {
   /** 200 with the attempts to have the order paid at providers, the first ones first; 404. */
   @GET
   @Path("{id}/payment-requests")
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response attempts(@PathParam("id") String id) {
     return orders
         .find(ANY_TENANT, id)
@@ -113,6 +127,7 @@ public class AdminOrderResource {
   @Path("{id}/payment-requests/{provider}/end")
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response endAttempt(
       @PathParam("id") String id, @PathParam("provider") String provider, RequestDocument body) {
     EndAttempt command = EndAttempt.read(body);
@@ -122,7 +137,14 @@ public class AdminOrderResource {
       return Refusals.orderNotFound(id);
     }
     boolean isEnded =
-        attempts.end(order.get().id(), provider, command.attempt(), Arrival.byOperator(decision));
+        audit.noting(
+            AuditAction.PAYMENT_ATTEMPT_ENDED,
+            order.get().id(),
+            command.reason(),
+            () ->
+                attempts.end(
+                    order.get().id(), provider, command.attempt(), Arrival.byOperator(decision)),
+            ended -> ended);
     return Response.ok(JSON.createObjectBuilder().add("ended", isEnded).build()).build();
   }
 
@@ -132,9 +154,30 @@ public class AdminOrderResource {
   @Idempotent
   @PaymentDoor(Door.OPERATOR)
   @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response pay(@PathParam("id") String id, RequestDocument body) {
     MarkOrderPaid command = MarkOrderPaid.read(body, id, request.getUserPrincipal().getName());
-    return PaidAnswer.of(changes.markPaid(command), AdminOrderResource::withTenant);
+    return money
+        .markPaid(command)
+        .map(
+            result -> PaidAnswer.of(result, AdminOrderResource::withTenant),
+            AdminApprovalResource::accepted);
+  }
+
+  /** 200 with the order, whose metadata is gone from all tables; 404, 422. */
+  @POST
+  @Path("{id}/erasure")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
+  public Response erase(@PathParam("id") String id, RequestDocument body) {
+    audit.noting(
+        AuditAction.METADATA_ERASED,
+        Identifiers.inSmallLetters(id),
+        Reason.read(body).reason(),
+        () -> erasure.erase(id),
+        isThere -> isThere);
+    return read(id);
   }
 
   private static JsonObject withTenant(OrderView order) {

@@ -17,13 +17,14 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.justonce.admin.AuditedResolutions;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.application.ListAnswer;
 import org.justonce.application.ListParameters;
 import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.inquiry.Owned;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentQueries;
 import org.justonce.order.PaymentView;
@@ -33,6 +34,7 @@ import org.justonce.order.api.RefundResource;
 import org.justonce.order.api.Refusals;
 import org.justonce.order.value.Decision;
 import org.justonce.platform.Problem;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /** The payments of all tenants: list, read, resolve. */
@@ -40,22 +42,25 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed(Roles.OPS)
+@OfOwnTenant(Owned.PAYMENT)
 public class AdminPaymentResource {
 
   @Inject private PaymentQueries payments;
-  @Inject private AuditedResolutions resolutions;
+  @Inject private OperatorMoney money;
 
   @Context private HttpServletRequest request;
 
   /** 200 with a page of payments, oldest first; the Link header leads to the next page. */
   @GET
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(
       @QueryParam("status") String status,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     ListParameters<Payment.Status> page =
         ListParameters.read(Payment.Status.class, status, limit, after);
-    List<PaymentView> found = payments.list(page.status(), page.after(), page.limit() + 1);
+    List<PaymentView> found =
+        payments.list(CurrentCaller.boundTenant(), page.status(), page.after(), page.limit() + 1);
     return ListAnswer.of(
         found, page.limit(), PaymentView::json, last -> path() + "?" + page.next(last.cursor()));
   }
@@ -67,6 +72,7 @@ public class AdminPaymentResource {
   /** 200 with the payment and the event that was received; 404. */
   @GET
   @Path("{id}")
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response read(@PathParam("id") String id) {
     return payments
         .find(id)
@@ -79,9 +85,15 @@ public class AdminPaymentResource {
   @Path("{id}/resolution")
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response resolve(@PathParam("id") String id, RequestDocument body) {
     ResolvePayment command = ResolvePayment.read(body, request.getUserPrincipal().getName());
-    ResolutionResult result = resolutions.resolve(id, command);
+    return money
+        .resolve(id, command)
+        .map(AdminPaymentResource::answer, AdminApprovalResource::accepted);
+  }
+
+  private static Response answer(ResolutionResult result) {
     if (result instanceof ResolutionResult.Resolved resolved) {
       return Response.ok(
               JSON.createObjectBuilder()
@@ -103,10 +115,15 @@ public class AdminPaymentResource {
   @Path("{id}/refunds")
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response refund(@PathParam("id") String id, RequestDocument body) {
     Decision decision =
         new Decision(request.getUserPrincipal().getName(), Reason.read(body).reason());
-    return RefundResource.toResponse(
-        resolutions.refundAtProvider(id, decision), Response.Status.CREATED, Refund::forOperators);
+    return money
+        .refundUnapplied(id, decision)
+        .map(
+            result ->
+                RefundResource.toResponse(result, Response.Status.CREATED, Refund::forOperators),
+            AdminApprovalResource::accepted);
   }
 }

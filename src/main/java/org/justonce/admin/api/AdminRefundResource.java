@@ -19,12 +19,14 @@ import org.justonce.application.ListAnswer;
 import org.justonce.application.ListParameters;
 import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.inquiry.Owned;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
 import org.justonce.order.api.RefundResource;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.provider.OperatorInquiries;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /** The refunds of all orders: list, and end those that their providers do not end. */
@@ -32,6 +34,7 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed(Roles.OPS)
+@OfOwnTenant(Owned.REFUND)
 public class AdminRefundResource {
 
   @Inject private RefundService refunds;
@@ -41,13 +44,15 @@ public class AdminRefundResource {
 
   /** 200 with a page of refunds, oldest first; the Link header leads to the next page. */
   @GET
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(
       @QueryParam("status") String status,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     ListParameters<RefundStatus> page =
         ListParameters.read(RefundStatus.class, status, limit, after);
-    List<Refund> found = refunds.list(page.status(), page.after(), page.limit() + 1);
+    List<Refund> found =
+        refunds.list(CurrentCaller.boundTenant(), page.status(), page.after(), page.limit() + 1);
     return ListAnswer.of(
         found, page.limit(), Refund::forOperators, last -> path() + "?" + page.next(last.cursor()));
   }
@@ -61,6 +66,7 @@ public class AdminRefundResource {
   @Path("{id}/resolution")
   @Idempotent(hold = Idempotent.Hold.LEASED)
   @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response decide(@PathParam("id") String id, RequestDocument body) {
     DecideRefund command = DecideRefund.read(body);
     Decision decision = new Decision(request.getUserPrincipal().getName(), command.note());

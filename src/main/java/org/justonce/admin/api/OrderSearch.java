@@ -1,6 +1,7 @@
 package org.justonce.admin.api;
 
 import jakarta.ws.rs.QueryParam;
+import java.util.function.UnaryOperator;
 import org.justonce.application.ComposedText;
 import org.justonce.application.ListCursor;
 import org.justonce.application.QueryParameter;
@@ -66,10 +67,10 @@ public class OrderSearch {
    *
    * @throws org.justonce.platform.ProblemException 400 {@code invalid-parameter}
    */
-  public Page read() {
+  Page read(UnaryOperator<String> tenants) {
     return new Page(
         new OrderFilter(
-            QueryParameter.text("tenant", tenant),
+            tenants.apply(QueryParameter.text("tenant", tenant)),
             QueryParameter.name("status", status, OrderStatus.class),
             ComposedText.of(QueryParameter.text("reference", reference)),
             QueryParameter.text("providerRef", providerRef),

@@ -23,6 +23,8 @@ import org.justonce.messaging.DeadLetters;
 import org.justonce.messaging.OutboxRelay;
 import org.justonce.order.Payment;
 import org.justonce.platform.ProblemException;
+import org.justonce.security.CurrentCaller;
+import org.justonce.security.Roles;
 
 /** The part of an order's page that says where its payment is, if the order has not got it. */
 @Named("missingMoney")
@@ -45,13 +47,17 @@ public class MissingMoney {
   /** The surest first; none before the order is read. */
   public List<Clue> getClues() {
     if (clues == null && order.getOrder() != null) {
+      boolean isOps = CurrentCaller.get().isAtLeast(Roles.OPS);
       Stream<Clue> elsewhere =
           order.isPaid()
               ? Stream.empty()
-              : Stream.of(byNumber(), dead(), notUnderstood(), sameAmount())
+              : Stream.of(
+                      byNumber(),
+                      isOps ? Stream.concat(dead(), notUnderstood()) : Stream.<Clue>empty(),
+                      sameAmount())
                   .flatMap(found -> found);
       clues = Stream.concat(unapplied(), elsewhere).toList();
-      if (clues.isEmpty() && order.isWaiting()) {
+      if (isOps && clues.isEmpty() && order.isWaiting()) {
         clues = Stream.concat(refused(), failing()).toList();
       }
     }

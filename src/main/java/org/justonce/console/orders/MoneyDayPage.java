@@ -36,6 +36,7 @@ public class MoneyDayPage {
         ListedPage.read(
             limit ->
                 money.ofDay(
+                    Asked.tenant(),
                     day(),
                     Asked.text("provider"),
                     Asked.text("currency"),
@@ -48,7 +49,7 @@ public class MoneyDayPage {
       ConsolePage.sendOrTell(
           () ->
               files.ofMovements(
-                  new MoneyDays(day, day),
+                  new MoneyDays(day, day, Asked.tenant()),
                   Asked.text("provider"),
                   Asked.text("currency"),
                   format.get(),

@@ -17,6 +17,8 @@ import org.justonce.order.report.MoneyCheck;
 import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyFigure;
 import org.justonce.order.report.MoneyOfDay;
+import org.justonce.security.CurrentCaller;
+import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
 
 /** The money by day in the console, its totals, and the comparison with the orders. */
@@ -33,7 +35,9 @@ public class MoneyPage {
 
   /** Reads the days that the address names, or gives their sums or their movements as a file. */
   public void load() throws IOException {
-    days = ConsolePage.orTell(() -> MoneyDays.read(Asked.text("from"), Asked.text("to")), null);
+    days =
+        ConsolePage.orTell(
+            () -> MoneyDays.read(Asked.text("from"), Asked.text("to"), Asked.tenant()), null);
     if (days == null) {
       return;
     }
@@ -42,7 +46,7 @@ public class MoneyPage {
       return;
     }
     items = days.list(money);
-    if (isAskedFor("check")) {
+    if (isCheckable() && isAskedFor("check")) {
       checks = money.check();
     }
   }
@@ -69,7 +73,10 @@ public class MoneyPage {
 
   /** Of this page with these days alone. */
   public String getAddress() {
-    return Address.of("money", "from", days.from()) + "&" + Address.pair("to", days.to());
+    return Address.of("money", "from", days.from())
+        + "&"
+        + Address.pair("to", days.to())
+        + (days.tenant() == null ? "" : "&" + Address.pair("tenant", days.tenant()));
   }
 
   public List<MoneyOfDay> getItems() {
@@ -93,5 +100,10 @@ public class MoneyPage {
   /** Whether the sums of all days and of all orders agree. */
   public boolean isRight() {
     return checks.stream().map(MoneyCheck::difference).allMatch(BigInteger.ZERO::equals);
+  }
+
+  /** The check reads the orders of all tenants. */
+  public boolean isCheckable() {
+    return days.tenant() == null && CurrentCaller.get().isAtLeast(Roles.OPS);
   }
 }

@@ -14,12 +14,15 @@ import org.justonce.inquiry.DisputeList;
 import org.justonce.provider.OperatorInquiries;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
 
 /** The part of an order's page that shows its disputes, and asks its providers. */
 @Named("atProvider")
 @RequestScoped
 public class OrderAtProvider {
 
+  @Inject private AuditTrail audit;
   @Inject private OrderPage order;
   @Inject private PaymentAttemptsPart attempts;
   @Inject private DisputeList list;
@@ -65,6 +68,7 @@ public class OrderAtProvider {
     if (order.getOrder() == null) {
       return null;
     }
+    audit.note(AuditAction.PROVIDER_ASKED, id(), null);
     Set<String> faults = inquiries.askAbout(id());
     faults.forEach(ConsolePage::refused);
     if (faults.isEmpty()) {

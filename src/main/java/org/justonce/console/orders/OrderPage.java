@@ -7,9 +7,10 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.admin.AuditedOrders;
 import org.justonce.admin.KnownProviders;
 import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.approval.Guarded;
+import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
@@ -40,7 +41,7 @@ public class OrderPage {
 
   @Inject private OrderQueries orders;
   @Inject private PaymentQueries ledger;
-  @Inject private AuditedOrders changes;
+  @Inject private OperatorMoney money;
   @Inject private KnownProviders providers;
 
   private String id;
@@ -168,7 +169,11 @@ public class OrderPage {
     try {
       MarkOrderPaid command =
           members().read(document -> MarkOrderPaid.read(document, id, ConsolePage.operator()));
-      PaymentResult result = changes.markPaid(command);
+      Guarded<PaymentResult> guarded = money.markPaid(command);
+      if (guarded.waiting().isPresent()) {
+        return ApprovalPage.leadTo(guarded.waiting().get());
+      }
+      PaymentResult result = guarded.result().orElseThrow();
       if (result instanceof PaymentResult.Refused refused) {
         ConsolePage.refusedHere(
             "%s. %s"

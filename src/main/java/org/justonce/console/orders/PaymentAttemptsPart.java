@@ -16,6 +16,8 @@ import org.justonce.order.Payment;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.provider.PaymentAttempts;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
 
 /**
  * The attempts to pay an order at providers: a part of the order's page, where one can be ended.
@@ -40,6 +42,7 @@ public class PaymentAttemptsPart {
           entry("amount-changed", "Another amount became due"),
           entry("same-payment", "The provider continues the same payment"));
 
+  @Inject private AuditTrail audit;
   @Inject private PaymentAttempts attempts;
   @Inject private OrderPage order;
 
@@ -115,11 +118,17 @@ public class PaymentAttemptsPart {
       return null;
     }
     boolean isEnded =
-        attempts.end(
+        audit.noting(
+            AuditAction.PAYMENT_ATTEMPT_ENDED,
             order.getId(),
-            chosen.group(1),
-            Integer.parseInt(chosen.group(2)),
-            Arrival.byOperator(new Decision(ConsolePage.operator(), reason)));
+            reason,
+            () ->
+                attempts.end(
+                    order.getId(),
+                    chosen.group(1),
+                    Integer.parseInt(chosen.group(2)),
+                    Arrival.byOperator(new Decision(ConsolePage.operator(), reason))),
+            ended -> ended);
     ConsolePage.done(
         isEnded
             ? "The attempt has ended. The next payment request opens a new payment."

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.admin.AuditedResolutions;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
@@ -25,6 +25,7 @@ import org.justonce.order.PaymentView;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
 /** One payment in the console: what has become of it, and the ways to resolve it that can work. */
@@ -42,7 +43,7 @@ public class PaymentPage {
   @Inject private Candidates search;
   @Inject private OrderList orderList;
   @Inject private OrderQueries orders;
-  @Inject private AuditedResolutions resolutions;
+  @Inject private OperatorMoney money;
 
   private String id;
   private String orderId;
@@ -202,15 +203,18 @@ public class PaymentPage {
     if (wrong.isPresent()) {
       return stay(wrong.get());
     }
-    ResolutionResult result =
-        resolutions.resolve(
-            id,
-            new ResolvePayment(
-                action,
-                toOrder,
-                null,
-                isDifferenceAccepted,
-                new Decision(ConsolePage.operator(), reason)));
+    Decision decision = new Decision(ConsolePage.operator(), reason);
+    try {
+      return money
+          .resolve(id, new ResolvePayment(action, toOrder, null, isDifferenceAccepted, decision))
+          .map(result -> tell(result, toOrder), ApprovalPage::leadTo);
+    } catch (ProblemException e) {
+      ConsolePage.refusedHere(e, Map.of());
+      return null;
+    }
+  }
+
+  private String tell(ResolutionResult result, String toOrder) {
     if (result instanceof ResolutionResult.Refused refused) {
       return stay(ConsolePage.words(refused.refusal()));
     }

@@ -3,11 +3,13 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import org.justonce.admin.AuditedResolutions;
+import java.util.Map;
+import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.order.RefundResult;
 import org.justonce.order.value.Decision;
+import org.justonce.platform.ProblemException;
 import org.justonce.provider.PaymentProviders;
 
 /** The form on the page of an unapplied payment that has its provider refund it. */
@@ -19,7 +21,7 @@ public class PaymentRefundForm {
 
   @Inject private PaymentPage payment;
   @Inject private PaymentProviders providers;
-  @Inject private AuditedResolutions resolutions;
+  @Inject private OperatorMoney money;
 
   public boolean isPossible() {
     return payment.isUnapplied()
@@ -33,9 +35,18 @@ public class PaymentRefundForm {
     if (!ConsolePage.isReason(payment.getReason(), MAX_REASON)) {
       return null;
     }
-    RefundResult result =
-        resolutions.refundAtProvider(
-            payment.getId(), new Decision(ConsolePage.operator(), payment.getReason()));
+    try {
+      return money
+          .refundUnapplied(
+              payment.getId(), new Decision(ConsolePage.operator(), payment.getReason()))
+          .map(this::tell, ApprovalPage::leadTo);
+    } catch (ProblemException e) {
+      ConsolePage.refusedHere(e, Map.of());
+      return null;
+    }
+  }
+
+  private String tell(RefundResult result) {
     if (result instanceof RefundResult.Refused rejected) {
       ConsolePage.refusedHere(ConsolePage.words(rejected.refusal()));
       return null;

@@ -14,6 +14,8 @@ import org.justonce.provider.ProviderAccount;
 import org.justonce.provider.ProviderAccounts;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEvents;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
 
 /** The payment providers in the console: how webhooks and reconciliation stand. */
 @Named("providers")
@@ -22,6 +24,7 @@ public class ProvidersPage {
 
   private static final int MOST_MISSED = 20;
 
+  @Inject private AuditTrail audit;
   @Inject private PaymentProviders providers;
   @Inject private ProviderAccounts accounts;
   @Inject private ProviderEvents events;
@@ -89,6 +92,7 @@ public class ProvidersPage {
       return null;
     }
     String name = getOne().provider().name();
+    audit.note(AuditAction.PROVIDER_CHECKED, name, null);
     accounts.pollNow(name);
     ConsolePage.done("The provider will be asked within seconds. Reload this page for the result.");
     return ConsolePage.leadTo(Address.of("provider", "id", name));

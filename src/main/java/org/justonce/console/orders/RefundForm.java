@@ -9,15 +9,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.justonce.admin.approval.Guarded;
+import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
-import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
-import org.justonce.order.value.Decision;
 import org.justonce.platform.ProblemException;
 
 /** The refunds on the page of an order, and the form that asks for one more. */
@@ -28,6 +28,7 @@ public class RefundForm {
   /** In front of a sku, in the name of the field with the pieces that came back. */
   private static final String RETURNED = "returned:";
 
+  @Inject private OperatorMoney money;
   @Inject private RefundService refunds;
   @Inject private OrderPage order;
 
@@ -62,8 +63,11 @@ public class RefundForm {
         ConsolePage.refusedHere("Give a reason. Nothing was changed.");
         return null;
       }
-      Decision decision = new Decision(ConsolePage.operator(), command.reason());
-      RefundResult result = refunds.ask(null, orderId, command, Arrival.byOperator(decision));
+      Guarded<RefundResult> guarded = money.refund(orderId, command);
+      if (guarded.waiting().isPresent()) {
+        return ApprovalPage.leadTo(guarded.waiting().get());
+      }
+      RefundResult result = guarded.result().orElseThrow();
       if (result instanceof RefundResult.Refused refused) {
         ConsolePage.refusedHere(ConsolePage.words(refused.refusal()));
         return null;

@@ -17,6 +17,7 @@ import org.justonce.console.page.ListPage;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.security.CurrentCaller;
 
 /** The refunds of all orders in the console, the oldest first. */
 @Named("refundList")
@@ -29,7 +30,13 @@ public class RefundListPage extends ListPage<JsonObject> {
   protected List<JsonObject> read(String after, int limit) {
     RefundStatus status =
         Objects.requireNonNullElse(Asked.name("status", RefundStatus.class), RefundStatus.PENDING);
-    return refunds.list(status, QueryParameter.cursor(after, ListCursor::decode), limit).stream()
+    return refunds
+        .list(
+            CurrentCaller.boundTenant(),
+            status,
+            QueryParameter.cursor(after, ListCursor::decode),
+            limit)
+        .stream()
         .map(Refund::json)
         .toList();
   }

@@ -103,6 +103,7 @@ public final class Timeline {
     return switch (reason) {
       case "order-not-found" -> "no order has the id that it names";
       case "order-state-conflict" -> "the order was already paid, cancelled or expired";
+      case "provider-not-allowed" -> "its provider is not for this tenant";
       case "amount-mismatch" -> "another amount or currency is due";
       case "payment-reference-used" -> "another payment has its reference";
       case "order-cancelled" -> "it paid a part of an order that was then cancelled";

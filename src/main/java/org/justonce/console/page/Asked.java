@@ -15,6 +15,7 @@ import org.justonce.inquiry.Span;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
+import org.justonce.security.CurrentCaller;
 import org.justonce.spreadsheet.TableFormat;
 
 /**
@@ -96,5 +97,10 @@ public final class Asked {
 
   public static ProblemException invalid(String detail) {
     return new ProblemException(CommonProblem.INVALID_PARAMETER, detail);
+  }
+
+  /** As {@link CurrentCaller#tenantFilter}. */
+  public static String tenant() {
+    return CurrentCaller.tenantFilter(text("tenant"));
   }
 }

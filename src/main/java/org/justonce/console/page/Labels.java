@@ -86,7 +86,16 @@ public class Labels {
   /** How a state is coloured: {@code good}, {@code bad}, {@code open} or {@code plain}. */
   public String tone(Object state) {
     return switch (String.valueOf(state)) {
-      case "PAID", "APPLIED", "DONE", "COMPLETED", "SENT", "TAKEN", "ENABLED", "WON", "ON_SALE" ->
+      case "PAID",
+          "APPROVED",
+          "APPLIED",
+          "DONE",
+          "COMPLETED",
+          "SENT",
+          "TAKEN",
+          "ENABLED",
+          "WON",
+          "ON_SALE" ->
           "good";
       case "UNAPPLIED",
           "FAILED",

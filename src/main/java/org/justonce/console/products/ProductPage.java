@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.catalogue.Catalogue;
+import org.justonce.catalogue.AuditedCatalogue;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
 import org.justonce.catalogue.ProductQueries;
@@ -32,7 +32,7 @@ public class ProductPage {
       Map.of("quantity", "Quantity", "reference", "Reference", "reason", "Reason");
 
   @Inject private ProductQueries queries;
-  @Inject private Catalogue catalogue;
+  @Inject private AuditedCatalogue catalogue;
 
   private String sku;
   private Optional<ProductView> product = Optional.empty();

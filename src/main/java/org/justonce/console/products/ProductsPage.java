@@ -6,7 +6,7 @@ import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.application.QueryParameter;
 import org.justonce.application.TextCursor;
-import org.justonce.catalogue.Catalogue;
+import org.justonce.catalogue.AuditedCatalogue;
 import org.justonce.catalogue.ProductFilter;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.catalogue.ProductView;
@@ -21,7 +21,7 @@ import org.justonce.platform.ProblemException;
 public class ProductsPage {
 
   @Inject private ProductQueries queries;
-  @Inject private Catalogue catalogue;
+  @Inject private AuditedCatalogue catalogue;
 
   private String search;
   private String withdrawn;

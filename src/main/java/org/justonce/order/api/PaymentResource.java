@@ -16,10 +16,14 @@ import org.justonce.application.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.OrderService;
 import org.justonce.order.OrderView;
+import org.justonce.order.PaymentResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.CallerTenant;
+import org.justonce.security.ApprovalThresholds;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
 import org.justonce.security.Roles;
 
 /** The API's door for payment facts. */
@@ -27,9 +31,11 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @OfOrder
-@RolesAllowed(Roles.PAYMENTS)
+@RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
 public class PaymentResource {
 
+  @Inject private ApprovalThresholds thresholds;
+  @Inject private AuditTrail audit;
   @Inject private OrderService orders;
 
   @Context private HttpServletRequest request;
@@ -44,6 +50,14 @@ public class PaymentResource {
     PaymentFact fact = PaymentFact.read(body, orderId);
     body.refuseUnknownMembers();
     body.throwIfInvalid();
-    return PaidAnswer.of(orders.markPaid(tenant, fact, Arrival.byApi()), OrderView::json);
+    thresholds.keepOperatorsOut();
+    return PaidAnswer.of(
+        audit.noting(
+            AuditAction.ORDER_MARKED_PAID,
+            fact.orderId(),
+            null,
+            () -> orders.markPaid(tenant, fact, Arrival.byApi()),
+            PaymentResult.Applied.class::isInstance),
+        OrderView::json);
   }
 }

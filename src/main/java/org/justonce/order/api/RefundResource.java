@@ -30,7 +30,11 @@ import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.CallerTenant;
+import org.justonce.platform.Identifiers;
 import org.justonce.platform.KeyHeader;
+import org.justonce.security.ApprovalThresholds;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
 import org.justonce.security.Roles;
 
 /** Refunds of an order of the caller's tenant. */
@@ -41,6 +45,8 @@ import org.justonce.security.Roles;
 @RolesAllowed(Roles.PAYMENTS)
 public class RefundResource {
 
+  @Inject private ApprovalThresholds thresholds;
+  @Inject private AuditTrail audit;
   @Inject private RefundService refunds;
   @Inject private KeyHeader keys;
 
@@ -54,12 +60,16 @@ public class RefundResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response ask(@PathParam("id") String orderId, RequestDocument body) {
+    String tenant = CallerTenant.require(request);
+    thresholds.keepOperatorsOut();
+    AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
     RefundResult result =
-        refunds.ask(
-            CallerTenant.require(request),
-            orderId,
-            AskRefund.read(body).withKey(keys.fields(request)),
-            Arrival.byApi());
+        audit.noting(
+            AuditAction.ORDER_REFUNDED,
+            Identifiers.inSmallLetters(orderId),
+            command.reason(),
+            () -> refunds.ask(tenant, orderId, command, Arrival.byApi()),
+            RefundResult.Asked.class::isInstance);
     return toResponse(result, Response.Status.CREATED, Refund::json);
   }
 
@@ -100,6 +110,7 @@ public class RefundResource {
 
   /** 200 with all refunds that were asked for here, the first ones first; 404. */
   @GET
+  @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response list(@PathParam("id") String orderId) {
     return listOf(refunds.ofOrder(CallerTenant.require(request), orderId), orderId, Refund::json);
   }

@@ -20,12 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.justonce.application.ListCursor;
-import org.justonce.order.MoneyBackLedger;
 import org.justonce.platform.Database;
 
 /**
- * The money of all tenants by day, provider and currency, to be compared with what providers have
- * settled. Days are in the business time zone. Changes nothing.
+ * The money of one tenant, or for null of all, by day, provider and currency, to be compared with
+ * what providers have settled. Days are in the business time zone. Changes nothing.
  *
  * <ul>
  *   <li>A payment counts once, on the day on which it was first told, as what it is now: it pays an
@@ -46,68 +45,18 @@ import org.justonce.platform.Database;
 @Transactional
 public class MoneyByDay {
 
-  /**
-   * Each movement from ?1 until before ?2. The parts are: payments that are not booked anew; such
-   * as are, with the payment that holds their money; refunds and disputes; refunds that only an
-   * operator has noted. A payment that was found can be booked anew once more, under its provider's
-   * name, and two events can be booked as one payment: the first one counts.
-   */
-  private static final String MOVEMENTS =
-      """
-      (SELECT p.id, p.recorded_at, p.status, p.provider, p.provider_ref,
-        CAST(NULL AS VARCHAR(255)), p.order_id, p.amount_minor, p.currency
-      FROM payment p
-      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status <> 'DISMISSED'
-        AND NOT EXISTS (
-          SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)
-      UNION ALL
-      SELECT p.id, p.recorded_at, m.status, p.provider, COALESCE(p.provider_ref, s.provider_ref),
-        CAST(NULL AS VARCHAR(255)), m.order_id, m.amount_minor, m.currency
-      FROM payment p
-      JOIN payment s ON s.id = p.settled_as
-      JOIN payment m ON m.id = COALESCE(s.settled_as, s.id)
-      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status = 'DISMISSED'
-        AND p.recorded_at <= s.recorded_at
-        AND NOT EXISTS (
-          SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)
-        AND NOT EXISTS (
-          SELECT 1 FROM payment e WHERE e.settled_as = p.settled_as
-            AND (e.recorded_at < p.recorded_at OR (e.recorded_at = p.recorded_at AND e.id < p.id)))
-      UNION ALL
-      SELECT b.id, b.told_at, b.state, b.provider, b.provider_ref, b.back_ref, b.order_id,
-        b.amount_minor, b.currency
-      FROM money_back b
-      WHERE b.told_at >= ?1 AND b.told_at < ?2
-      UNION ALL
-      SELECT t.id, t.resolved_at, CAST('NOTED' AS VARCHAR(16)), t.provider, t.provider_ref,
-        CAST(NULL AS VARCHAR(255)), CAST(NULL AS VARCHAR(36)), t.amount_minor - t.told, t.currency
-      FROM (
-        SELECT p.id, p.resolved_at, p.provider, COALESCE(e.provider_ref, p.provider_ref)
-            AS provider_ref, p.amount_minor, p.currency, COALESCE((
-          SELECT SUM(b.amount_minor) FROM money_back b
-          WHERE b.provider = p.provider AND b.provider_ref = COALESCE(e.provider_ref, p.provider_ref)
-            AND b.currency = p.currency AND b.kind = 'REFUND' AND b.state = 'DONE'), 0) AS told
-        FROM payment p
-        LEFT JOIN payment e ON e.settled_as = p.id AND e.provider_ref IS NOT NULL
-        WHERE p.resolved_at >= ?1 AND p.resolved_at < ?2 AND p.status = 'REFUNDED'
-          AND p.resolved_by <> '%s' || p.provider) t
-      WHERE t.amount_minor > t.told)
-      m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency)"""
-          .formatted(MoneyBackLedger.BY_PROVIDER);
-
   private static final String SUMS =
       """
       SELECT m.provider, m.currency, m.state, COUNT(m.id),
         SUM(CAST(m.amount_minor AS DECIMAL(31)))
-      FROM %s GROUP BY m.provider, m.currency, m.state"""
-          .formatted(MOVEMENTS);
+      FROM %s WHERE 1 = 1%s GROUP BY m.provider, m.currency, m.state""";
 
   private static final String DAY =
       """
       SELECT m.id, m.moved_at, m.state, m.provider, m.provider_ref, m.back_ref, m.order_id,
         m.amount_minor, m.currency
       FROM %s
-      WHERE (m.moved_at > ?1 OR m.id > ?3)%s%s
+      WHERE (m.moved_at > ?1 OR m.id > ?3)%s%s%s
       ORDER BY m.moved_at, m.id FETCH FIRST %d ROWS ONLY""";
 
   private static final String CHECK =
@@ -123,7 +72,7 @@ public class MoneyByDay {
         SUM(CAST(CASE WHEN m.order_id IS NULL THEN m.amount_minor ELSE 0 END AS DECIMAL(31))),
         CAST(0 AS DECIMAL(31))
       FROM %s WHERE m.currency IS NOT NULL GROUP BY m.currency, m.state"""
-          .formatted(MOVEMENTS);
+          .formatted(Movements.BETWEEN);
 
   private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
 
@@ -148,11 +97,17 @@ public class MoneyByDay {
    *
    * @throws PersistenceException when the database fails
    */
-  public List<MoneyOfDay> sums(LocalDate day) {
+  public List<MoneyOfDay> sums(String tenant, LocalDate day) {
     database.connect();
     Map<String, MoneyOfDay> found = new TreeMap<>();
-    for (Object[] row :
-        rows(SUMS + database.withoutWaiting(), start(day), start(day.plusDays(1)))) {
+    Query query =
+        query(
+            SUMS.formatted(Movements.BETWEEN, Movements.ofTenant(tenant))
+                + database.withoutWaiting(),
+            start(day),
+            start(day.plusDays(1)),
+            tenant);
+    for (Object[] row : rows(query)) {
       String provider = (String) row[0];
       String currency = (String) row[1];
       String key = provider + " " + currency;
@@ -182,21 +137,23 @@ public class MoneyByDay {
    * @throws PersistenceException when the database fails
    */
   public List<MoneyMovement> ofDay(
-      LocalDate day, String provider, String currency, ListCursor after, int limit) {
+      String tenant, LocalDate day, String provider, String currency, ListCursor after, int limit) {
     database.connect();
     Instant start = start(day);
     boolean isFirst = after == null || after.createdAt().isBefore(start);
     String sql =
         DAY.formatted(
-            MOVEMENTS,
+            Movements.BETWEEN,
             provider == null ? "" : " AND m.provider = ?4",
             currency == null ? "" : " AND m.currency = ?5",
+            Movements.ofTenant(tenant),
             limit);
     Query query =
-        entityManager
-            .createNativeQuery(sql + database.withoutWaiting())
-            .setParameter(1, Timestamp.from(isFirst ? start : after.createdAt()))
-            .setParameter(2, Timestamp.from(start(day.plusDays(1))))
+        query(
+                sql + database.withoutWaiting(),
+                isFirst ? start : after.createdAt(),
+                start(day.plusDays(1)),
+                tenant)
             .setParameter(3, isFirst ? "" : after.id());
     if (provider != null) {
       query.setParameter(4, provider);
@@ -232,7 +189,7 @@ public class MoneyByDay {
     database.connect();
     awaitWriters();
     Map<String, Map<MoneyFigure, MoneyCheck>> checks = new TreeMap<>();
-    for (Object[] row : rows(CHECK + database.ofOneMoment(), Instant.EPOCH, END)) {
+    for (Object[] row : rows(query(CHECK + database.ofOneMoment(), Instant.EPOCH, END, null))) {
       String currency = (String) row[0];
       if (row[1].equals("ORDERS")) {
         add(checks, ofOrders(currency, MoneyFigure.APPLIED, row[2]));
@@ -278,12 +235,13 @@ public class MoneyByDay {
     return ((BigDecimal) sum).toBigInteger();
   }
 
-  private List<Object[]> rows(String sql, Instant from, Instant until) {
-    return rows(
+  private Query query(String sql, Instant from, Instant until, String tenant) {
+    Query query =
         entityManager
             .createNativeQuery(sql)
             .setParameter(1, Timestamp.from(from))
-            .setParameter(2, Timestamp.from(until)));
+            .setParameter(2, Timestamp.from(until));
+    return tenant == null ? query : query.setParameter(6, tenant);
   }
 
   private static List<Object[]> rows(Query query) {

@@ -13,8 +13,9 @@ import org.justonce.platform.ProblemException;
  *
  * @param from the first
  * @param to the last
+ * @param tenant whose money counts; null for all
  */
-public record MoneyDays(LocalDate from, LocalDate to) {
+public record MoneyDays(LocalDate from, LocalDate to, String tenant) {
 
   private static final int USUAL = 31;
   private static final int MOST = 366;
@@ -25,7 +26,7 @@ public record MoneyDays(LocalDate from, LocalDate to) {
    *
    * @throws ProblemException 400 {@code invalid-parameter}, also for more than 366 days
    */
-  public static MoneyDays read(String from, String to) {
+  public static MoneyDays read(String from, String to, String tenant) {
     LocalDate first = QueryParameter.day("from", from);
     LocalDate last = QueryParameter.day("to", to);
     if (last == null) {
@@ -40,7 +41,7 @@ public record MoneyDays(LocalDate from, LocalDate to) {
     if (first.plusDays(MOST).compareTo(last) <= 0) {
       throw invalid("'from' must be at most " + (MOST - 1) + " days before 'to'.");
     }
-    return new MoneyDays(first, last);
+    return new MoneyDays(first, last, tenant);
   }
 
   /**
@@ -50,7 +51,7 @@ public record MoneyDays(LocalDate from, LocalDate to) {
    */
   public List<MoneyOfDay> list(MoneyByDay money) {
     return Stream.iterate(to, day -> !day.isBefore(from), day -> day.minusDays(1))
-        .flatMap(day -> money.sums(day).stream())
+        .flatMap(day -> money.sums(tenant, day).stream())
         .toList();
   }
 

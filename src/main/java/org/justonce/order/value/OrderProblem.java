@@ -15,6 +15,12 @@ public enum OrderProblem implements ProblemType {
       "Order not found",
       "No order has this id, or it belongs to another tenant.",
       "Check the id. Clients can see only their own tenant's orders."),
+  PROVIDER_NOT_ALLOWED(
+      "provider-not-allowed",
+      422,
+      "The provider is not for this tenant",
+      "The account at this provider is tied to other tenants than the order's.",
+      "Use a provider of the order's tenant."),
   UNKNOWN_SKU(
       "unknown-sku",
       422,

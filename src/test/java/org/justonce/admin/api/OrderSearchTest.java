@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,9 +22,11 @@ class OrderSearchTest {
   @Test
   void absentAndEmptyParametersAreTheSame() {
     OrderFilter any = new OrderFilter(null, null, null, null, null, null);
-    assertThat(new OrderSearch(null, null, null, null, null, null, null, 7).read())
+    assertThat(
+            new OrderSearch(null, null, null, null, null, null, null, 7)
+                .read(UnaryOperator.identity()))
         .isEqualTo(new OrderSearch.Page(any, null, 7));
-    assertThat(new OrderSearch("", "", "", "", "", "", "", 7).read())
+    assertThat(new OrderSearch("", "", "", "", "", "", "", 7).read(UnaryOperator.identity()))
         .isEqualTo(new OrderSearch.Page(any, null, 7));
   }
 
@@ -39,7 +42,7 @@ class OrderSearchTest {
             "2027-01-01T00:00:00Z",
             CURSOR.encode(),
             50);
-    assertThat(search.read())
+    assertThat(search.read(UnaryOperator.identity()))
         .isEqualTo(
             new OrderSearch.Page(
                 new OrderFilter(
@@ -74,7 +77,7 @@ class OrderSearchTest {
     OrderSearch search =
         new OrderSearch(
             unescaped(tenant), status, unescaped(number), unescaped(ref), after, before, null, 50);
-    assertThatThrownBy(search::read)
+    assertThatThrownBy(() -> search.read(UnaryOperator.identity()))
         .isInstanceOfSatisfying(
             ProblemException.class,
             e -> {

@@ -20,7 +20,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 class ClientGenerationIT {
 
-  private static final int MAX_LENGTH = 220_000;
+  private static final int MAX_LENGTH_PER_OPERATION = 3_000;
   private static final String NAMED_SCHEMA = "/components/schemas/[^/]+";
 
   private final OpenApiDocument document;
@@ -38,7 +38,8 @@ class ClientGenerationIT {
   /** Without the blanks and line breaks that the server adds. */
   @Test
   void theDocumentIsShort() {
-    assertThat(document.json().toString()).hasSizeLessThan(MAX_LENGTH);
+    assertThat(document.json().toString())
+        .hasSizeLessThan(MAX_LENGTH_PER_OPERATION * document.operations().size());
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +29,7 @@ import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
+import org.justonce.security.Roles;
 
 /**
  * Each operation of the published document, asked by everybody who may not. One that is new is
@@ -40,8 +40,6 @@ class AuthorizationIT {
 
   private static final String ORDERS = "orders";
   private static final String PAYMENTS = "payments";
-  private static final String CATALOGUE = "catalogue";
-  private static final String OPS = "ops";
 
   /** What else stands in a path is no operation. */
   private static final Set<String> VERBS =
@@ -61,21 +59,6 @@ class AuthorizationIT {
 
   private static final String NO_COMMAND = "[]";
 
-  /** Who may, by the beginning of verb and path, or else of the path; the longest counts. */
-  private static final Map<String, Set<String>> ROLES =
-      Map.ofEntries(
-          Map.entry("/api/v1/orders", Set.of(ORDERS)),
-          Map.entry("/api/v1/webhook-endpoints", Set.of(ORDERS)),
-          Map.entry("/api/v1/orders/{id}/payments", Set.of(PAYMENTS)),
-          Map.entry("/api/v1/orders/{id}/payment-requests", Set.of(PAYMENTS)),
-          Map.entry("/api/v1/orders/{id}/refunds", Set.of(PAYMENTS)),
-          Map.entry("/api/v1/products", Set.of(CATALOGUE, OPS)),
-          Map.entry("GET /api/v1/products", Set.of(ORDERS, PAYMENTS, CATALOGUE, OPS)),
-          Map.entry("GET /api/v1/products/{sku}/stock-movements", Set.of(CATALOGUE, OPS)),
-          Map.entry("GET /api/v1/products/import/{id}", Set.of(CATALOGUE, OPS)),
-          Map.entry("GET /api/v1/products/export", Set.of(CATALOGUE, OPS)),
-          Map.entry("/api/v1/admin/", Set.of(OPS)));
-
   private static final String OF_TENANTS = "/api/v1/orders";
 
   /** These need no key: each call proves itself by its signature. */
@@ -88,7 +71,7 @@ class AuthorizationIT {
 
   AuthorizationIT(TestBed bed) {
     this.site = bed.onPostgres();
-    for (String role : List.of(ORDERS, PAYMENTS, CATALOGUE, OPS)) {
+    for (String role : Roles.ALL) {
       ofAcme.put(role, caller(role + "-a", "acme", role));
       withoutTenant.put(role, caller(role + "-n", null, role));
     }
@@ -121,11 +104,7 @@ class AuthorizationIT {
     }
 
     Set<String> roles() {
-      return ROLES.keySet().stream()
-          .filter(beginning -> path.startsWith(beginning) || toString().startsWith(beginning))
-          .max(Comparator.comparing(String::length))
-          .map(ROLES::get)
-          .orElseThrow(() -> new AssertionError("nobody has said who may " + this));
+      return RoleTable.of(toString());
     }
 
     @Override

@@ -275,7 +275,8 @@ abstract class MoneyByDayContract {
     Answer answer =
         operator.get(MONEY + "?from=2024-01-01&to=2024-12-31").header("Accept", "*/*").send();
     assertThat(answer.json().toString())
-        .isEqualTo("{\"from\":\"2024-01-01\",\"to\":\"2024-12-31\",\"items\":[]}");
+        .isEqualTo(
+            "{\"from\":\"2024-01-01\",\"to\":\"2024-12-31\",\"timeZone\":\"UTC\",\"items\":[]}");
   }
 
   /** Spreadsheets would calculate it. */

@@ -1,0 +1,106 @@
+package org.justonce.admin.api;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.justonce.admin.Reason;
+import org.justonce.admin.approval.Approval;
+import org.justonce.admin.approval.ApprovalProblem;
+import org.justonce.admin.approval.ApprovalStore;
+import org.justonce.admin.approval.Approvals;
+import org.justonce.application.ListAnswer;
+import org.justonce.application.ListParameters;
+import org.justonce.application.RequestDocument;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.inquiry.Owned;
+import org.justonce.platform.Problem;
+import org.justonce.security.CurrentCaller;
+import org.justonce.security.Roles;
+
+/** Requests that wait for a second person: list, approve, reject. */
+@Path("/v1/admin/approvals")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed(Roles.OPS)
+@OfOwnTenant(Owned.APPROVAL)
+public class AdminApprovalResource {
+  @Inject private ApprovalStore store;
+  @Inject private Approvals approvals;
+  @Context private HttpServletRequest request;
+
+  /** The response to a command that has to wait. */
+  static Response accepted(Approval approval) {
+    return Response.accepted(approval.json()).build();
+  }
+
+  /** 200 with a page, oldest first; 400. */
+  @GET
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
+  public Response list(
+      @QueryParam("status") String status,
+      @QueryParam("limit") String limit,
+      @QueryParam("after") String after) {
+    ListParameters<Approval.Status> page =
+        ListParameters.read(Approval.Status.class, status, limit, after);
+    return ListAnswer.of(
+        store.page(CurrentCaller.boundTenant(), page.status(), page.after(), page.limit() + 1),
+        page.limit(),
+        Approval::json,
+        last -> request.getContextPath() + "/api/v1/admin/approvals?" + page.next(last.cursor()));
+  }
+
+  /** 200; 404. */
+  @GET
+  @Path("{id}")
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
+  public Response read(@PathParam("id") String id) {
+    return store
+        .find(id)
+        .map(found -> Response.ok(found.json()).build())
+        .orElseGet(
+            () ->
+                Problem.of(ApprovalProblem.APPROVAL_NOT_FOUND, "There is no such request.")
+                    .toResponse());
+  }
+
+  /** 200, also when it was approved before; 403, 404, 409. */
+  @POST
+  @Path("{id}/approval")
+  @Idempotent
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
+  public Response approve(@PathParam("id") String id) {
+    return answer(approvals.approve(id), Approval.Status.APPROVED);
+  }
+
+  /** 200, also when it was rejected before; 403, 404, 409, 422. */
+  @POST
+  @Path("{id}/rejection")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
+  public Response reject(@PathParam("id") String id, RequestDocument body) {
+    return answer(approvals.reject(id, Reason.read(body).reason()), Approval.Status.REJECTED);
+  }
+
+  private static Response answer(Approval approval, Approval.Status wanted) {
+    return approval.status() == wanted
+        ? Response.ok(approval.json()).build()
+        : Problem.of(
+                ApprovalProblem.APPROVAL_STATE_CONFLICT,
+                "The request is "
+                    + approval.status()
+                    + (approval.note() == null ? "." : ": " + approval.note()))
+            .toResponse();
+  }
+}

@@ -1,0 +1,16 @@
+package org.justonce.admin.api;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.justonce.inquiry.Owned;
+
+/** The {@code id} in the paths of this resource names such a row. See {@link OwnTenantFilter}. */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Inherited
+public @interface OfOwnTenant {
+  Owned value();
+}

@@ -1,0 +1,73 @@
+package org.justonce.admin.approval;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import java.time.Instant;
+import java.util.Objects;
+import org.justonce.application.ListCursor;
+import org.justonce.application.NullableText;
+import org.justonce.security.ApiClient;
+
+/**
+ * An operator's request that waits for a second person, or has waited.
+ *
+ * @param requester as {@link ApiClient#person}
+ * @param decidedBy null while it waits, as the time
+ * @param note why it was rejected or has failed; null for nothing
+ */
+public record Approval(
+    String id,
+    MoneyRequest request,
+    Stake stake,
+    String requestedBy,
+    String requester,
+    Instant requestedAt,
+    Status status,
+    String decidedBy,
+    Instant decidedAt,
+    String note) {
+  /** How it stands. */
+  public enum Status {
+    WAITING,
+    APPROVED,
+    REJECTED,
+    /** It was approved when order or payment no longer allowed it. */
+    FAILED
+  }
+
+  /** The money that it is about. Order and tenant are null for a payment that names no order. */
+  public record Stake(String orderId, String tenant, long amountMinor, String currency) {}
+
+  /** Whether the caller may be who has made the request. */
+  public boolean isOwnTo(ApiClient caller) {
+    return caller.isBootstrap()
+        || caller.person().equals(requester)
+        || caller.name().equalsIgnoreCase(requestedBy);
+  }
+
+  public ListCursor cursor() {
+    return new ListCursor(requestedAt, id);
+  }
+
+  /** As the API shows it. */
+  public JsonObject json() {
+    return JSON.createObjectBuilder()
+        .add("id", id)
+        .add("status", status.name())
+        .add("kind", request.kind().name())
+        .add("subjectId", request.subject())
+        .add("orderId", NullableText.of(stake.orderId()))
+        .add("tenant", NullableText.of(stake.tenant()))
+        .add("amountMinor", stake.amountMinor())
+        .add("currency", stake.currency())
+        .add("details", request.details())
+        .add("reason", request.reason())
+        .add("requestedBy", requestedBy)
+        .add("requestedAt", requestedAt.toString())
+        .add("decidedBy", NullableText.of(decidedBy))
+        .add("decidedAt", NullableText.of(Objects.toString(decidedAt, null)))
+        .add("note", NullableText.of(note))
+        .build();
+  }
+}

@@ -1,0 +1,56 @@
+package org.justonce.admin.approval;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import org.justonce.platform.ProblemCatalog;
+import org.justonce.platform.ProblemType;
+
+/** Why a request for approval cannot be made or decided. */
+public enum ApprovalProblem implements ProblemType {
+  APPROVAL_NOT_FOUND(
+      "approval-not-found",
+      404,
+      "Approval request not found",
+      "No approval request has this id.",
+      "Check the id in the list of approvals."),
+  APPROVAL_STATE_CONFLICT(
+      "approval-state-conflict",
+      409,
+      "The request cannot be decided this way",
+      "It was decided otherwise before, or its order no longer allows it.",
+      "Read the request. If the money is still to be moved, request that again."),
+  SECOND_PERSON_REQUIRED(
+      "second-person-required",
+      403,
+      "A second person is required",
+      "Nobody approves their own request. A key counts as the person who has made it, and the bootstrap key as nobody.",
+      "Ask a colleague with the role finance.");
+
+  private final String code;
+  private final int status;
+  private final String title;
+  private final String explanation;
+  private final String remedy;
+
+  ApprovalProblem(String code, int status, String title, String explanation, String remedy) {
+    this.code = code;
+    this.status = status;
+    this.title = title;
+    this.explanation = explanation;
+    this.remedy = remedy;
+  }
+
+  @Override
+  public Description description() {
+    return new Description(code, status, title, explanation, remedy);
+  }
+
+  /** The pages of these problems. */
+  @ApplicationScoped
+  public static class Catalog implements ProblemCatalog {
+    @Override
+    public List<ApprovalProblem> types() {
+      return List.of(ApprovalProblem.values());
+    }
+  }
+}

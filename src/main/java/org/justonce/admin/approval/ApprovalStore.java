@@ -1,0 +1,142 @@
+package org.justonce.admin.approval;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonReader;
+import jakarta.transaction.Transactional;
+import java.io.StringReader;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.justonce.application.ListCursor;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StoredInstant;
+import org.justonce.security.ApiClient;
+
+/**
+ * The approval requests in the database. Reading waits for nobody: an approver holds the request
+ * while waiting for its order.
+ */
+@ApplicationScoped
+@Transactional
+public class ApprovalStore {
+  private static final String SELECT = "SELECT * FROM approval WHERE ";
+
+  @Inject private Database database;
+
+  /** For the container. */
+  public ApprovalStore() {}
+
+  @Inject
+  ApprovalStore(Database database) {
+    this.database = database;
+  }
+
+  /** Adds a request that waits. */
+  Approval add(MoneyRequest request, Approval.Stake stake, ApiClient by) {
+    String id = Identifiers.next();
+    database.execute(
+        """
+        INSERT INTO approval (id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at, status)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'WAITING')""",
+        id,
+        request.kind().name(),
+        request.subject(),
+        stake.orderId(),
+        stake.tenant(),
+        stake.amountMinor(),
+        stake.currency(),
+        request.details().toString(),
+        request.reason(),
+        by.name(),
+        by.person(),
+        Timestamp.from(StoredInstant.now()));
+    return find(id).orElseThrow();
+  }
+
+  /** Those of an order or payment that wait. */
+  public List<Approval> waitingFor(String subject) {
+    return read("subject = ? AND status = 'WAITING' ORDER BY id", subject);
+  }
+
+  public Optional<Approval> find(String id) {
+    return Identifiers.isWellFormed(id)
+        ? read("id = ?", id).stream().findFirst()
+        : Optional.empty();
+  }
+
+  /** Locks it until the transaction ends; a rival is waited for. */
+  Optional<Approval> lock(String id) {
+    return find(id)
+        .map(
+            known ->
+                database
+                    .lock(new SqlQuery<>(SELECT + "id = ?", ApprovalStore::approval), id)
+                    .get(0));
+  }
+
+  Approval end(String id, Approval.Status status, ApiClient by, String note) {
+    database.execute(
+        "UPDATE approval SET status = ?, decided_by = ?, decided_at = ?, note = ? WHERE id = ?",
+        status.name(),
+        by.name(),
+        Timestamp.from(StoredInstant.now()),
+        note,
+        id);
+    return find(id).orElseThrow();
+  }
+
+  /** A page, oldest first. Tenant and status are null for any. */
+  public List<Approval> page(String tenant, Approval.Status status, ListCursor after, int limit) {
+    Timestamp from = Timestamp.from(after == null ? Instant.EPOCH : after.createdAt());
+    return read(
+        "requested_at >= ? AND (requested_at > ? OR id > ?)"
+            + (tenant == null ? "" : " AND tenant = ?")
+            + (status == null ? "" : " AND status = ?")
+            + " ORDER BY requested_at, id"
+            + database.firstRows(limit),
+        Stream.<Object>of(
+                from, from, after == null ? "" : after.id(), tenant, Objects.toString(status, null))
+            .filter(Objects::nonNull)
+            .toArray());
+  }
+
+  private List<Approval> read(String condition, Object... values) {
+    return database.read(
+        new SqlQuery<>(SELECT + condition + database.withoutWaiting(), ApprovalStore::approval),
+        values);
+  }
+
+  private static Approval approval(ResultSet row) throws SQLException {
+    try (JsonReader details = JSON.createReader(new StringReader(row.getString("command")))) {
+      return new Approval(
+          row.getString("id"),
+          new MoneyRequest(
+              MoneyRequest.Kind.valueOf(row.getString("kind")),
+              row.getString("subject"),
+              details.readObject(),
+              row.getString("reason")),
+          new Approval.Stake(
+              row.getString("order_id"),
+              row.getString("tenant"),
+              row.getLong("amount_minor"),
+              row.getString("currency")),
+          row.getString("requested_by"),
+          row.getString("requester"),
+          row.getTimestamp("requested_at").toInstant(),
+          Approval.Status.valueOf(row.getString("status")),
+          row.getString("decided_by"),
+          StoredInstant.of(row.getTimestamp("decided_at")),
+          row.getString("note"));
+    }
+  }
+}

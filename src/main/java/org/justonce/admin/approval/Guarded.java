@@ -1,0 +1,19 @@
+package org.justonce.admin.approval;
+
+import java.util.Optional;
+import java.util.function.Function;
+
+/** What has come of an operator's command: its result, or else the approval that it waits for. */
+public record Guarded<T>(Optional<T> result, Optional<Approval> waiting) {
+  static <T> Guarded<T> done(T result) {
+    return new Guarded<>(Optional.of(result), Optional.empty());
+  }
+
+  static <T> Guarded<T> waitingFor(Approval approval) {
+    return new Guarded<>(Optional.empty(), Optional.of(approval));
+  }
+
+  public <R> R map(Function<T, R> ifDone, Function<Approval, R> ifWaiting) {
+    return result.isPresent() ? ifDone.apply(result.get()) : ifWaiting.apply(waiting.orElseThrow());
+  }
+}

@@ -1,0 +1,117 @@
+package org.justonce.admin.approval;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.ResolvePayment;
+import org.justonce.application.NullableText;
+import org.justonce.application.RequestDocument;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.FoundData;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.platform.Identifiers;
+
+/**
+ * An operator's command in the form in which it is stored until it is approved.
+ *
+ * @param subject the order or payment that it was sent to
+ * @param details the other members, as the API has them
+ */
+public record MoneyRequest(Kind kind, String subject, JsonObject details, String reason) {
+  private static final String KEY = "idempotencyKey";
+
+  /** What is to be done. */
+  public enum Kind {
+    REFUND,
+    MANUAL_PAYMENT,
+    REFUND_OF_UNAPPLIED_PAYMENT,
+    APPLY_PAYMENT
+  }
+
+  public MoneyRequest {
+    subject = Identifiers.inSmallLetters(subject);
+  }
+
+  static MoneyRequest of(String orderId, AskRefund command) {
+    JsonArrayBuilder lines = JSON.createArrayBuilder();
+    command
+        .returnLines()
+        .forEach(
+            line ->
+                lines.add(
+                    JSON.createObjectBuilder()
+                        .add("sku", line.sku())
+                        .add("quantity", line.quantity())));
+    return new MoneyRequest(
+        Kind.REFUND,
+        orderId,
+        JSON.createObjectBuilder()
+            .add("amountMinor", command.amountMinor())
+            .add("reference", NullableText.of(command.reference()))
+            .add("paymentId", NullableText.of(command.paymentId()))
+            .add("returnLines", lines)
+            .add(KEY, NullableText.of(command.reference() == null ? command.key() : null))
+            .build(),
+        command.reason());
+  }
+
+  static MoneyRequest of(MarkOrderPaid command) {
+    PaymentFact fact = command.fact();
+    return new MoneyRequest(
+        Kind.MANUAL_PAYMENT,
+        fact.orderId(),
+        payment(fact.providerRef(), fact.amountMinor(), fact.currency())
+            .add("provider", fact.provider())
+            .build(),
+        command.decision().note());
+  }
+
+  static MoneyRequest of(String paymentId, ResolvePayment command) {
+    FoundData found = command.found();
+    JsonObjectBuilder details =
+        found == null
+            ? JSON.createObjectBuilder()
+            : payment(found.providerRef(), found.amountMinor(), found.currency());
+    return new MoneyRequest(
+        Kind.APPLY_PAYMENT,
+        paymentId,
+        details
+            .add("orderId", command.orderId())
+            .add("acceptDifference", command.acceptDifference())
+            .build(),
+        command.decision().note());
+  }
+
+  private static JsonObjectBuilder payment(String providerRef, long amountMinor, String currency) {
+    return JSON.createObjectBuilder()
+        .add("providerRef", providerRef)
+        .add("amountMinor", amountMinor)
+        .add("currency", currency);
+  }
+
+  /** Without a key of its own it gets this one, so that it stays one refund after a restore. */
+  AskRefund refund(String approvalId) {
+    return AskRefund.read(
+            new RequestDocument(
+                JSON.createObjectBuilder(details).remove(KEY).add("reason", reason).build()))
+        .withKey(List.of(details.getString(KEY, approvalId)));
+  }
+
+  MarkOrderPaid manualPayment(String operator) {
+    return MarkOrderPaid.read(
+        new RequestDocument(JSON.createObjectBuilder(details).add("reason", reason).build()),
+        subject,
+        operator);
+  }
+
+  ResolvePayment resolution(String operator) {
+    return ResolvePayment.read(
+        new RequestDocument(
+            JSON.createObjectBuilder(details).add("action", "apply").add("note", reason).build()),
+        operator);
+  }
+}

@@ -1,0 +1,59 @@
+package org.justonce.catalogue;
+
+import jakarta.inject.Inject;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditTrail;
+
+/** The {@link Catalogue} for callers of API and console: what operators change is noted. */
+@NodeSingleton
+public class AuditedCatalogue {
+  private final Catalogue catalogue;
+  private final AuditTrail audit;
+
+  @Inject
+  AuditedCatalogue(Catalogue catalogue, AuditTrail audit) {
+    this.catalogue = catalogue;
+    this.audit = audit;
+  }
+
+  public boolean make(PutProduct command) {
+    return audit.noting(
+        AuditAction.PRODUCT_SAVED,
+        command.sku(),
+        price(command),
+        () -> catalogue.make(command),
+        isMade -> isMade);
+  }
+
+  public ProductResult put(PutProduct command) {
+    return audit.noting(
+        AuditAction.PRODUCT_SAVED,
+        command.sku(),
+        price(command),
+        () -> catalogue.put(command),
+        result -> !(result instanceof ProductResult.Refused));
+  }
+
+  public ProductResult withdraw(String sku) {
+    return audit.noting(
+        AuditAction.PRODUCT_WITHDRAWN,
+        sku,
+        null,
+        () -> catalogue.withdraw(sku),
+        ProductResult.Changed.class::isInstance);
+  }
+
+  public MovementResult move(MoveStock command, String actor) {
+    return audit.noting(
+        AuditAction.STOCK_MOVED,
+        command.sku(),
+        command.quantity() + ", " + command.reference(),
+        () -> catalogue.move(command, actor),
+        MovementResult.Moved.class::isInstance);
+  }
+
+  private static String price(PutProduct command) {
+    return command.priceMinor() + " " + command.currency() + " in minor units";
+  }
+}

@@ -1,0 +1,70 @@
+package org.justonce.console;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.justonce.admin.approval.Approval;
+import org.justonce.admin.approval.ApprovalStore;
+import org.justonce.console.page.Concern;
+import org.justonce.inquiry.DisputeList;
+import org.justonce.inquiry.Paging;
+import org.justonce.inquiry.PaymentList;
+import org.justonce.inquiry.Sort;
+import org.justonce.inquiry.Span;
+import org.justonce.order.Payment;
+import org.justonce.security.CurrentCaller;
+
+/** What waits for operators below {@code ops}, counted within their tenant. */
+@ApplicationScoped
+class BusinessConcerns {
+  private static final Paging OLDEST = new Paging(Sort.OLDEST, null, 1000);
+
+  @Inject private ApprovalStore approvals;
+  @Inject private PaymentList payments;
+  @Inject private DisputeList disputes;
+
+  List<Concern> find() {
+    PaymentList.Filter unapplied =
+        new PaymentList.Filter(
+            Payment.Status.UNAPPLIED, null, null, null, null, Span.ALWAYS, false);
+    return Stream.of(
+            approvals(),
+            concern(
+                payments.page(unapplied, OLDEST).stream().map(PaymentList.Row::at),
+                "unapplied payment",
+                "Money arrived that no order took. Finance applies it, or sends it back.",
+                "payments.xhtml?status=UNAPPLIED"),
+            concern(
+                disputes.page(DisputeList.State.OPEN, OLDEST).stream().map(DisputeList.Row::at),
+                "open dispute",
+                "Send your evidence to the provider before it is due.",
+                "disputes.xhtml"))
+        .filter(concern -> concern.count() > 0)
+        .toList();
+  }
+
+  Concern approvals() {
+    return concern(
+        approvals
+            .page(CurrentCaller.boundTenant(), Approval.Status.WAITING, null, OLDEST.limit())
+            .stream()
+            .map(Approval::requestedAt),
+        "approval request",
+        "A second person with the role finance approves or rejects it.",
+        "approvals.xhtml");
+  }
+
+  private static Concern concern(
+      Stream<Instant> times, String noun, String advice, String address) {
+    List<Instant> all = times.toList();
+    return new Concern(
+        (all.size() < OLDEST.limit() ? "" : "At least ") + Concern.some(all.size(), noun),
+        all.size(),
+        all.isEmpty() ? null : all.get(0),
+        advice,
+        address,
+        false);
+  }
+}

@@ -1,0 +1,51 @@
+package org.justonce.console;
+
+import jakarta.faces.component.UIComponent;
+import jakarta.faces.component.UIForm;
+import jakarta.faces.context.FacesContext;
+import jakarta.faces.event.ActionEvent;
+import jakarta.faces.event.ActionListener;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.security.ConsoleAnswer;
+import org.justonce.security.CurrentCaller;
+
+/**
+ * Runs the action of a button only for those who may send its form: Faces also takes forms that it
+ * has not shown.
+ */
+public class FormGuard implements ActionListener {
+  private final ActionListener actions;
+
+  public FormGuard(ActionListener actions) {
+    this.actions = actions;
+  }
+
+  @Override
+  public void processAction(ActionEvent event) {
+    Optional<String> form =
+        Stream.iterate(event.getComponent(), Objects::nonNull, UIComponent::getParent)
+            .filter(UIForm.class::isInstance)
+            .map(UIComponent::getId)
+            .findFirst();
+    // only the login page is reached without a caller
+    if (form.isEmpty()
+        || CurrentCaller.find().map(caller -> Access.maySend(caller, form.get())).orElse(true)) {
+      actions.processAction(event);
+      return;
+    }
+    FacesContext faces = event.getFacesContext();
+    try {
+      ConsoleAnswer.forbidden(
+          ConsolePage.request(), (HttpServletResponse) faces.getExternalContext().getResponse());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    faces.responseComplete();
+  }
+}

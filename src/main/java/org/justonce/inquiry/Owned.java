@@ -1,0 +1,46 @@
+package org.justonce.inquiry;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.justonce.order.report.Movements;
+
+/**
+ * The tables whose rows belong to a tenant, by their order. Money that names no order belongs to
+ * none.
+ */
+public enum Owned {
+  CUSTOMER_ORDER("tenant = ?"),
+  APPROVAL("tenant = ?"),
+  PAYMENT(byOrder("COALESCE(payment.order_id, payment.claimed_order_id)")),
+  PAYMENT_ATTEMPT(byOrder("payment_attempt.order_id")),
+  REFUND(byOrderOrPayment("refund")),
+  MONEY_BACK(byOrderOrPayment("money_back"));
+
+  private final String condition;
+
+  Owned(String condition) {
+    this.condition = condition;
+  }
+
+  private static String byOrder(String id) {
+    return "EXISTS (SELECT 1 FROM customer_order own WHERE own.id = " + id + " AND own.tenant = ?)";
+  }
+
+  private static String byOrderOrPayment(String table) {
+    return byOrder(Movements.orderOf(table));
+  }
+
+  /** SQL with one question mark, for the tenant. */
+  String condition() {
+    return condition;
+  }
+
+  String table() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  static Optional<Owned> ofTable(String table) {
+    return Stream.of(values()).filter(one -> one.table().equals(table)).findFirst();
+  }
+}

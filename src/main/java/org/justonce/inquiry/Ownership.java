@@ -1,0 +1,33 @@
+package org.justonce.inquiry;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
+
+/** Tells what an operator may see who is bound to a tenant. */
+@ApplicationScoped
+public class Ownership {
+  @Inject private Database database;
+
+  /** For the container. */
+  public Ownership() {}
+
+  @Inject
+  public Ownership(Database database) {
+    this.database = database;
+  }
+
+  /** Whether there is such a row of the tenant. Transaction: required. */
+  @Transactional
+  public boolean has(String tenant, Owned kind, String id) {
+    String stored = Identifiers.inSmallLetters(id);
+    String sql =
+        "SELECT id FROM %s WHERE id = ? AND %s%s"
+            .formatted(kind.table(), kind.condition(), database.withoutWaiting());
+    return Identifiers.isWellFormed(stored)
+        && !database.read(new SqlQuery<>(sql, row -> row.getString(1)), stored, tenant).isEmpty();
+  }
+}

@@ -1,0 +1,140 @@
+package org.justonce.order;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import jakarta.transaction.Transactional;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.justonce.application.ComposedText;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StrictJson;
+
+/**
+ * Erases the metadata of an order wherever it is stored. Keys and message ids keep their responses,
+ * so no retry runs again.
+ */
+@ApplicationScoped
+public class MetadataErasure {
+  @Inject private OrderStore orders;
+  @Inject private Database database;
+
+  /** For the container. */
+  public MetadataErasure() {}
+
+  @Inject
+  MetadataErasure(OrderStore orders, Database database) {
+    this.orders = orders;
+    this.database = database;
+  }
+
+  /**
+   * Erases it. Reads all stored responses and replies, since no index leads from an order to them.
+   *
+   * <p>Transaction: required.
+   *
+   * @return whether there is such an order
+   */
+  @Transactional
+  public boolean erase(String orderId) {
+    database.connect();
+    Optional<Order> found = orders.lock(null, orderId);
+    found.ifPresent(
+        order -> {
+          order.eraseMetadata();
+          orders.flush();
+          eraseInResponses(order.id());
+          eraseInReplies(order.id());
+          if (order.reference() != null) {
+            eraseInDiscardedMessages(order);
+          }
+        });
+    return found.isPresent();
+  }
+
+  private void eraseInResponses(String id) {
+    rewrite(
+        "SELECT body, tenant, idempotency_key FROM idempotency_record WHERE "
+            + database.mayContain("body"),
+        id.getBytes(UTF_8),
+        row -> {
+          Optional<String> body =
+              without(new String(row.getBytes(1), UTF_8), object -> has(object, "id", id));
+          return body.isEmpty()
+              ? null
+              : new Object[] {body.get().getBytes(UTF_8), row.getString(2), row.getString(3)};
+        },
+        "UPDATE idempotency_record SET body = ? WHERE tenant = ? AND idempotency_key = ?");
+  }
+
+  private void eraseInReplies(String id) {
+    eraseInTexts("reply", "%" + id + "%", object -> has(object, "id", id));
+  }
+
+  private void eraseInDiscardedMessages(Order order) {
+    eraseInTexts(
+        "closed_message",
+        "%metadata%",
+        object ->
+            has(object, "tenant", order.tenant()) && has(object, "reference", order.reference()));
+  }
+
+  private void eraseInTexts(String table, String pattern, Predicate<JsonObject> isTheOrder) {
+    rewrite(
+        "SELECT body, id FROM " + table + " WHERE body LIKE ?",
+        pattern,
+        row -> {
+          Optional<String> body = without(row.getString(1), isTheOrder);
+          return body.isEmpty() ? null : new Object[] {body.get(), row.getString(2)};
+        },
+        "UPDATE " + table + " SET body = ? WHERE id = ?");
+  }
+
+  /** The reader gives the values of the update, or null for a row that stays. */
+  private void rewrite(
+      String select, Object searched, SqlQuery.RowReader<Object[]> reader, String update) {
+    database.executeBatch(
+        update,
+        database.read(new SqlQuery<>(select + database.withoutWaiting(), reader), searched).stream()
+            .filter(Objects::nonNull)
+            .toList());
+  }
+
+  private static boolean has(JsonObject object, String member, String text) {
+    return text.equals(ComposedText.of(object.getString(member, null)));
+  }
+
+  /** Empty if there is nothing to erase in it. */
+  private static Optional<String> without(String text, Predicate<JsonObject> isTheOrder) {
+    try {
+      JsonObject stored = StrictJson.object(text);
+      return Optional.of(without(stored, isTheOrder))
+          .filter(erased -> !erased.equals(stored))
+          .map(JsonObject::toString);
+    } catch (StrictJson.Malformed e) {
+      return Optional.empty();
+    }
+  }
+
+  private static JsonObject without(JsonObject object, Predicate<JsonObject> isTheOrder) {
+    JsonObjectBuilder copy = JSON.createObjectBuilder(object);
+    object.forEach(
+        (name, value) -> {
+          if (value instanceof JsonObject inner) {
+            copy.add(
+                name,
+                name.equals("metadata") && isTheOrder.test(object)
+                    ? JsonValue.EMPTY_JSON_OBJECT
+                    : without(inner, isTheOrder));
+          }
+        });
+    return copy.build();
+  }
+}

@@ -1,0 +1,52 @@
+package org.justonce.order;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.platform.NodeSingleton;
+
+/**
+ * Which tenants may use the account at a payment provider: those of its setting {@code tenants},
+ * else all.
+ */
+@NodeSingleton
+public class ProviderTenants {
+  private static final int MOST_REMEMBERED = 1000;
+
+  private final LoadingCache<String, Optional<List<String>>> byProvider;
+
+  @Inject
+  ProviderTenants(Config config) {
+    this(name -> config.getOptionalValue(name, String.class));
+  }
+
+  ProviderTenants(Function<String, Optional<String>> settings) {
+    byProvider =
+        Caffeine.newBuilder()
+            .maximumSize(MOST_REMEMBERED)
+            .executor(Runnable::run)
+            .build(
+                provider ->
+                    settings
+                        .apply("justonce.payment.providers." + provider + ".tenants")
+                        .map(list -> Stream.of(list.split(",", -1)).map(String::strip).toList()));
+  }
+
+  /** Empty if the tenant may use it. */
+  public Optional<Refusal> refusal(String provider, String tenant) {
+    return byProvider
+        .get(provider)
+        .filter(tenants -> !tenants.contains(tenant))
+        .map(
+            others ->
+                new Refusal(
+                    OrderProblem.PROVIDER_NOT_ALLOWED,
+                    "The provider " + provider + " is not for the tenant " + tenant + "."));
+  }
+}

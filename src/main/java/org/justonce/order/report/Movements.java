@@ -1,0 +1,79 @@
+package org.justonce.order.report;
+
+import org.justonce.order.MoneyBackLedger;
+
+/** SQL for the movements of money. */
+public final class Movements {
+  /**
+   * Each movement from ?1 until before ?2. The parts are: payments that are not booked anew; such
+   * as are, with the payment that holds their money; refunds and disputes; refunds that only an
+   * operator has noted. A payment that was found can be booked anew once more, under its provider's
+   * name, and two events can be booked as one payment: the first one counts.
+   */
+  static final String BETWEEN =
+      """
+      (SELECT p.id, p.recorded_at, p.status, p.provider, p.provider_ref,
+        CAST(NULL AS VARCHAR(255)), p.order_id, p.amount_minor, p.currency
+      FROM payment p
+      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status <> 'DISMISSED'
+        AND NOT EXISTS (
+          SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)
+      UNION ALL
+      SELECT p.id, p.recorded_at, m.status, p.provider, COALESCE(p.provider_ref, s.provider_ref),
+        CAST(NULL AS VARCHAR(255)), m.order_id, m.amount_minor, m.currency
+      FROM payment p
+      JOIN payment s ON s.id = p.settled_as
+      JOIN payment m ON m.id = COALESCE(s.settled_as, s.id)
+      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status = 'DISMISSED'
+        AND p.recorded_at <= s.recorded_at
+        AND NOT EXISTS (
+          SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)
+        AND NOT EXISTS (
+          SELECT 1 FROM payment e WHERE e.settled_as = p.settled_as
+            AND (e.recorded_at < p.recorded_at OR (e.recorded_at = p.recorded_at AND e.id < p.id)))
+      UNION ALL
+      SELECT b.id, b.told_at, b.state, b.provider, b.provider_ref, b.back_ref, b.order_id,
+        b.amount_minor, b.currency
+      FROM money_back b
+      WHERE b.told_at >= ?1 AND b.told_at < ?2
+      UNION ALL
+      SELECT t.id, t.resolved_at, CAST('NOTED' AS VARCHAR(16)), t.provider, t.provider_ref,
+        CAST(NULL AS VARCHAR(255)), CAST(NULL AS VARCHAR(36)), t.amount_minor - t.told, t.currency
+      FROM (
+        SELECT p.id, p.resolved_at, p.provider, COALESCE(e.provider_ref, p.provider_ref)
+            AS provider_ref, p.amount_minor, p.currency, COALESCE((
+          SELECT SUM(b.amount_minor) FROM money_back b
+          WHERE b.provider = p.provider AND b.provider_ref = COALESCE(e.provider_ref, p.provider_ref)
+            AND b.currency = p.currency AND b.kind = 'REFUND' AND b.state = 'DONE'), 0) AS told
+        FROM payment p
+        LEFT JOIN payment e ON e.settled_as = p.id AND e.provider_ref IS NOT NULL
+        WHERE p.resolved_at >= ?1 AND p.resolved_at < ?2 AND p.status = 'REFUNDED'
+          AND p.resolved_by <> '%s' || p.provider) t
+      WHERE t.amount_minor > t.told)
+      m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency)"""
+          .formatted(MoneyBackLedger.BY_PROVIDER);
+
+  private Movements() {}
+
+  /**
+   * The condition for those of the tenant ?6; nothing for null. An unreadable payment has no
+   * reference, and is found by its id.
+   */
+  static String ofTenant(String tenant) {
+    return tenant == null
+        ? ""
+        : " AND EXISTS (SELECT 1 FROM customer_order own WHERE own.tenant = ?6 AND own.id = COALESCE(%s, (SELECT u.claimed_order_id FROM payment u WHERE u.id = m.id)))"
+            .formatted(orderOf("m"));
+  }
+
+  /**
+   * The order of a refund or dispute in this table: its own, else the one that its payment has paid
+   * or names.
+   */
+  public static String orderOf(String table) {
+    return """
+        COALESCE(%1$s.order_id, (SELECT COALESCE(its.order_id, its.claimed_order_id) FROM payment its
+          WHERE its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref))"""
+        .formatted(table);
+  }
+}

@@ -1,0 +1,137 @@
+package org.justonce.security;
+
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.Request;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.LogoutRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.UserInfoRequest;
+import com.nimbusds.openid.connect.sdk.UserInfoResponse;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import java.io.IOException;
+import java.io.Serializable;
+import java.net.URI;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.justonce.platform.Sha256;
+
+/**
+ * One login by the authorization code flow with PKCE.
+ *
+ * @param base the URL of this application as the browser sees it
+ * @param secret known to that browser alone; verifier and nonce are derived from it
+ */
+record CodeFlow(OidcProvider provider, String base, String secret) {
+  static final String CALLBACK = "/sso/callback";
+
+  /**
+   * Somebody who has signed in.
+   *
+   * @param logout where their session at the provider ends; null if it has no such page
+   */
+  record SignedIn(ApiClient client, Instant until, URI logout) implements Serializable {}
+
+  URI begin(State state) {
+    OidcSettings settings = provider.settings();
+    return new AuthenticationRequest.Builder(
+            ResponseType.CODE, settings.scope(), settings.client(), URI.create(base + CALLBACK))
+        .endpointURI(provider.metadata().getAuthorizationEndpointURI())
+        .state(state)
+        .nonce(nonce())
+        .codeChallenge(verifier(), CodeChallengeMethod.S256)
+        .build()
+        .toURI();
+  }
+
+  SignedIn finish(String code) throws SignOnException, IOException {
+    OidcSettings settings = provider.settings();
+    try {
+      OIDCTokens tokens = redeem(code);
+      Map<String, Object> claims = new HashMap<>(provider.claimsOf(tokens.getIDToken(), nonce()));
+      if (settings.groups().groupsIn(claims).isEmpty()
+          && provider.metadata().getUserInfoEndpointURI() != null) {
+        userInfo(tokens, claims.get("sub")).forEach(claims::putIfAbsent);
+      }
+      URI logout = provider.metadata().getEndSessionEndpointURI();
+      return new SignedIn(
+          settings.groups().callerOf(claims),
+          Instant.now().plus(settings.session()),
+          logout == null
+              ? null
+              : new LogoutRequest(
+                      logout, tokens.getIDToken(), URI.create(base + "/admin/login.xhtml"), null)
+                  .toURI());
+    } catch (ParseException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private OIDCTokens redeem(String code) throws IOException, ParseException, SignOnException {
+    TokenResponse response =
+        OIDCTokenResponseParser.parse(
+            send(
+                new TokenRequest.Builder(
+                        provider.metadata().getTokenEndpointURI(),
+                        new ClientSecretBasic(
+                            provider.settings().client(), provider.settings().secret()),
+                        new AuthorizationCodeGrant(
+                            new AuthorizationCode(code), URI.create(base + CALLBACK), verifier()))
+                    .build()));
+    if (response instanceof OIDCTokenResponse success
+        && success.getOIDCTokens().getIDToken() != null) {
+      return success.getOIDCTokens();
+    }
+    throw new SignOnException(
+        "The identity provider gave no ID token: "
+            + (response.indicatesSuccess()
+                ? "check the scopes"
+                : response.toErrorResponse().getErrorObject().getCode())
+            + ".");
+  }
+
+  private Map<String, Object> userInfo(OIDCTokens tokens, Object subject)
+      throws IOException, ParseException {
+    UserInfoResponse response =
+        UserInfoResponse.parse(
+            send(
+                new UserInfoRequest(
+                    provider.metadata().getUserInfoEndpointURI(), tokens.getAccessToken())));
+    return Optional.of(response)
+        .filter(UserInfoResponse::indicatesSuccess)
+        .map(success -> success.toSuccessResponse().getUserInfo())
+        .filter(info -> info.getSubject().getValue().equals(subject))
+        .<Map<String, Object>>map(info -> info.toJSONObject())
+        .orElse(Map.of());
+  }
+
+  private static HTTPResponse send(Request request) throws IOException {
+    HTTPRequest http = request.toHTTPRequest();
+    http.setConnectTimeout(OidcProvider.TIMEOUT_MS);
+    http.setReadTimeout(OidcProvider.TIMEOUT_MS);
+    http.setFollowRedirects(false);
+    return http.send();
+  }
+
+  private CodeVerifier verifier() {
+    return new CodeVerifier(Sha256.hex("verifier " + secret));
+  }
+
+  private Nonce nonce() {
+    return new Nonce(Sha256.hex("nonce " + secret));
+  }
+}

@@ -1,0 +1,74 @@
+package org.justonce.security;
+
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * The settings {@code justonce.oidc.*}.
+ *
+ * @param audience of access tokens for the API
+ * @param publicUrl of this application as browsers see it; empty to take it from each request
+ * @param session after which an operator has to sign in again
+ */
+record OidcSettings(
+    Issuer issuer,
+    ClientID client,
+    Secret secret,
+    String audience,
+    Scope scope,
+    GroupRoles groups,
+    Optional<String> publicUrl,
+    Duration session) {
+  private static final String PREFIX = "justonce.oidc.";
+  private static final Pattern ISSUER =
+      Pattern.compile(
+          "(https://[^\\s/?#@]+|http://(localhost|127\\.0\\.0\\.1|\\[::1])(:[0-9]+)?)(/[^\\s?#]*)?");
+
+  /** Empty without an issuer. Throws for a setting that is wrong or missing. */
+  static Optional<OidcSettings> read(Function<String, Optional<String>> settings) {
+    Function<String, Optional<String>> optional =
+        name -> settings.apply(PREFIX + name).map(String::strip);
+    UnaryOperator<String> required =
+        name ->
+            optional
+                .apply(name)
+                .orElseThrow(
+                    () ->
+                        new IllegalArgumentException(
+                            PREFIX + name + " must be set for single sign-on"));
+    if (optional.apply("issuer").isEmpty() && optional.apply("client-id").isEmpty()) {
+      return Optional.empty();
+    }
+    if (!ISSUER.matcher(required.apply("issuer")).matches()) {
+      throw new IllegalArgumentException(
+          PREFIX + "issuer must be an https URL, or http on loopback");
+    }
+    return Optional.of(
+        new OidcSettings(
+            new Issuer(required.apply("issuer")),
+            new ClientID(required.apply("client-id")),
+            new Secret(required.apply("client-secret")),
+            optional.apply("audience").orElse("justonce-api"),
+            Scope.parse("openid " + optional.apply("scopes").orElse("profile email")),
+            GroupRoles.of(
+                optional.apply("groups-claim").orElse("groups"), required.apply("groups")),
+            optional.apply("public-url").map(url -> url.replaceFirst("/+$", "")),
+            session(optional.apply("session").orElse("PT1H"))));
+  }
+
+  private static Duration session(String text) {
+    try {
+      return Duration.parse(text);
+    } catch (DateTimeParseException e) {
+      throw new IllegalArgumentException(PREFIX + "session must be an ISO 8601 duration", e);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package org.justonce.it.console;
+
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.Json;
+import jakarta.json.JsonReader;
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.ProcessEnd;
+import org.justonce.it.rig.ServerFolder;
+
+/**
+ * The npm package oidc-provider on loopback; as {@code localhost} it is another site than the
+ * console.
+ */
+final class IdentityProvider implements AutoCloseable {
+  private final int port = Ports.free();
+  private final Process node;
+
+  IdentityProvider(int justoncePort) throws IOException {
+    Path folder =
+        Files.createTempDirectory(Files.createDirectories(ServerFolder.ofTests()), "oidc");
+    Files.copy(Path.of("src/test/resources/identity-provider.mjs"), folder.resolve("main.mjs"));
+    node =
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                "npm install --prefix . --ignore-scripts --no-audit --no-fund oidc-provider@9.13.3 && exec node main.mjs %d http://127.0.0.1:%d/"
+                    .formatted(port, justoncePort))
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("log").toFile())
+            .start();
+  }
+
+  String issuer() {
+    return "http://localhost:" + port;
+  }
+
+  /** A new one of the shop's, as soon as the provider is up. */
+  String accessToken(String audience) {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(issuer() + "/token"))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(
+                HttpRequest.BodyPublishers.ofString(
+                    "grant_type=client_credentials&client_id=shop&client_secret=of-the-tests&resource=urn:"
+                        + audience))
+            .build();
+    String body =
+        await()
+            .ignoreExceptions()
+            .until(
+                () ->
+                    HttpClient.newHttpClient()
+                        .send(request, HttpResponse.BodyHandlers.ofString())
+                        .body(),
+                text -> text.contains("access_token"));
+    try (JsonReader reader = Json.createReader(new StringReader(body))) {
+      return reader.readObject().getString("access_token");
+    }
+  }
+
+  @Override
+  public void close() {
+    ProcessEnd.kill(node);
+  }
+}

@@ -1,0 +1,140 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * People and a shop that an OpenID Connect provider knows, with approvals switched on and login by
+ * key off.
+ */
+@Tag("proof")
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SingleSignOnIT {
+  private final IdentityProvider provider;
+  private final Site site;
+  private final Api shop;
+
+  SingleSignOnIT(TestBed bed) throws IOException {
+    PostgresDatabase database = bed.postgres().create("sign_on");
+    ServerSetup setup = ServerSetup.postgres("sign-on", TestArchive.product(), database);
+    provider = bed.keep(new IdentityProvider(setup.httpPort()));
+    site =
+        new Site(
+            bed.start(
+                setup
+                    .with("justonce.oidc.issuer", provider.issuer())
+                    .with("justonce.oidc.client-id", "justonce")
+                    .with("justonce.oidc.client-secret", "of-the-tests")
+                    .with(
+                        "justonce.oidc.groups",
+                        "helpdesk=support@acme,accounting=finance,shops=orders@acme,shops=payments-in@acme")
+                    .with("justonce.login.keys", "false")
+                    .with("justonce.approval.thresholds", "500 EUR")
+                    .with("justonce.time-zone", "Europe/Berlin")),
+            database.rows());
+    shop = site.as(provider.accessToken("justonce-api"));
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+  }
+
+  private static Call invoice(Api of) {
+    return of.post(
+        Api.ORDERS,
+        "{\"currency\":\"EUR\",\"lines\":[{\"name\":\"Consulting\",\"quantity\":1,\"unitPriceMinor\":900000}]}");
+  }
+
+  private static void signIn(Browser browser, String user) {
+    browser.follow("Log in with single sign-on");
+    browser.type("User", user);
+    browser.press("Sign in");
+  }
+
+  @Test
+  void supportRequestsALargeRefundAndFinanceApprovesItOnAPhone() {
+    String order = invoice(shop).send().orderId();
+    String foreign = invoice(site.globex()).send().orderId();
+    shop.pay(Settlement.of(order).withAmount(900_000)).send();
+    try (Browser browser = new Browser(site.server().uri("/admin/"))) {
+      browser.open("orders.xhtml");
+      browser.assertServesEverybody("sign-on");
+      assertThat(browser.text()).doesNotContain("API key");
+      signIn(browser, "sam");
+      browser.awaitText("sam, acme");
+      assertThat(browser.source()).contains(order).doesNotContain(foreign, "API keys");
+      browser.open("order.xhtml?id=" + order);
+      browser.type("Amount", "9000");
+      browser.type("Reason", "never delivered");
+      browser.screenshot("invoice");
+      browser.pressAndConfirm("Refund");
+      browser.awaitText("This amount needs a second person");
+      assertThat(site.rows().count("SELECT COUNT(*) FROM refund")).isZero();
+      browser.press("Log out");
+      browser.press("Sign out");
+
+      browser.width(360);
+      signIn(browser, "fiona");
+      browser.follow("1 approval request");
+      browser.follow("Refund");
+      browser.awaitText("by sam");
+      browser.assertServesEverybody("waiting-approval");
+      browser.width(360);
+      browser.pressAndConfirm("Approve");
+      browser.awaitText("approved and carried out");
+    }
+
+    assertThat(site.rows().run("SELECT amount_minor FROM refund")).containsExactly("900000");
+    assertThat(site.rows().run("SELECT actor || ' ' || action FROM audit_entry"))
+        .contains(
+            "sam LOGGED_IN",
+            "sam APPROVAL_REQUESTED",
+            "sam LOGGED_OUT",
+            "fiona APPROVAL_GRANTED",
+            "sam ORDER_REFUNDED");
+  }
+
+  @Test
+  void aRetryWithARenewedTokenIsReplayed() {
+    Answer first = invoice(shop).key("renewed").send();
+    Answer retry = invoice(site.as(provider.accessToken("justonce-api"))).key("renewed").send();
+
+    assertThat(retry.isReplay()).isTrue();
+    assertThat(retry.orderId()).isEqualTo(first.orderId());
+    assertThat(invoice(site.as(provider.accessToken("other-api"))).send().summary())
+        .isEqualTo("401 unauthenticated");
+  }
+
+  @Test
+  void neitherAStrangerNorAForeignCallbackLogsIn() {
+    assertThat(site.as(null).get("/sso/callback?code=stolen&state=other").send().status())
+        .isEqualTo(403);
+    try (Browser browser = new Browser(site.server().uri("/admin/"))) {
+      browser.open("index.xhtml");
+      signIn(browser, "nemo");
+      browser.awaitText("No group of nemo has a role");
+    }
+    assertThat(site.rows().count("SELECT COUNT(*) FROM audit_entry WHERE action = 'LOGIN_FAILED'"))
+        .isEqualTo(2);
+  }
+}

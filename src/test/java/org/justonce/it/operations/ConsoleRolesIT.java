@@ -1,0 +1,73 @@
+package org.justonce.it.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+import org.justonce.security.Roles;
+
+/** Each page and form of the console is open to the roles of the {@link RoleTable} alone. */
+@ExtendWith(TestBedExtension.class)
+class ConsoleRolesIT {
+  private static final Path WEB = Path.of("src/main/webapp");
+  private static final Pattern INCLUDE = Pattern.compile("include src=\"/([^\"]+)\"");
+  private static final Pattern FORM =
+      Pattern.compile(
+          "(?s)(?:j:action form|h:form id)=\"(\\w+)\".*?<p:commandButton id=\"([^\"]+)\"");
+
+  @ParameterizedTest
+  @ValueSource(strings = {Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE})
+  void aRoleOpensAndSendsWhatTheTableSays(String role, TestBed bed) throws IOException {
+    String key = UUID.randomUUID().toString();
+    ApiKeys.add(bed.onPostgres().rows(), key, "acme", role);
+    ConsolePages operator = ConsolePages.of(bed.onPostgres(), key);
+    for (String page : pages()) {
+      boolean mayOpen = RoleTable.of(page).contains(role);
+      assertThat(operator.open(page).status()).as(page).isEqualTo(mayOpen ? 200 : 403);
+      for (MatchResult form : FORM.matcher(source("admin/" + page)).results().toList()) {
+        // the page shows no such form, and nothing is named that it could change
+        Answer sent =
+            mayOpen
+                ? operator.submit(
+                    page, form.group(1), form.group(2).replace("#{place}", "0"), Map.of())
+                : operator.sending(page, form.group(1), null, Map.of()).send();
+        String operation = page + " " + form.group(1);
+        assertThat(sent.status())
+            .as(operation)
+            .isEqualTo(RoleTable.of(operation).contains(role) ? 200 : 403);
+      }
+    }
+  }
+
+  private static List<String> pages() throws IOException {
+    try (Stream<Path> files = Files.list(WEB.resolve("admin"))) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> !name.equals("login.xhtml"))
+          .toList();
+    }
+  }
+
+  private static String source(String file) throws IOException {
+    StringBuilder text = new StringBuilder(Files.readString(WEB.resolve(file)));
+    for (MatchResult included : INCLUDE.matcher(text.toString()).results().toList()) {
+      text.append(source(included.group(1)));
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,246 @@
+package org.justonce.it.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Operators who are bound to a tenant, what they erase, and what the audit log says of them. */
+@ExtendWith(TestBedExtension.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class TenantsContract {
+  private final Site site;
+  private final Shop own;
+  private final Shop other;
+  private final Api finance;
+  private final ConsolePages console;
+
+  /** A tenant with a paid order, a refund, a dispute, and a second payment that is unapplied. */
+  private record Shop(String tenant, Api api, String order, String unapplied, String refund) {}
+
+  TenantsContract(Site site) {
+    this.site = site;
+    own = shop();
+    other = shop();
+    String key = key(own.tenant(), "finance").getString("key");
+    finance = site.as(key);
+    console = ConsolePages.of(site, key);
+  }
+
+  private JsonObject key(String tenant, String... roles) {
+    return site.as(Api.OPERATOR)
+        .post(
+            Api.ADMIN + "/api-keys",
+            Json.createObjectBuilder(
+                    Map.of(
+                        "client",
+                        tenant,
+                        "tenant",
+                        tenant,
+                        "roles",
+                        List.of(roles),
+                        "reason",
+                        "test"))
+                .build()
+                .toString())
+        .send()
+        .json();
+  }
+
+  private Shop shop() {
+    String tenant = UUID.randomUUID().toString();
+    Api api = site.as(key(tenant, "orders", "payments").getString("key"));
+    Settlement paid =
+        Settlement.of(api.newOrder()).withProvider("bank").withReference("of-" + tenant);
+    api.pay(paid).send();
+    String refund =
+        api.post(Api.ORDERS + "/" + paid.orderId() + "/refunds", "{\"amountMinor\":7}")
+            .send()
+            .json()
+            .getString("id");
+    try (PaymentQueue queue = site.queue()) {
+      queue.send(tenant + 1, paid.withReference("again-" + tenant).asEvent());
+      queue.send(
+          tenant + 2,
+          paid.withAmount(9)
+              .asEvent()
+              .replace("settled", "disputed")
+              .replace("\"currency\"", "\"disputeRef\":\"" + tenant + "\",\"currency\""));
+      await()
+          .until(
+              () ->
+                  site.rows()
+                          .count("SELECT COUNT(*) FROM inbox WHERE message_id LIKE ?", tenant + "%")
+                      == 2);
+    }
+    return new Shop(
+        tenant,
+        api,
+        paid.orderId(),
+        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", "again-" + tenant).get(0),
+        refund);
+  }
+
+  @Test
+  void listsAndExportsHaveTheOwnTenantAlone() {
+    String day =
+        finance
+            .get(Api.ADMIN + "/money")
+            .send()
+            .json()
+            .getJsonArray("items")
+            .getJsonObject(0)
+            .getString("day");
+    for (String list : List.of("orders", "payments", "refunds", "money/" + day)) {
+      assertThat(finance.get(Api.ADMIN + "/" + list).send().text())
+          .as(list)
+          .contains(own.order())
+          .doesNotContain(other.order(), other.tenant());
+    }
+    for (String page : List.of("orders", "payments", "refunds", "disputes", "money-day")) {
+      for (String format : List.of("", "csv")) {
+        assertThat(console.open(page + ".xhtml?day=" + day + "&format=" + format).text())
+            .as(page + format)
+            .contains(own.order())
+            .doesNotContain(other.order(), other.tenant());
+      }
+    }
+    assertThat(console.open("money.xhtml?movements=true&format=csv").text())
+        .contains(own.order())
+        .doesNotContain(other.tenant());
+    assertThat(finance.get(Api.ADMIN_ORDERS + "?tenant=" + other.tenant()).send().status())
+        .isEqualTo(403);
+  }
+
+  @Test
+  void countsAndTotalsAreOfTheTenant() {
+    assertThat(console.read("index.xhtml"))
+        .contains(" 1 unapplied payment ", " 1 open dispute ")
+        .doesNotContain("Orders placed");
+    assertThat(finance.get(Api.ADMIN + "/money").send().text())
+        .contains("\"waitingMinor\":100,")
+        .isEqualTo(
+            site.as(Api.OPERATOR).get(Api.ADMIN + "/money?tenant=" + own.tenant()).send().text());
+  }
+
+  @Test
+  void whatBelongsToAnotherTenantIsNeitherFoundNorChanged() {
+    Map.<String, Function<Shop, String>>of(
+            "order", Shop::order, "payment", Shop::unapplied, "refund", Shop::refund)
+        .forEach(
+            (page, id) -> {
+              assertThat(console.open(page + ".xhtml?id=" + id.apply(own)).status()).isEqualTo(200);
+              assertThat(console.open(page + ".xhtml?id=" + id.apply(other)).status())
+                  .isEqualTo(404);
+              for (UnaryOperator<String> typed :
+                  List.<UnaryOperator<String>>of(
+                      all -> all, all -> all.substring(0, 34), all -> all.substring(20))) {
+                assertThat(console.open("search.xhtml?q=" + typed.apply(id.apply(own))).status())
+                    .as("one hit")
+                    .isEqualTo(302);
+                assertThat(console.open("search.xhtml?q=" + typed.apply(id.apply(other))).status())
+                    .isEqualTo(200);
+              }
+            });
+    String waiting = other.api().newOrder();
+    assertThat(
+            List.of(
+                finance.get(Api.ADMIN_ORDERS + "/" + other.order() + "/history"),
+                finance.get(Api.ADMIN_ORDERS + "/" + other.order() + "/refunds"),
+                finance.markPaid(Settlement.of(waiting)),
+                finance.resolve(other.unapplied(), Api.refund()),
+                finance.resolve(own.unapplied(), Api.applyTo(waiting)),
+                finance.post(
+                    Api.ADMIN + "/refunds/" + other.refund() + "/resolution",
+                    "{\"outcome\":\"failed\",\"note\":\"x\"}")))
+        .extracting(call -> call.send().status())
+        .containsOnly(404);
+  }
+
+  @Test
+  void opsWithATenantSaysThatItSeesAll() {
+    JsonObject key = key(own.tenant(), "ops");
+
+    assertThat(key.getBoolean("seesAllTenants")).isTrue();
+    assertThat(
+            site.as(key.getString("key"))
+                .get(Api.ADMIN_ORDERS + "/" + other.order())
+                .send()
+                .status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void loginsAndRefundsAreInTheAuditLogWithTheMakerOfTheKey() {
+    ConsolePages.login(site, key(own.tenant(), "orders").getString("key"));
+
+    assertThat(
+            site.rows()
+                .run(
+                    "SELECT action FROM audit_entry WHERE actor = ? AND credential LIKE '%made by demo-ops'",
+                    own.tenant()))
+        .contains("LOGGED_IN", "LOGIN_FAILED", "ORDER_REFUNDED");
+  }
+
+  @Test
+  void erasedMetadataIsInNoResponseAndNoRetryRunsAgain() {
+    String body =
+        """
+        {"currency":"EUR","reference":"private","metadata":{"email":"ann@example.org"},"lines":[{"name":"Tea","quantity":1,"unitPriceMinor":100}]}""";
+    String message = "{\"tenant\":\"" + own.tenant() + "\"," + body.substring(1);
+    Call placing = own.api().post(Api.ORDERS, body).key("placing");
+    String order = placing.send().orderId();
+    Call paying = own.api().pay(Settlement.of(order)).key("paying");
+    assertThat(paying.send().text()).contains("ann@");
+    try (MessagePartner partner = MessagePartner.of(site)) {
+      partner.send("justonce.orders", order, message);
+      await()
+          .until(
+              () ->
+                  site.rows()
+                          .count(
+                              "SELECT COUNT(*) FROM reply WHERE message_id = ? AND body LIKE '%ann@%'",
+                              order)
+                      == 1);
+    }
+
+    assertThat(
+            finance
+                .post(Api.ADMIN_ORDERS + "/" + order + "/erasure", "{\"reason\":\"asked for\"}")
+                .send()
+                .text())
+        .contains("\"metadata\":{}");
+
+    for (Call retry : List.of(placing, paying)) {
+      assertThat(
+              await("gone from memory too")
+                  .until(retry::send, replay -> replay.text().contains("\"metadata\":{}"))
+                  .isReplay())
+          .isTrue();
+    }
+    assertThat(own.api().post(Api.ORDERS, body).send().text()).contains(order, "\"metadata\":{}");
+    assertThat(
+            site.rows()
+                .count(
+                    "SELECT COUNT(*) FROM reply WHERE message_id = ? AND body NOT LIKE '%ann@%'",
+                    order))
+        .isOne();
+  }
+}

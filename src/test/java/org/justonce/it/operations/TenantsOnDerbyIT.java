@@ -1,0 +1,11 @@
+package org.justonce.it.operations;
+
+import org.junit.jupiter.api.Tag;
+import org.justonce.it.rig.TestBed;
+
+@Tag("landing")
+class TenantsOnDerbyIT extends TenantsContract {
+  TenantsOnDerbyIT(TestBed bed) {
+    super(bed.onDerby());
+  }
+}

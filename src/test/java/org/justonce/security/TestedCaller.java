@@ -1,0 +1,29 @@
+package org.justonce.security;
+
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/** Runs work as a request of a caller would. */
+public final class TestedCaller {
+  private TestedCaller() {}
+
+  public static <T> T as(ApiClient caller, Supplier<T> work) {
+    HttpServletRequest request =
+        (HttpServletRequest)
+            Proxy.newProxyInstance(
+                TestedCaller.class.getClassLoader(),
+                new Class<?>[] {HttpServletRequest.class},
+                (proxy, method, arguments) -> caller);
+    AtomicReference<T> result = new AtomicReference<>();
+    try {
+      CurrentCaller.serve(request, null, (same, response) -> result.set(work.get()));
+    } catch (IOException | ServletException e) {
+      throw new IllegalStateException(e);
+    }
+    return result.get();
+  }
+}
