@@ -14,6 +14,9 @@ import org.justonce.inquiry.PaymentList;
 import org.justonce.inquiry.Sort;
 import org.justonce.inquiry.Span;
 import org.justonce.order.Payment;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundService;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.security.CurrentCaller;
 
 /** What waits for operators below {@code ops}, counted within their tenant. */
@@ -24,6 +27,7 @@ class BusinessConcerns {
   @Inject private ApprovalStore approvals;
   @Inject private PaymentList payments;
   @Inject private DisputeList disputes;
+  @Inject private RefundService refunds;
 
   List<Concern> find() {
     PaymentList.Filter unapplied =
@@ -36,6 +40,16 @@ class BusinessConcerns {
                 "unapplied payment",
                 "Money arrived that no order took. Finance applies it, or sends it back.",
                 "payments.xhtml?status=UNAPPLIED"),
+            concern(
+                refunds
+                    .list(CurrentCaller.boundTenant(), RefundStatus.PENDING, null, OLDEST.limit())
+                    .stream()
+                    .map(Refund::json)
+                    .filter(refund -> refund.getBoolean("needsOperator"))
+                    .map(refund -> Instant.parse(refund.getString("askedAt"))),
+                "open refund",
+                "No provider ends it. Finance pays it out, and says how it ended.",
+                "refunds.xhtml?status=PENDING"),
             concern(
                 disputes.page(DisputeList.State.OPEN, OLDEST).stream().map(DisputeList.Row::at),
                 "open dispute",

@@ -49,11 +49,12 @@ public final class Launcher {
       ServerProcess server = ServerProcess.start(jar, folder, settings, System.out);
       if (server.awaitStart()) {
         folder.noteDatabase();
+        folder.closeStores();
         System.err.println(ready);
       }
       return server.awaitEnd();
     } catch (IOException e) {
-      throw new StartFailure(DataFolder.unusable(settings, e.toString()));
+      throw new StartFailure(DataFolderCheck.unusable(settings, e.toString()));
     }
   }
 

@@ -155,11 +155,11 @@ final class StartCheck {
 
   /** A folder that cannot be written may be a volume that is not mounted yet. */
   private void dataFolder() {
-    Optional<String> obstacle = DataFolder.obstacle(settings);
+    Optional<String> obstacle = DataFolderCheck.obstacle(settings);
     try {
-      faults.addAll(DataFolder.faults(settings));
+      faults.addAll(DataFolderCheck.faults(settings));
     } catch (IOException e) {
-      obstacle = obstacle.or(() -> Optional.of(DataFolder.unusable(settings, e.toString())));
+      obstacle = obstacle.or(() -> Optional.of(DataFolderCheck.unusable(settings, e.toString())));
     }
     obstacle.ifPresent(obstacles::add);
   }

@@ -147,14 +147,8 @@ public class OrderService {
    * @param claimedOrderId the order that it names, up to 255 characters; null when it names none
    */
   public void keepUnreadable(String provider, String claimedOrderId, Arrival arrival) {
-    Optional<Order> claimed = orders.lock(null, claimedOrderId);
-    Instant now = StoredInstant.now();
-    payments.recordUnreadable(provider, claimedOrderId, arrival, now);
+    settlement.keepUnreadable(provider, claimedOrderId, orders.lock(null, claimedOrderId), arrival);
     outcomes.fire(PaymentOutcome.UNAPPLIED);
-    claimed.ifPresent(
-        order ->
-            history.attemptedUnreadably(
-                order.id(), provider, arrival, PaymentLedger.UNREADABLE_DATA, now));
   }
 
   /**

@@ -12,6 +12,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemType;
 import org.justonce.platform.SqlChange;
+import org.justonce.platform.StoredInstant;
 
 /**
  * What a payment fact does to its order. All methods join the transaction of {@link
@@ -67,6 +68,26 @@ class OrderSettlement {
         new PaymentResult.Refused(Refusal.orderNotFound(fact.orderId())), fact, null, arrival, now);
   }
 
+  /** Of an event whose data cannot be read. */
+  void keepUnreadable(
+      String provider, String claimedOrderId, Optional<Order> claimed, Arrival arrival) {
+    Instant now = StoredInstant.now();
+    boolean isForeign = claimed.filter(order -> isForeign(provider, order)).isPresent();
+    payments.recordUnreadable(provider, isForeign ? null : claimedOrderId, arrival, now);
+    claimed.ifPresent(
+        order ->
+            history.attemptedUnreadably(
+                order.id(), provider, arrival, PaymentLedger.UNREADABLE_DATA, now));
+  }
+
+  /**
+   * Money on another tenant's account is kept without the order, whose operators could else refund
+   * it.
+   */
+  private boolean isForeign(String provider, Order order) {
+    return accounts.refusal(provider, order.tenant()).isPresent();
+  }
+
   private PaymentResult apply(
       Order order,
       PaymentFact fact,
@@ -97,10 +118,11 @@ class OrderSettlement {
       return result;
     }
     ProblemType reason = ((PaymentResult.Refused) result).refusal().problem();
-    if (!payments.recordUnapplied(fact, arrival, now, reason)) {
+    boolean isForeign = order != null && isForeign(fact.provider(), order);
+    if (!payments.recordUnapplied(isForeign ? fact.withoutOrder() : fact, arrival, now, reason)) {
       return referenceUsed();
     }
-    moneyBack.leave(order, payments.find(fact).orElseThrow(), now);
+    moneyBack.leave(isForeign ? null : order, payments.find(fact).orElseThrow(), now);
     return result;
   }
 

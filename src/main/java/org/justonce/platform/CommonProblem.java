@@ -35,7 +35,7 @@ public enum CommonProblem implements ProblemType {
       "forbidden",
       403,
       "This API key is not allowed to do this",
-      "The API key is valid, but lacks the role or the tenant that this operation requires.",
+      "The API key or token is valid, but lacks the role or the tenant that this operation requires.",
       "Use a key with the required role, or ask an operator for one."),
   NOT_FOUND(
       "not-found",

@@ -6,6 +6,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.util.List;
+import java.util.stream.Stream;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.Database;
 
@@ -17,6 +18,7 @@ public class KeyScopes {
   private EntityManager entityManager;
 
   @Inject private Database database;
+  @Inject private SingleSignOn singleSignOn;
 
   /**
    * Those of all clients that there are or were: tenants, and operators without one.
@@ -28,11 +30,11 @@ public class KeyScopes {
   @Transactional
   public List<String> all() {
     database.connect();
-    return entityManager
-        .createQuery("SELECT DISTINCT k.tenant, k.client FROM ApiKey k", Object[].class)
-        .getResultStream()
-        .map(row -> row[0] == null ? CallerTenant.scopeOf((String) row[1]) : (String) row[0])
-        .distinct()
-        .toList();
+    Stream<String> ofKeys =
+        entityManager
+            .createQuery("SELECT DISTINCT k.tenant, k.client FROM ApiKey k", Object[].class)
+            .getResultStream()
+            .map(row -> row[0] == null ? CallerTenant.scopeOf((String) row[1]) : (String) row[0]);
+    return Stream.concat(ofKeys, singleSignOn.tenants().stream()).distinct().toList();
   }
 }

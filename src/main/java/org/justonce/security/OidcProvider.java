@@ -100,7 +100,11 @@ final class OidcProvider {
   /** Who has this access token. An {@link IOException} says that the keys cannot be had now. */
   ApiClient callerOf(String accessToken) throws SignOnException, IOException {
     try {
-      return settings.groups().callerOf(accessTokens.process(accessToken, null).getClaims());
+      Map<String, Object> claims = accessTokens.process(accessToken, null).getClaims();
+      if ("ID".equals(claims.get("typ")) || claims.containsKey("at_hash")) {
+        throw new SignOnException("This is an ID token. Send the access token.");
+      }
+      return settings.groups().callerOf(claims);
     } catch (KeySourceException e) {
       if (e instanceof RateLimitReachedException && hasKeys) {
         throw new SignOnException("The access token is signed with an unknown key.", e);

@@ -10,6 +10,7 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ public class SignOnServlet extends HttpServlet {
   private static final long serialVersionUID = 1L;
   private static final Log LOG = Log.of(SignOnServlet.class);
   private static final String COOKIE = "justonce-sso-";
+  private static final String LOGOUT = "org.justonce.sso.logout";
   private static final int LOGIN_SECONDS = 600;
 
   @Inject private transient SingleSignOn singleSignOn;
@@ -54,7 +56,12 @@ public class SignOnServlet extends HttpServlet {
           response,
           HttpServletResponse.SC_FORBIDDEN,
           "You are not logged in",
-          ConsoleAnswer.escaped(e.getMessage()));
+          ConsoleAnswer.escaped(e.getMessage())
+              + (request.getAttribute(LOGOUT) instanceof URI logout
+                  ? " <a href=\""
+                      + ConsoleAnswer.escaped(logout.toString())
+                      + "\">Use another account</a>"
+                  : ""));
     } catch (IOException e) {
       LOG.warn("Single sign-on failed: " + e);
       ConsoleAnswer.page(
@@ -104,7 +111,9 @@ public class SignOnServlet extends HttpServlet {
           "The identity provider says: " + request.getParameter("error") + ".");
     }
     String[] secretAndPage = own.getValue().split("\\.", 2);
-    session.login(request, new CodeFlow(provider, base, secretAndPage[0]).finish(code));
+    CodeFlow.SignedIn person = new CodeFlow(provider, base, secretAndPage[0]).finish(code);
+    request.setAttribute(LOGOUT, person.logout());
+    session.login(request, person);
     ConsoleAnswer.leadTo(
         request,
         response,

@@ -8,6 +8,8 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.justonce.platform.Log;
@@ -45,6 +47,15 @@ public class SingleSignOn {
 
   public boolean isConfigured() {
     return settings.isPresent();
+  }
+
+  /** Those that groups are bound to. */
+  public List<String> tenants() {
+    return settings.stream()
+        .flatMap(own -> own.groups().grants().stream())
+        .map(GroupRoles.Grant::tenant)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** Whether the console takes API keys. */

@@ -33,6 +33,7 @@ abstract class SchemaMigrationContract {
           "api_key_guard",
           "audit_entry",
           "closed_message",
+          "approval",
           "customer_order",
           "event_resend",
           "fail_fast_switch",

@@ -77,4 +77,21 @@ class DataFolderTest {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("wlp"))))
         .isEqualTo("rwx------");
   }
+
+  @Test
+  void noOtherAccountReadsTheEmbeddedDatabase() throws Exception {
+    unpack("wlp/a.jar");
+    Path derby =
+        Files.setPosixFilePermissions(
+            Files.createDirectory(root.resolve("derby")),
+            PosixFilePermissions.fromString("rwxr-xr-x"));
+
+    try (DataFolder folder =
+        DataFolder.open(StartCheckTest.settings("data.dir", root.toString()))) {
+      folder.closeStores();
+    }
+
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(derby)))
+        .isEqualTo("rwxr-x---");
+  }
 }

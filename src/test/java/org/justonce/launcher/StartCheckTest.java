@@ -136,8 +136,8 @@ class StartCheckTest {
     Path table = Files.createFile(Files.createDirectory(folder.resolve("derby")).resolve("c1.dat"));
     Settings settings = settings("data.dir", folder.toString());
 
-    assertThat(DataFolder.obstacle(settings)).isEmpty();
-    assertThat(DataFolder.obstacle(settings, path -> !path.equals(table)).orElseThrow())
+    assertThat(DataFolderCheck.obstacle(settings)).isEmpty();
+    assertThat(DataFolderCheck.obstacle(settings, path -> !path.equals(table)).orElseThrow())
         .contains("no permission for " + table);
   }
 

@@ -213,6 +213,11 @@ abstract class OrderServiceContract {
 
     assertThat(shop.resolutions.apply(kept, order, null, false, new Decision("ann", "fits")))
         .isInstanceOf(ResolutionResult.Refused.class);
-    assertThat(payments()).containsExactly("UNAPPLIED");
+    assertThat(shop.strings("SELECT status FROM payment WHERE id = ?", kept))
+        .containsExactly("UNAPPLIED");
+    shop.orders.keepUnreadable("of-globex", order, new Arrival(Door.CALLBACK, "other", "{}"));
+    assertThat(shop.strings("SELECT id FROM payment WHERE claimed_order_id = ?", order))
+        .as("what the order's tenant can see and refund")
+        .isEmpty();
   }
 }

@@ -129,6 +129,8 @@ class AccessTokensTest {
             signed(claims().issuer(issuer + "/other"), key),
             "audience of an ID token",
             signed(claims().audience("console"), key),
+            "ID token of Keycloak",
+            signed(claims().claim("typ", "ID"), key),
             "expired",
             signed(claims().claim("exp", Instant.now().getEpochSecond() - 90), key),
             "no expiry",

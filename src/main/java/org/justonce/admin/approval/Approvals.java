@@ -53,13 +53,20 @@ public class Approvals {
     if (approval.isOwnTo(caller)) {
       throw new ProblemException(
           ApprovalProblem.SECOND_PERSON_REQUIRED,
-          "This request is your own, or your key and the requester's have one maker.");
+          caller.isBootstrap()
+              ? "The bootstrap key approves nothing. Use a key of your own."
+              : "This request is your own, or your key and the requester's have one maker.");
     }
     if (approval.status() != Approval.Status.WAITING) {
       return approval;
     }
-    audit.note(AuditAction.APPROVAL_GRANTED, id, "Requested by " + approval.requestedBy());
     Optional<String> failure = failureOf(carryOut(approval));
+    audit.note(
+        AuditAction.APPROVAL_GRANTED,
+        id,
+        "Requested by "
+            + approval.requestedBy()
+            + failure.map(why -> ". Not carried out: " + why).orElse(""));
     return store.end(
         id,
         failure.isEmpty() ? Approval.Status.APPROVED : Approval.Status.FAILED,

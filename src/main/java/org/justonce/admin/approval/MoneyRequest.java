@@ -93,6 +93,11 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
         .add("currency", currency);
   }
 
+  /** Whether a reference, key or id tells it from a second command with the same amount. */
+  boolean isNamed() {
+    return kind != Kind.REFUND || !details.isNull("reference") || !details.isNull(KEY);
+  }
+
   /** Without a key of its own it gets this one, so that it stays one refund after a restore. */
   AskRefund refund(String approvalId) {
     return AskRefund.read(

@@ -136,12 +136,19 @@ public class OperatorMoney {
     }
     return Guarded.waitingFor(
         approvals.waitingFor(request.subject()).stream()
-            .filter(
-                one ->
-                    one.request().kind() == request.kind()
-                        && one.request().details().toString().equals(request.details().toString()))
+            .filter(one -> isRepeatOf(one, request))
             .findFirst()
             .orElseGet(() -> add(request, large.get())));
+  }
+
+  /** A refund that nothing names is the same only for the same person and reason. */
+  private static boolean isRepeatOf(Approval waiting, MoneyRequest request) {
+    MoneyRequest first = waiting.request();
+    return first.kind() == request.kind()
+        && first.details().toString().equals(request.details().toString())
+        && (request.isNamed()
+            || (first.reason().equals(request.reason())
+                && waiting.requester().equals(CurrentCaller.get().person())));
   }
 
   private Approval add(MoneyRequest request, ManualAmounts.Amount amount) {

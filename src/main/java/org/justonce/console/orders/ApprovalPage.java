@@ -8,12 +8,15 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.order.OrderQueries;
+import org.justonce.order.OrderView;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 
@@ -25,9 +28,11 @@ public class ApprovalPage {
 
   @Inject private ApprovalStore store;
   @Inject private Approvals approvals;
+  @Inject private OrderQueries orders;
 
   private String id;
   private Approval found;
+  private JsonObject order;
   private String reason;
 
   /** For a form whose command has to wait. */
@@ -40,6 +45,17 @@ public class ApprovalPage {
   void load() {
     id = Objects.toString(ConsolePage.request().getParameter("id"), "");
     found = store.find(id).orElse(null);
+    order =
+        Optional.ofNullable(found)
+            .map(one -> one.stake().orderId())
+            .flatMap(orderId -> orders.find(null, orderId))
+            .map(OrderView::json)
+            .orElse(null);
+  }
+
+  /** Null when the request names none. */
+  public JsonObject getOrder() {
+    return order;
   }
 
   /** Null when there is none. */

@@ -20,6 +20,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.reply.Answer;
 import org.justonce.reply.MessageRequests;
 import org.justonce.security.ApiKeyService;
+import org.justonce.security.SingleSignOn;
 
 /** Places the orders that come by message. */
 @ApplicationScoped
@@ -31,6 +32,7 @@ class OrdersReader implements QueueReader {
   @Inject private MessageRequests requests;
   @Inject private OrderService orders;
   @Inject private ApiKeyService keys;
+  @Inject private SingleSignOn singleSignOn;
 
   @Override
   public ConsumedQueue queue() {
@@ -68,7 +70,8 @@ class OrdersReader implements QueueReader {
   }
 
   private Answer place(OrderOfTenant order) {
-    if (keys.list(null, order.tenant(), null, null, 1).isEmpty()) {
+    if (!singleSignOn.tenants().contains(order.tenant())
+        && keys.list(null, order.tenant(), null, null, 1).isEmpty()) {
       return new Answer.Refused(
           Problem.validation(
               List.of(new FieldError("tenant", "unknown-tenant", "is no tenant with an API key"))));

@@ -42,6 +42,11 @@ public record PaymentFact(
    */
   private interface NamesItsOrder extends Default {}
 
+  /** The same payment, naming no order. */
+  public PaymentFact withoutOrder() {
+    return new PaymentFact(provider, providerRef, null, amountMinor, currency);
+  }
+
   /** The same payment with its provider's name in front of the reference. */
   public PaymentFact withNamedReference() {
     return new PaymentFact(provider, provider + ":" + providerRef, orderId, amountMinor, currency);

@@ -169,6 +169,10 @@ abstract class FourEyesContract {
     assertThat(requests.stream().map(one -> approve(BEN, one)))
         .containsExactly(
             Approval.Status.REJECTED, Approval.Status.APPROVED, Approval.Status.FAILED);
+    assertThat(
+            shop.strings(
+                "SELECT reason FROM audit_entry WHERE target = ?", requests.get(2).orElseThrow()))
+        .anyMatch(reason -> reason.contains("Not carried out"));
     assertThat(List.of(refund(1500, "b"), refund(1500, "d")))
         .as("a repeat, and too much")
         .allMatch(Optional::isEmpty);
@@ -200,5 +204,19 @@ abstract class FourEyesContract {
                     cent, new ResolvePayment(ResolutionAction.APPLY, order, null, true, WHY))));
 
     assertThat(shop.order(order).getString("status")).isEqualTo("PAID");
+  }
+
+  @Test
+  void anotherPersonOrReasonIsAnotherRefund() {
+    arrive(2000);
+    AskRefund same = new AskRefund(600, "goodwill", null, List.of());
+    AskRefund other = new AskRefund(600, "second parcel", null, List.of());
+
+    assertThat(
+            List.of(
+                refund(600, null),
+                waiting(() -> money.refund(order, other)),
+                as(BEN, () -> money.refund(order, same)).waiting().map(Approval::id)))
+        .doesNotHaveDuplicates();
   }
 }

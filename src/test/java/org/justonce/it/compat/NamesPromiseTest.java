@@ -37,7 +37,7 @@ class NamesPromiseTest {
 
   /** Where the settings of the gateway and of endpoints stand behind a prefix. */
   private static final Pattern AFTER_PREFIX =
-      Pattern.compile("(?:name = PREFIX \\+ |\\b(?:text|number|isSecond)\\()\"([a-z.-]+)\"");
+      Pattern.compile("(?:name = PREFIX \\+ |\\b(?:text|number|isSecond|apply)\\()\"([a-z.-]+)\"");
 
   private static final Pattern OF_ROUTE = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
 

@@ -262,7 +262,7 @@ class ConsoleJobsIT {
       await("the dead letters").until(() -> queue.deadMessages().containsAll(messages));
       fromTheOverview();
 
-      browser.followPart("dead letter");
+      browser.followPart("dead letters of payment-results");
       browser.awaitText("Messages that could not be processed");
       while (!browser.text().contains(messages.get(0))) {
         browser.follow("Next page");

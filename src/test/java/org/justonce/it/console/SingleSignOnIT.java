@@ -133,6 +133,7 @@ class SingleSignOnIT {
       browser.open("index.xhtml");
       signIn(browser, "nemo");
       browser.awaitText("No group of nemo has a role");
+      assertThat(browser.attribute("main a", "href")).contains("id_token_hint");
     }
     assertThat(site.rows().count("SELECT COUNT(*) FROM audit_entry WHERE action = 'LOGIN_FAILED'"))
         .isEqualTo(2);

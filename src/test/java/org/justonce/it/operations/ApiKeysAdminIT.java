@@ -262,7 +262,7 @@ class ApiKeysAdminIT {
         "{'client':'c','reason':'r'}                                   | roles required",
         "{'client':'c','roles':'ops','reason':'r'}                     | roles wrong-type",
         "{'client':'c','roles':[],'reason':'r'}                        | roles size",
-        "{'client':'c','roles':['ops','ops','ops','ops','ops'],'reason':'r'} | roles size",
+        "{'client':'c','roles':['ops','ops','ops','ops','ops','ops','ops','ops','ops','ops'],'reason':'r'} | roles size",
         "{'client':'c','roles':['ops','ops'],'reason':'r'}             | roles[1] duplicate",
         "{'client':'c','roles':['ops','OPS'],'reason':'r'}             | roles[1] form",
         "{'client':'c','roles':['ops,orders'],'reason':'r'}            | roles[0] form",
