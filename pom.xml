@@ -6,7 +6,7 @@
 
   <groupId>org.justonce</groupId>
   <artifactId>justonce</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>war</packaging>
   <name>Justonce</name>
   <description>Orders and payments in which every business effect happens exactly once.</description>
@@ -38,7 +38,7 @@
     <selenium.version>4.52.0</selenium.version>
 
     <!-- files that stood before Error Prone came, and are not clean yet -->
-    <error-prone.exempt>.*/(AnsweredKeys|ApiKeyProblem|ApiOutcome|ArchitectureTest|BrokerConsole|CallContext|CallerTenant|CampaignBooks|CampaignSchedule|Chart|ClaimCosts|Client|CommandConstraints|CommonProblem|ConcurrentOrdersIT|ConsoleIT|DocumentationIT|FailureAnswerTest|FailuresResource|FormRequest|Http2Wire|HttpAnswer|IdempotencyProblem|IdempotencyRecord|IdempotencyStoreContract|IdempotentReceiver|InboxContract|KnownVulnerabilitiesIT|Log|LogLines|LostNodesIT|MessagesIT|MessagingProblem|Metrics|OpenApiProblems|OrderProblem|OrderTest|OrderTraffic|OrdersIT|OutboxEvent|PaymentRequest|PeriodicWork|PgBench|PostgresErrorContext|ProtectedOperation|Protection|ProviderProblem|PurgeWatch|RecentAnswersTest|RecentFigures|RecordProblem|RelayTest|Release|RequestBodiesIT|RequestDocument|RequestHeadersFuzz|RotateApiKey|Rounds|SchemaMigrationContract|SdkDocumentationTest|SdkSchemaContract|SenderTest|ServerConfigurationTest|ServerJvm|SettingsCheck|Slice|StandingRecord|StoredAnswer|StoredHeadersTest|TestBed|Ticket|TraceContext|WaitingIT|WebhookProblem|WebhookVerifier).java</error-prone.exempt>
+    <error-prone.exempt>.*/(AnsweredKeys|ApiKeyProblem|ApiOutcome|ArchitectureTest|BrokerConsole|CallContext|CallerTenant|CampaignBooks|CampaignSchedule|Chart|ClaimCosts|Client|CommandConstraints|CommonProblem|ConcurrentOrdersIT|ConsoleIT|DocumentationIT|FailureAnswerTest|FailuresResource|FormRequest|Http2Wire|HttpAnswer|IdempotencyProblem|IdempotencyRecord|IdempotencyStoreContract|IdempotentReceiver|InboxContract|Log|LogLines|LostNodesIT|MessagesIT|MessagingProblem|Metrics|OpenApiProblems|OrderProblem|OrderTest|OrderTraffic|OrdersIT|OutboxEvent|PaymentRequest|PeriodicWork|PgBench|PostgresErrorContext|ProtectedOperation|Protection|ProviderProblem|PurgeWatch|RecentAnswersTest|RecentFigures|RecordProblem|RelayTest|Release|RequestBodiesIT|RequestDocument|RequestHeadersFuzz|RotateApiKey|Rounds|SchemaMigrationContract|SdkDocumentationTest|SdkSchemaContract|SenderTest|ServerConfigurationTest|ServerJvm|SettingsCheck|Slice|StandingRecord|StoredAnswer|StoredHeadersTest|TestBed|Ticket|TraceContext|WaitingIT|WebhookProblem|WebhookVerifier).java</error-prone.exempt>
 
     <!-- liberty/ with the resource adapter's class -->
     <liberty-config>${project.build.directory}/liberty-config</liberty-config>
@@ -522,6 +522,7 @@
             </goals>
             <configuration>
               <serverName>justonce-package</serverName>
+              <configDirectory>${liberty-config}-packaged</configDirectory>
               <bootstrapProperties>
                 <justonce.http.kind>tls</justonce.http.kind>
               </bootstrapProperties>
@@ -543,6 +544,23 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <executions>
+          <execution>
+            <phase>${server.phase}</phase>
+            <goals><goal>makeBom</goal></goals>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <outputName>justonce.cdx</outputName>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
@@ -556,6 +574,9 @@
               <target>
                 <zip destfile="${liberty-config}/artemis-rar/adapter.jar" basedir="${project.build.outputDirectory}" includes="org/justonce/adapter/**"/>
                 <ant antfile="src/library/build.xml" target="schemas"/>
+                <!-- the server jar has the features of optional parts, too -->
+                <copy todir="${liberty-config}-packaged"><fileset dir="${liberty-config}"/></copy>
+                <copy todir="${liberty-config}-packaged/configDropins/defaults" file="src/main/resources/org/justonce/launcher/telemetry.xml"/>
               </target>
             </configuration>
           </execution>
@@ -615,13 +636,18 @@
             <configuration>
               <target>
                 <delete file="${project.build.directory}/justonce-server.jar"/>
+                <!-- Open Liberty is in the jar, but is no dependency -->
+                <replaceregexp file="${project.build.directory}/justonce.cdx.json" encoding="UTF-8" flags="m" match='^(  "components" : \[)'
+                               replace='\1 {"type":"framework","group":"io.openliberty","name":"openliberty-runtime","version":"${openliberty.version}","purl":"pkg:maven/io.openliberty/openliberty-runtime@${openliberty.version}?type=zip"},'/>
                 <jar destfile="${project.build.directory}/justonce-server.jar" level="1">
                   <manifest>
                     <attribute name="Main-Class" value="org.justonce.launcher.Launcher"/>
+                    <attribute name="Implementation-Version" value="${project.version}"/>
                     <attribute name="Premain-Class" value="org.justonce.launcher.Tether"/>
                   </manifest>
                   <fileset dir="${project.build.outputDirectory}" includes="org/justonce/launcher/**"/>
                   <fileset file="LICENSE"/>
+                  <zipfileset file="${project.build.directory}/justonce.cdx.json" prefix="META-INF/sbom"/>
                   <zipfileset src="${project.build.directory}/small-runtime.zip" includes="wlp/**" excludes="wlp/usr/**"/>
                   <zipfileset dir="liberty" includes="**/*.xml,jvm.options" prefix="wlp/usr/servers/justonce"/>
                   <zipfileset dir="${liberty-config}" includes="artemis-rar/adapter.jar" prefix="wlp/usr/servers/justonce"/>

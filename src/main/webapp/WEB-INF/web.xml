@@ -174,6 +174,15 @@
     <dispatcher>REQUEST</dispatcher>
     <dispatcher>ERROR</dispatcher>
   </filter-mapping>
+  <filter>
+    <filter-name>flood</filter-name>
+    <filter-class>org.justonce.idempotency.FloodFilter</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>flood</filter-name>
+    <url-pattern>/api/*</url-pattern>
+  </filter-mapping>
   <!-- before whatever is led by the URL -->
   <filter>
     <filter-name>host</filter-name>

@@ -44,12 +44,13 @@ class ArchitectureTest {
       Map.ofEntries(
           entry("platform", Set.of()),
           entry("launcher", Set.of()),
+          entry("outbound", Set.of("platform")),
           entry("adapter", Set.of()),
           entry("client", Set.of()),
           entry("application", Set.of("platform")),
-          entry("security", Set.of("application", "platform")),
+          entry("security", Set.of("outbound", "application", "platform")),
           entry("idempotency", Set.of("platform")),
-          entry("gateway", Set.of("idempotency", "security", "platform")),
+          entry("gateway", Set.of("outbound", "idempotency", "security", "platform")),
           entry("messaging", Set.of("platform")),
           entry("broker", Set.of("messaging", "platform")),
           entry("library", Set.of("idempotency", "messaging", "platform")),
@@ -87,10 +88,24 @@ class ArchitectureTest {
                   "platform")),
           entry(
               "provider",
-              Set.of("order", "messaging", "idempotency", "security", "application", "platform")),
+              Set.of(
+                  "outbound",
+                  "order",
+                  "messaging",
+                  "idempotency",
+                  "security",
+                  "application",
+                  "platform")),
           entry(
               "endpoint",
-              Set.of("order", "messaging", "idempotency", "security", "application", "platform")),
+              Set.of(
+                  "outbound",
+                  "order",
+                  "messaging",
+                  "idempotency",
+                  "security",
+                  "application",
+                  "platform")),
           entry(
               "admin",
               Set.of(

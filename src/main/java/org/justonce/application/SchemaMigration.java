@@ -145,8 +145,8 @@ public class SchemaMigration {
    */
   private void awaitDatabase(long deadline) {
     for (int tries = 1; ; tries++) {
-      try (Connection connection = dataSource.getConnection()) {
-        DatabaseEncoding.check(connection);
+      try {
+        SessionCheck.require(dataSource);
         return;
       } catch (SQLException e) {
         if (System.nanoTime() >= deadline) {
@@ -176,7 +176,7 @@ public class SchemaMigration {
     return developmentData(dataSource).info().applied().length > 0;
   }
 
-  private static Flyway schema(DataSource dataSource) {
+  static Flyway schema(DataSource dataSource) {
     return SchemaUpgrade.configure(dataSource, "classpath:sql/migration", HISTORY).load();
   }
 

@@ -34,9 +34,11 @@ final class SchemaUpgrade {
   private static final List<String> LOGGERS_OF_LIBRARY =
       List.of(
           "org.flywaydb.core.FlywayExecutor",
+          "org.flywaydb.core.internal.proprietaryStubs.ErrorOverridesSupportStub",
           "org.flywaydb.core.internal.command.DbValidate",
           "org.flywaydb.core.internal.command.DbMigrate");
 
+  private static final String NO_PRIVILEGE = "42501";
   private static final int LOCK_WAIT_MS = 200;
 
   /** As the library has it. */
@@ -61,6 +63,10 @@ final class SchemaUpgrade {
   static FluentConfiguration configure(
       DataSource dataSource, String location, String historyTable) {
     SqlDialect dialect = dialect(dataSource);
+    if (!dialect.isRemote()) {
+      // at each connection it would warn that it was not verified with this Derby
+      Log.leaveOut("org.flywaydb.core.internal.database.base.Database");
+    }
     FluentConfiguration configuration =
         Flyway.configure(new MigrationFiles())
             .dataSource(dataSource)
@@ -129,6 +135,13 @@ final class SchemaUpgrade {
     } catch (FlywayException e) {
       if (new Database().classify(e) == StoreFailure.BUSY) {
         return false;
+      }
+      for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+        if (cause instanceof SQLException denied && NO_PRIVILEGE.equals(denied.getSQLState())) {
+          throw new IllegalStateException(
+              "The tables need an upgrade that this database user may not make. Run 'java -jar justonce-server.jar migrate' as their owner. "
+                  + Log.line(denied.getMessage()));
+        }
       }
       throw e;
     }

@@ -6,6 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.application.NodeName;
+import org.justonce.application.Version;
 import org.justonce.console.page.Chart;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.RunningKey;
@@ -42,5 +43,9 @@ public class NodePage {
 
   public String getName() {
     return node.text();
+  }
+
+  public String getVersion() {
+    return Version.NUMBER;
   }
 }

@@ -23,6 +23,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
+import org.justonce.outbound.OutboundProxy;
 import org.justonce.platform.Meters;
 import org.justonce.platform.PeriodicWork;
 
@@ -53,6 +54,7 @@ public class DeliveryWork {
   @Inject private EndpointSettings settings;
   @Inject private DeliveryTurns turns;
   @Inject private Meters meters;
+  @Inject private OutboundProxy proxy;
 
   private final List<ExecutorService> executors = new ArrayList<>();
   private EndpointClient client;
@@ -65,7 +67,7 @@ public class DeliveryWork {
     ScheduledThreadPoolExecutor deadlines =
         keep(new ScheduledThreadPoolExecutor(1, containersThreads));
     deadlines.setRemoveOnCancelPolicy(true);
-    client = new EndpointClient(settings.targets(), rules.timeout(), deadlines);
+    client = new EndpointClient(settings.targets(), rules.timeout(), deadlines, proxy);
     Stream.of("taken", "refused", "unanswered").forEach(this::counter);
     dispatcher =
         new Dispatcher(

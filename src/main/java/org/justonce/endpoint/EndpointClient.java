@@ -17,43 +17,33 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpHost;
-import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
-import org.apache.hc.core5.util.TimeValue;
-import org.apache.hc.core5.util.Timeout;
+import org.justonce.outbound.OutboundClients;
+import org.justonce.outbound.OutboundProxy;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Sends one event to one endpoint, once. No redirect is followed, no cookie kept, no proxy used.
+ * Sends one event to one endpoint, once.
  *
  * <p>A name is resolved once for a connection, and the connection is made to an address that was
- * judged. So a name that changes its address gains nothing.
+ * judged. So a name that changes its address gains nothing. A proxy, too, is given that address and
+ * not the name.
  *
  * <p>Source: Standard Webhooks 1.0, "Webhook headers".
  */
 final class EndpointClient implements AutoCloseable {
 
   static final int KEPT_BYTES = 1024;
-
-  private static final int MOST_HEADERS = 200;
-  private static final int LONGEST_HEADER = 16_000;
-  private static final TimeValue CONNECTION_LIFE = TimeValue.ofSeconds(30);
-  private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(100);
 
   /** Finds the addresses of a host. */
   interface Resolver {
@@ -67,13 +57,17 @@ final class EndpointClient implements AutoCloseable {
   private final List<PoolingHttpClientConnectionManager> pools = new ArrayList<>();
   private final CloseableHttpClient plain;
   private final CloseableHttpClient secure;
+  private final CloseableHttpClient tunnelled;
+  private final OutboundProxy proxy;
 
   /** Trusts the certificates that the JVM trusts. */
-  EndpointClient(Targets targets, Duration timeout, ScheduledExecutorService deadlines) {
+  EndpointClient(
+      Targets targets, Duration timeout, ScheduledExecutorService deadlines, OutboundProxy proxy) {
     this(
         targets,
         timeout,
         deadlines,
+        proxy,
         InetAddress::getAllByName,
         DefaultClientTlsStrategy.createDefault());
   }
@@ -82,57 +76,29 @@ final class EndpointClient implements AutoCloseable {
       Targets targets,
       Duration timeout,
       ScheduledExecutorService deadlines,
+      OutboundProxy proxy,
       Resolver resolver,
       TlsSocketStrategy tls) {
     this.targets = targets;
     this.resolver = resolver;
     this.timeout = timeout;
     this.deadlines = deadlines;
-    this.plain = client(false, tls);
-    this.secure = client(true, tls);
+    this.proxy = proxy;
+    this.plain = client(new PermittedAddresses(false), tls, OutboundProxy.none());
+    this.secure = client(new PermittedAddresses(true), tls, OutboundProxy.none());
+    this.tunnelled = client(SystemDefaultDnsResolver.INSTANCE, tls, proxy.withoutExceptions());
   }
 
-  /** The pool has no limits: endpoints on one host must not wait for each other. */
-  private CloseableHttpClient client(boolean isTls, TlsSocketStrategy tls) {
+  /** Its connect timeout leaves time for a second address. */
+  private CloseableHttpClient client(
+      DnsResolver addresses, TlsSocketStrategy tls, OutboundProxy through) {
     PoolingHttpClientConnectionManager pool =
-        PoolingHttpClientConnectionManagerBuilder.create()
-            .setDnsResolver(new PermittedAddresses(isTls))
+        OutboundClients.pool(timeout.dividedBy(2), timeout.multipliedBy(2))
+            .setDnsResolver(addresses)
             .setTlsSocketStrategy(tls)
-            .setMaxConnPerRoute(Integer.MAX_VALUE)
-            .setMaxConnTotal(Integer.MAX_VALUE)
-            .setConnectionFactory(
-                ManagedHttpClientConnectionFactory.builder()
-                    .http1Config(
-                        Http1Config.custom()
-                            .setMaxHeaderCount(MOST_HEADERS)
-                            .setMaxLineLength(LONGEST_HEADER)
-                            .build())
-                    .build())
-            .setDefaultConnectionConfig(
-                ConnectionConfig.custom()
-                    // leaves time for a second address
-                    .setConnectTimeout(Timeout.of(timeout.dividedBy(2)))
-                    .setSocketTimeout(Timeout.of(timeout.multipliedBy(2)))
-                    .setTimeToLive(CONNECTION_LIFE)
-                    .setValidateAfterInactivity(CHECK_AFTER_IDLE)
-                    .build())
             .build();
     pools.add(pool);
-    return HttpClients.custom()
-        .setConnectionManager(pool)
-        .setRoutePlanner(new DefaultRoutePlanner(null))
-        .setDefaultRequestConfig(
-            RequestConfig.custom()
-                .setProtocolUpgradeEnabled(false)
-                .setAuthenticationEnabled(false)
-                .build())
-        .setUserAgent("Justonce")
-        .disableAutomaticRetries()
-        .disableRedirectHandling()
-        .disableCookieManagement()
-        .disableContentCompression()
-        .disableAuthCaching()
-        .build();
+    return OutboundClients.on(pool, through).setUserAgent("Justonce").build();
   }
 
   private final class PermittedAddresses implements DnsResolver {
@@ -170,7 +136,7 @@ final class EndpointClient implements AutoCloseable {
     long begin = System.nanoTime();
     Answer answer;
     try {
-      answer = exchange(request(sending, now), sending.url().startsWith("https:") ? secure : plain);
+      answer = exchange(request(sending, now));
     } catch (RuntimeException e) {
       answer = new Answer(null, reason(e), Duration.ZERO);
     }
@@ -201,14 +167,13 @@ final class EndpointClient implements AutoCloseable {
   }
 
   /** The status decides, whatever becomes of the body. */
-  private Answer exchange(HttpPost post, CloseableHttpClient http) {
+  private Answer exchange(HttpPost post) {
     Future<?> deadline =
         deadlines.schedule(post::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
     Integer status = null;
     Duration retryAfter = Duration.ZERO;
     byte[] body = new byte[0];
-    try (ClassicHttpResponse response =
-        http.executeOpen(new HttpHost(post.getScheme(), post.getAuthority()), post, null)) {
+    try (ClassicHttpResponse response = open(post)) {
       status = response.getCode();
       if (response.containsHeader("Retry-After")) {
         retryAfter =
@@ -232,6 +197,17 @@ final class EndpointClient implements AutoCloseable {
       deadline.cancel(false);
     }
     return new Answer(status, storable(new String(body, StandardCharsets.UTF_8)), retryAfter);
+  }
+
+  private ClassicHttpResponse open(HttpPost post) throws IOException {
+    HttpHost host = new HttpHost(post.getScheme(), post.getAuthority());
+    boolean isTls = host.getSchemeName().equals("https");
+    if (isTls && proxy.serves(host.getHostName())) {
+      InetAddress judged = new PermittedAddresses(true).resolve(host.getHostName())[0];
+      return tunnelled.executeOpen(
+          new HttpHost("https", judged.getHostAddress(), host.getPort()), post, null);
+    }
+    return (isTls ? secure : plain).executeOpen(host, post, null);
   }
 
   /** Names no address: the tenant reads it, and must not learn of the operator's network. */
@@ -268,6 +244,7 @@ final class EndpointClient implements AutoCloseable {
 
   @Override
   public void close() {
+    tunnelled.close(CloseMode.IMMEDIATE);
     plain.close(CloseMode.IMMEDIATE);
     secure.close(CloseMode.IMMEDIATE);
   }

@@ -13,6 +13,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSwitch;
 import org.justonce.idempotency.KeyRules;
+import org.justonce.outbound.OutboundProxy;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
@@ -26,6 +27,7 @@ class Gateway {
 
   private static final Log LOG = Log.of(Gateway.class);
 
+  @Inject private OutboundProxy proxy;
   @Inject private Config config;
   @Inject private KeyRules rules;
   @Inject private JtaTransactions transactions;
@@ -89,7 +91,7 @@ class Gateway {
         "Answers of services that wait for the store.",
         keys::unstored);
     for (Route route : settings.routes()) {
-      ServiceClient client = new ServiceClient(route, maxResponseBytes, deadlines);
+      ServiceClient client = new ServiceClient(route, maxResponseBytes, deadlines, proxy);
       services.put(
           route.name(),
           new Service(route, client, new RouteFigures(route, meters), admissionWait, streams));

@@ -2,30 +2,20 @@ package org.justonce.gateway;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
-import org.apache.hc.client5.http.impl.ChainElement;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.core5.http.HttpHost;
-import org.apache.hc.core5.http.config.CharCodingConfig;
-import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.io.CloseMode;
-import org.apache.hc.core5.util.TimeValue;
-import org.apache.hc.core5.util.Timeout;
 import org.justonce.gateway.NoAnswerException.Kind;
+import org.justonce.outbound.OutboundClients;
+import org.justonce.outbound.OutboundProxy;
 
 /**
  * The connections of one route. Sends each request once and as it is: no redirect is followed, no
@@ -33,19 +23,10 @@ import org.justonce.gateway.NoAnswerException.Kind;
  */
 final class ServiceClient implements AutoCloseable {
 
-  private static final String CONNECTED = "org.justonce.connected";
-  private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   /** A stream may be silent for this much longer than the route's timeout. */
   private static final Duration MORE_SILENCE = Duration.ofSeconds(30);
-
-  private static final int MOST_HEADERS = 400;
-  private static final int LONGEST_HEADER = 32_000;
-
-  /** Load balancers drop connections without a word when they are idle for some minutes. */
-  private static final TimeValue CONNECTION_LIFE = TimeValue.ofSeconds(30);
-
-  private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(10);
 
   private final Route route;
   private final int maxBytes;
@@ -53,63 +34,21 @@ final class ServiceClient implements AutoCloseable {
   private final CloseableHttpClient http;
 
   /** Keeps bodies of up to so many bytes. */
-  ServiceClient(Route route, int maxBytes, ScheduledExecutorService deadlines) {
+  ServiceClient(
+      Route route, int maxBytes, ScheduledExecutorService deadlines, OutboundProxy proxy) {
     this.route = route;
     this.maxBytes = maxBytes;
     this.deadlines = deadlines;
     HttpClientBuilder builder =
-        HttpClients.custom()
-            .setConnectionManager(connections().build())
-            .setDefaultRequestConfig(
-                RequestConfig.custom()
-                    .setProtocolUpgradeEnabled(false)
-                    .setAuthenticationEnabled(false)
-                    .setResponseTimeout(Timeout.of(route.timeout().plus(MORE_SILENCE)))
-                    .build())
-            .disableAutomaticRetries()
-            .disableRedirectHandling()
-            .disableCookieManagement()
-            .disableContentCompression()
-            .disableAuthCaching()
-            .disableDefaultUserAgent()
-            .addExecInterceptorAfter(
-                ChainElement.CONNECT.name(),
-                CONNECTED,
-                (request, scope, chain) -> {
-                  scope.clientContext.setAttribute(CONNECTED, true);
-                  return chain.proceed(request, scope);
-                });
+        OutboundClients.on(
+                OutboundClients.pool(CONNECT_TIMEOUT, route.timeout().plus(MORE_SILENCE)).build(),
+                proxy)
+            .disableDefaultUserAgent();
     if (route.atMostOnce()) {
       // a request on a connection that the service closes in that instant would stay unknown
       builder.setConnectionReuseStrategy((request, response, context) -> false);
     }
     this.http = builder.build();
-  }
-
-  private static PoolingHttpClientConnectionManagerBuilder connections() {
-    return PoolingHttpClientConnectionManagerBuilder.create()
-        .setMaxConnPerRoute(Integer.MAX_VALUE)
-        .setMaxConnTotal(Integer.MAX_VALUE)
-        .setConnectionFactory(
-            ManagedHttpClientConnectionFactory.builder()
-                // a char for each byte of a header; without it some bytes become question marks
-                .charCodingConfig(
-                    CharCodingConfig.custom()
-                        .setCharset(StandardCharsets.ISO_8859_1)
-                        .setUnmappableInputAction(CodingErrorAction.REPLACE)
-                        .build())
-                .http1Config(
-                    Http1Config.custom()
-                        .setMaxHeaderCount(MOST_HEADERS)
-                        .setMaxLineLength(LONGEST_HEADER)
-                        .build())
-                .build())
-        .setDefaultConnectionConfig(
-            ConnectionConfig.custom()
-                .setConnectTimeout(CONNECT_TIMEOUT)
-                .setTimeToLive(CONNECTION_LIFE)
-                .setValidateAfterInactivity(CHECK_AFTER_IDLE)
-                .build());
   }
 
   /**
@@ -138,8 +77,7 @@ final class ServiceClient implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       deadline.cancel(false);
       Kind sent = call.isCancelled() ? Kind.TIMEOUT : Kind.BROKEN;
-      throw new NoAnswerException(
-          context.getAttribute(CONNECTED) == null ? Kind.UNREACHABLE : sent, e);
+      throw new NoAnswerException(OutboundClients.wasSent(context) ? sent : Kind.UNREACHABLE, e);
     }
   }
 

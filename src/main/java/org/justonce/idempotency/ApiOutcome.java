@@ -32,7 +32,9 @@ enum ApiOutcome implements Outcome {
   /** A lock was not to be had. */
   BUSY(CommonProblem.BUSY),
   /** More calls were running than the node admits. */
-  OVERLOADED(IdempotencyProblem.OVERLOADED);
+  OVERLOADED(IdempotencyProblem.OVERLOADED),
+  /** Its tenant has sent more than its rate limit allows. */
+  RATE_LIMITED(IdempotencyProblem.RATE_LIMITED);
 
   private final ProblemType problem;
 

@@ -69,7 +69,14 @@ public enum IdempotencyProblem implements ProblemType {
       "A request with this key was answered long ago, and the answer is no longer stored. This"
           + " request did not run.",
       "If this is a retry, check what the first request did. Use a new key only for a new request.",
-      KeyAction.ROTATE);
+      KeyAction.ROTATE),
+  RATE_LIMITED(
+      "rate-limited",
+      429,
+      "The rate limit is reached",
+      "Your tenant has sent more requests a second than the operator allows. This one did not run.",
+      "Send the same request with the same key again after the time in Retry-After.",
+      KeyAction.REUSE);
 
   private final Description description;
   private final KeyAction keyAction;
@@ -98,7 +105,7 @@ public enum IdempotencyProblem implements ProblemType {
 
   @Override
   public boolean retryable() {
-    return status() == 503 || this == REQUEST_IN_PROGRESS;
+    return status() == 503 || this == REQUEST_IN_PROGRESS || this == RATE_LIMITED;
   }
 
   @Override

@@ -1,11 +1,14 @@
 package org.justonce.idempotency;
 
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.platform.CallerTenant;
 import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.ProblemException;
 
 /**
  * How many protected operations run at once on this node: fewer than the pool has connections, so
@@ -15,11 +18,9 @@ import org.justonce.platform.NodeSingleton;
 @NodeSingleton
 class Permits {
 
-  private final int maxQueued;
-  private final int maxConcurrentLeased;
   private final Duration admissionWait;
-  private final Semaphore inTransaction;
-  private final Semaphore leased;
+  private final FairQueue inTransaction;
+  private final FairQueue leased;
 
   @Inject
   Permits(
@@ -30,38 +31,32 @@ class Permits {
       @ConfigProperty(name = "justonce.idempotency.max-queued", defaultValue = "200") int maxQueued,
       @ConfigProperty(name = "justonce.idempotency.admission-wait", defaultValue = "PT3S")
           Duration admissionWait) {
-    this.maxQueued = maxQueued;
-    this.maxConcurrentLeased = maxConcurrentLeased;
+
     this.admissionWait = admissionWait;
-    this.inTransaction = new Semaphore(maxConcurrent, true);
-    this.leased = new Semaphore(maxConcurrentLeased, true);
+    this.inTransaction = new FairQueue(maxConcurrent, maxQueued);
+    this.leased = new FairQueue(maxConcurrentLeased, maxConcurrentLeased);
   }
 
   /**
    * Takes a permit, waiting at most the admission wait, so that a burst is served and not refused.
-   * False when none was free in time, or when the queue is full: each in it occupies a thread of
+   * Empty when none was free in time, or when the queue is full: each in it occupies a thread of
    * the server. For leased operations, which last, the queue is as long as there are permits.
    */
-  boolean take(Idempotent.Hold hold) {
-    Semaphore permits = of(hold);
-    Duration wait = permits.getQueueLength() < queue(hold) ? admissionWait : Duration.ZERO;
+  Optional<FairQueue.Permit> take(Idempotent.Hold hold, String tenant, Set<String> rows) {
+    return (hold == Idempotent.Hold.LEASED ? leased : inTransaction)
+        .take(tenant, rows, admissionWait);
+  }
+
+  boolean isFlooding(String tenant) {
+    return inTransaction.isFlooding(tenant);
+  }
+
+  /** Whose share a request takes. Callers that nobody knows have one together. */
+  static String tenantOf(HttpServletRequest request) {
     try {
-      return permits.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
+      return CallerTenant.keyScope(request);
+    } catch (ProblemException e) {
+      return "";
     }
-  }
-
-  void giveBack(Idempotent.Hold hold) {
-    of(hold).release();
-  }
-
-  private Semaphore of(Idempotent.Hold hold) {
-    return hold == Idempotent.Hold.LEASED ? leased : inTransaction;
-  }
-
-  private int queue(Idempotent.Hold hold) {
-    return hold == Idempotent.Hold.LEASED ? maxConcurrentLeased : maxQueued;
   }
 }

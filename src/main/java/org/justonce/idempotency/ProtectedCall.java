@@ -14,24 +14,27 @@ final class ProtectedCall {
 
   private final ProtectedOperation operation;
   private final KeyClaim claim;
+  private final FairQueue.Permit permit;
   private final long begin = System.nanoTime();
   private boolean claimed;
   private boolean settled;
   private int status;
   private List<StoredAnswer.Header> headers = List.of();
 
-  private ProtectedCall(ProtectedOperation operation, KeyClaim claim) {
+  private ProtectedCall(ProtectedOperation operation, KeyClaim claim, FairQueue.Permit permit) {
+    this.permit = permit;
     this.operation = operation;
     this.claim = claim;
   }
 
   /** A call without a key holds a permit only. */
-  static ProtectedCall unkeyed(ProtectedOperation operation) {
-    return new ProtectedCall(operation, null);
+  static ProtectedCall unkeyed(ProtectedOperation operation, FairQueue.Permit permit) {
+    return new ProtectedCall(operation, null, permit);
   }
 
-  static ProtectedCall keyed(ProtectedOperation operation, KeyClaim claim) {
-    return new ProtectedCall(operation, claim);
+  static ProtectedCall keyed(
+      ProtectedOperation operation, KeyClaim claim, FairQueue.Permit permit) {
+    return new ProtectedCall(operation, claim, permit);
   }
 
   /** The call of this request, or null. */
@@ -53,6 +56,10 @@ final class ProtectedCall {
 
   KeyClaim claim() {
     return claim;
+  }
+
+  FairQueue.Permit permit() {
+    return permit;
   }
 
   RecordId key() {

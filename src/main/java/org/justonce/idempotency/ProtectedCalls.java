@@ -9,6 +9,7 @@ import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.EffectCheck;
 import org.justonce.platform.EffectCheck.OnFailure;
+import org.justonce.platform.LockedRows;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcomes;
 import org.justonce.platform.Pace;
@@ -28,6 +29,7 @@ class ProtectedCalls {
   @Inject private RecentAnswers recent;
   @Inject private AnsweredKeys answered;
   @Inject private Permits permits;
+  @Inject private RateLimits rates;
   @Inject private CallTransaction transaction;
   @Inject private Leases leases;
   @Inject private OperationTimes times;
@@ -46,8 +48,7 @@ class ProtectedCalls {
    * @throws ProblemException 503 {@code overloaded}
    */
   void begin(HttpServletRequest request, ProtectedOperation operation) {
-    takePermit(operation);
-    ProtectedCall.unkeyed(operation).attachTo(request);
+    ProtectedCall.unkeyed(operation, takePermit(request, operation)).attachTo(request);
     if (operation.hold() == Idempotent.Hold.LEASED) {
       EffectCheck.expect(request, OnFailure.UNKNOWN);
     }
@@ -69,16 +70,15 @@ class ProtectedCalls {
    *     idempotency-unavailable}
    */
   ClaimResult claim(HttpServletRequest request, ProtectedOperation operation, KeyClaim claim) {
-    boolean admitted = false;
+    FairQueue.Permit permit = null;
     try {
-      takePermit(operation);
-      admitted = true;
+      permit = takePermit(request, operation);
     } finally {
-      if (!admitted) {
+      if (permit == null) {
         running.leave(claim);
       }
     }
-    ProtectedCall call = ProtectedCall.keyed(operation, claim);
+    ProtectedCall call = ProtectedCall.keyed(operation, claim, permit);
     call.attachTo(request);
     EffectCheck.expect(request, claim.isLeased() ? OnFailure.REPEATABLE : OnFailure.ROLLED_BACK);
     try {
@@ -90,11 +90,20 @@ class ProtectedCalls {
     }
   }
 
-  private void takePermit(ProtectedOperation operation) {
-    pace.await();
-    if (!permits.take(operation.hold())) {
-      throw new ProblemException(IdempotencyProblem.OVERLOADED, "Too many requests are running.");
+  private FairQueue.Permit takePermit(HttpServletRequest request, ProtectedOperation operation) {
+    String tenant = Permits.tenantOf(request);
+    rates.require(tenant, System.nanoTime());
+    FairQueue.Permit permit =
+        permits
+            .take(operation.hold(), tenant, LockedRows.of(request))
+            .orElseThrow(
+                () ->
+                    new ProblemException(
+                        IdempotencyProblem.OVERLOADED, "Too many requests are running."));
+    if (permit.isOfBusiest()) {
+      pace.await();
     }
+    return permit;
   }
 
   private ClaimResult claim(ProtectedCall call) {
@@ -242,7 +251,7 @@ class ProtectedCalls {
       if (call.isKeyed()) {
         running.leave(call.claim());
       }
-      permits.giveBack(call.operation().hold());
+      call.permit().giveBack();
     }
   }
 

@@ -35,6 +35,7 @@ public class ProtectedOperationDescription implements OpenApiContribution {
   @Inject private ProtectedOperations operations;
   @Inject private KeyHeader keyHeader;
   @Inject private Tombstones tombstones;
+  @Inject private RateLimits rates;
 
   @Override
   public List<? extends ProblemType> problems(PathItem.HttpMethod method, String path) {
@@ -44,6 +45,9 @@ public class ProtectedOperationDescription implements OpenApiContribution {
     List<ProblemType> problems = new ArrayList<>(List.of(IdempotencyProblem.values()));
     if (tombstones.lifetime().isEmpty()) {
       problems.remove(IdempotencyProblem.KEY_EXPIRED);
+    }
+    if (!rates.isOn()) {
+      problems.remove(IdempotencyProblem.RATE_LIMITED);
     }
     problems.addAll(SHARED_PROBLEMS);
     return problems;

@@ -58,6 +58,10 @@ public class SettingsCheck {
     number("max-concurrent", 1, Integer.MAX_VALUE);
     number("max-concurrent-leased", 1, Integer.MAX_VALUE);
     number("fail-fast-failures", 1, Integer.MAX_VALUE);
+    require(
+        "rate-limit",
+        RateLimits.FORM.asMatchPredicate(),
+        "requests a second, such as 100 or 100,acme=500");
     number("max-queued", 0, Integer.MAX_VALUE);
     duration("purge-interval", Duration.ofMillis(1), LONGEST_RETENTION);
     duration("purge-pause", Duration.ZERO, LONGEST_WAIT);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -111,7 +112,7 @@ final class DataFolder implements AutoCloseable {
         Files.writeString(stamp, "");
         delete(liberty());
         closeToOthers(Files.createDirectory(liberty()));
-        extract(zip);
+        extract(jar, UNPACKED + "/.*", root);
         Files.writeString(keystorePasswordFile(), UUID.randomUUID().toString());
         Files.writeString(stamp, content);
       }
@@ -135,18 +136,6 @@ final class DataFolder implements AutoCloseable {
     return UUID.nameUUIDFromBytes(entries.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
-  private void extract(ZipFile zip) throws IOException {
-    for (ZipEntry entry : Collections.list(zip.entries())) {
-      Path file = root.resolve(entry.getName()).normalize();
-      if (file.startsWith(liberty()) && !entry.isDirectory()) {
-        Files.createDirectories(file.getParent());
-        try (InputStream in = zip.getInputStream(entry)) {
-          Files.copy(in, file);
-        }
-      }
-    }
-  }
-
   private void copyOwnConfiguration() throws IOException {
     Path overrides = server().resolve("configDropins/overrides");
     delete(overrides);
@@ -166,7 +155,25 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  private static void delete(Path folder) throws IOException {
+  /** Unpacks the files whose names match. */
+  static List<Path> extract(Path archive, String names, Path folder) throws IOException {
+    List<Path> files = new ArrayList<>();
+    try (ZipFile zip = new ZipFile(archive.toFile())) {
+      for (ZipEntry entry : Collections.list(zip.entries())) {
+        Path file = folder.resolve(entry.getName()).normalize();
+        if (entry.getName().matches(names) && file.startsWith(folder) && !entry.isDirectory()) {
+          Files.createDirectories(file.getParent());
+          try (InputStream in = zip.getInputStream(entry)) {
+            Files.copy(in, file);
+          }
+          files.add(file);
+        }
+      }
+    }
+    return files;
+  }
+
+  static void delete(Path folder) throws IOException {
     if (Files.exists(folder)) {
       try (Stream<Path> paths = Files.walk(folder)) {
         for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {

@@ -2,15 +2,18 @@ package org.justonce.launcher;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Runs the server until it is told to stop. A start that fails says why in its last line. */
 public final class Launcher {
 
   private static final String USAGE =
       """
-      Usage: java -jar justonce-server.jar
+      Usage: java -jar justonce-server.jar [migrate [--sql] | --version | --help]
+
+        migrate        creates or upgrades the tables in PostgreSQL, and ends
+        migrate --sql  prints the SQL for that, and changes nothing
 
       Settings are environment variables. The first ones:
         JUSTONCE_BOOTSTRAP_OPS_KEY  the first operator's key: 32 or more random letters and digits
@@ -19,6 +22,9 @@ public final class Launcher {
         JUSTONCE_DB_HOST            PostgreSQL in place of the embedded database,
         JUSTONCE_DB_PASSWORD        with the database and the user justonce""";
 
+  private static final String NAME =
+      "Justonce " + Launcher.class.getPackage().getImplementationVersion();
+
   private Launcher() {}
 
   /**
@@ -26,15 +32,27 @@ public final class Launcher {
    * the server's status.
    */
   public static void main(String[] arguments) throws InterruptedException, URISyntaxException {
-    if (arguments.length > 0) {
-      System.out.println(USAGE);
-      System.exit(List.of("--help", "-h").contains(arguments[0]) ? 0 : StartFailure.WRONG_SETTINGS);
-    }
+    String command = String.join(" ", arguments);
     Path jar = Path.of(Launcher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     try {
-      System.exit(run(jar, Settings.of(System.getenv(), System.getProperties())));
+      Settings settings = Settings.of(System.getenv(), System.getProperties());
+      switch (command) {
+        case "" -> System.exit(run(jar, settings));
+        case "migrate", "migrate --sql" -> {
+          System.out.writeBytes(
+              Migration.run(jar, settings, arguments.length > 1).getBytes(StandardCharsets.UTF_8));
+          System.exit(System.out.checkError() ? 1 : 0);
+        }
+        case "--version" -> System.out.println(NAME);
+        case "--help", "-h" -> System.out.println(USAGE);
+        default -> {
+          System.out.println(USAGE);
+          System.exit(StartFailure.WRONG_SETTINGS);
+        }
+      }
     } catch (StartFailure e) {
-      System.err.println("Justonce did not start: " + e.getMessage());
+      System.err.println(
+          "Justonce did not " + (command.isEmpty() ? "start: " : "migrate: ") + e.getMessage());
       System.exit(e.status());
     }
   }
@@ -46,6 +64,7 @@ public final class Launcher {
     try (DataFolder folder = DataFolder.open(settings)) {
       String ready = ready(settings, folder);
       folder.unpack(jar);
+      System.err.println(NAME + " is starting");
       ServerProcess server = ServerProcess.start(jar, folder, settings, System.out);
       if (server.awaitStart()) {
         folder.noteDatabase();
@@ -67,6 +86,7 @@ public final class Launcher {
                 settings.brokerKind(),
                 settings.dataFolder());
     return folder.isNew()
+            && settings.get("oidc.issuer").isEmpty()
             && settings.get("bootstrap.ops-key").isEmpty()
             && settings.get("dev-data").filter(Boolean::parseBoolean).isEmpty()
         ? ready + ". A new database lets nobody in: start with JUSTONCE_BOOTSTRAP_OPS_KEY"

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +52,13 @@ final class ServerProcess {
                 Settings.isSetting(name)
                     || name.matches("WLP_(USER_DIR|OUTPUT_DIR|LOGGING_CONSOLE_LOGLEVEL)"));
     environment.putAll(settings.forServer());
+    OptionalParts.choose(folder.server(), settings, environment);
+    // the C library would keep much freed memory for each of hundreds of threads
+    environment.putIfAbsent("MALLOC_ARENA_MAX", "2");
     environment.put("LOG_DIR", folder.logs().toString());
     environment.put("keystore_password", folder.keystorePassword());
     ServerProcess server = new ServerProcess(builder.start(), out, folder.logs());
-    Runtime.getRuntime().addShutdownHook(new Thread(server::stop));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> server.stop(settings.drain())));
     return server;
   }
 
@@ -130,8 +134,17 @@ final class ServerProcess {
     out.flush();
   }
 
-  private void stop() {
+  private void stop(Duration drain) {
     isToldToStop = true;
+    try {
+      process.getOutputStream().write(1);
+      process.getOutputStream().flush();
+      process.waitFor(drain.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (IOException e) {
+      // it has ended already
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     end();
   }
 

@@ -98,7 +98,13 @@ final class SettingRules {
   private static void httpAndLogins() {
     add(oneOf("plain", "tls"), "http.kind");
     add(TEXT, "http.host", "http.keystore", "http.keystore.password", "node-name");
-    add(PORT, "http.port");
+    add(PORT, "http.port", "http.management.port");
+    add(duration("PT0S", "PT10M"), "http.drain");
+    add(
+        matching("http://([^:@]+:.*@)?[\\w.-]+:[0-9]{1,5}/?", "http://[user:password@]host:port")
+            .secret(),
+        "proxy.url");
+    add(TEXT, "proxy.except", "idempotency.rate-limit");
     add(atLeast(1), "http.threads", "http.max-request-bytes", "login.max-failures");
     add(duration("PT1S", "P1D"), "login.failure-window");
     add(
@@ -251,9 +257,13 @@ final class SettingRules {
         provider.matches() ? OF_PROVIDERS.get(provider.group(1)) : RULES.get(variable));
   }
 
+  static boolean knows(String variable) {
+    return of(variable).isPresent();
+  }
+
   /** One sentence for each setting whose value is not allowed. */
   static List<String> faults(Settings settings) {
-    List<String> faults = new ArrayList<>();
+    List<String> faults = new ArrayList<>(settings.faults());
     settings
         .given()
         .forEach(

@@ -1,6 +1,11 @@
 package org.justonce.launcher;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +32,8 @@ final class Settings {
 
   private final Map<String, String> byVariable = new TreeMap<>();
 
+  private final List<String> faults = new ArrayList<>();
+
   private Settings() {}
 
   /** Options such as {@code -Djustonce.http.port=} win over the environment. */
@@ -34,7 +41,40 @@ final class Settings {
     Settings settings = new Settings();
     environment.forEach(settings::take);
     options.stringPropertyNames().forEach(name -> settings.take(name, options.getProperty(name)));
+    List.copyOf(settings.byVariable.keySet()).forEach(settings::readIfFile);
     return settings;
+  }
+
+  /** Any setting may stand in the file that its variable with {@code _FILE} names. */
+  private void readIfFile(String variable) {
+    String plain = variable.replaceFirst("_FILE$", "");
+    if (plain.equals(variable) || !SettingRules.knows(plain)) {
+      return;
+    }
+    String file = byVariable.remove(variable);
+    try {
+      String value = Files.readString(Path.of(file)).replaceFirst("[\\r\\n]+\\z", "");
+      if (value.isBlank() || value.contains("\0")) {
+        faults.add(variable + " is '" + file + "', but that file has no text");
+      } else if (byVariable.put(plain, value) != null) {
+        faults.add(plain + " and " + variable + " are both set, but only one may be");
+      }
+    } catch (IOException | InvalidPathException e) {
+      faults.add(variable + " is '" + file + "', but must be a readable file in UTF-8");
+    }
+  }
+
+  /** Of the files that were named. */
+  List<String> faults() {
+    return faults;
+  }
+
+  /**
+   * How long a node serves on after it was told to stop. One on Derby has no other to hand over to.
+   */
+  Duration drain() {
+    return Duration.parse(
+        get("http.drain").orElse(databaseKind().equals("derby") ? "PT0S" : "PT5S"));
   }
 
   private void take(String name, String value) {

@@ -166,6 +166,9 @@ final class StartCheck {
 
   private void ports() {
     listen("JUSTONCE_HTTP_HOST and JUSTONCE_HTTP_PORT say", settings.host(), settings.port());
+    settings
+        .get("http.management.port")
+        .ifPresent(port -> listen("JUSTONCE_HTTP_MANAGEMENT_PORT says", settings.host(), port));
     Matcher acceptor =
         Pattern.compile("tcp://([^?]+):([0-9]+).*")
             .matcher(settings.get("broker.acceptor").orElse(""));

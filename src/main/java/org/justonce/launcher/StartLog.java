@@ -20,8 +20,8 @@ final class StartLog {
   private static final Pattern APPLICATION_FAILED =
       Pattern.compile("CWWKZ(0002E|0004E|0012I|0014W|0106E)");
 
-  /** That a file was included, or a failure was noted in a file. */
-  private static final Pattern NOISE = Pattern.compile("CWWKG0028A|FFDC1015I");
+  /** The server's own progress, and that a failure was noted in a file. */
+  private static final Pattern NOISE = Pattern.compile("\\b[A-Z2]{4,5}[0-9]{4}[AI]: ");
 
   private static final Pattern ENTRY = Pattern.compile("[\\[{].*");
 

@@ -1,11 +1,10 @@
 package org.justonce.launcher;
 
 import java.io.IOException;
-import java.io.OutputStream;
 
 /**
  * An agent in the server's JVM that stops it when the launcher is gone, also by SIGKILL: its
- * standard input ends then.
+ * standard input ends then. A byte on it says that the node is draining.
  */
 public final class Tether {
 
@@ -20,7 +19,9 @@ public final class Tether {
 
   private static void stopWithTheLauncher() {
     try {
-      System.in.transferTo(OutputStream.nullOutputStream());
+      while (System.in.read() >= 0) {
+        System.setProperty("org.justonce.draining", "true");
+      }
     } catch (IOException e) {
       // a broken pipe says the same as its end
     }

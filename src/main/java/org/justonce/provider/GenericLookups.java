@@ -4,17 +4,18 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.justonce.application.NullableText;
 import org.justonce.application.RequestDocument;
 import org.justonce.order.MoneyBackFact;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
 import org.justonce.provider.ProviderLookups.PageState;
 
 /** The optional calls of the generic protocol. */
@@ -124,11 +125,10 @@ final class GenericLookups implements ProviderLookups {
 
   private byte[] send(String method, String payment, String below)
       throws IOException, TimeoutException, InterruptedException {
-    HttpRequest request =
-        GenericProtocol.request(provider, "/payments/" + ProviderHttp.encoded(payment) + below)
-            .method(method, HttpRequest.BodyPublishers.noBody())
-            .build();
-    HttpResponse<byte[]> response = http.send(provider, request, MAX_BODY_BYTES);
+    OutboundRequest request =
+        GenericProtocol.request(
+            provider, method, "/payments/" + ProviderHttp.encoded(payment) + below, Map.of(), "");
+    OutboundResponse response = http.send(provider, request, MAX_BODY_BYTES);
     if (response.statusCode() / 100 != 2) {
       throw new ProviderStatusException(response.statusCode(), false);
     }

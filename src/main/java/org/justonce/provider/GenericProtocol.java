@@ -7,8 +7,6 @@ import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -22,6 +20,8 @@ import org.justonce.application.LoopbackListeners;
 import org.justonce.application.NullableText;
 import org.justonce.order.DueResult;
 import org.justonce.order.RefundRequest;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.StoredInstant;
 
@@ -111,26 +111,27 @@ class GenericProtocol implements ProviderProtocol {
 
   private byte[] ask(ProviderSettings provider, String path, String key, String body)
       throws IOException, TimeoutException, InterruptedException {
-    HttpRequest request =
-        request(provider, path)
-            .header("Content-Type", "application/json")
-            .header("Idempotency-Key", key)
-            .POST(HttpRequest.BodyPublishers.ofString(body))
-            .build();
+    OutboundRequest request =
+        request(
+            provider,
+            "POST",
+            path,
+            Map.of("Content-Type", "application/json", "Idempotency-Key", key),
+            body);
     return read(http.send(provider, request, MAX_BODY_BYTES));
   }
 
-  static HttpRequest.Builder request(ProviderSettings provider, String path) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(provider.url().orElseThrow() + path))
-            .timeout(provider.timeout())
-            .header("Accept", "application/json");
-    CallContext.current().trace().passTo(request::header);
-    provider.apiKey().ifPresent(apiKey -> request.header("Authorization", "Bearer " + apiKey));
-    return request;
+  static OutboundRequest request(
+      ProviderSettings provider, String method, String path, Map<String, String> own, String body) {
+    Map<String, String> headers = new TreeMap<>(own);
+    headers.put("Accept", "application/json");
+    CallContext.current().trace().passTo(headers::put);
+    provider.apiKey().ifPresent(apiKey -> headers.put("Authorization", "Bearer " + apiKey));
+    return new OutboundRequest(
+        method, URI.create(provider.url().orElseThrow() + path), headers, body);
   }
 
-  private static byte[] read(HttpResponse<byte[]> answer) throws IOException {
+  private static byte[] read(OutboundResponse answer) throws IOException {
     int status = answer.statusCode();
     if (RefusedByProviderException.isMeantBy(status)) {
       throw new RefusedByProviderException(status);

@@ -1,7 +1,6 @@
 package org.justonce.provider;
 
 import java.io.IOException;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -187,7 +186,7 @@ public final class PaymentProvider {
       return new ProviderOutcome.NotDone<>(e.reason(), e.problem().detail());
     } catch (ProviderStatusException e) {
       return new ProviderOutcome.Unknown<>(e.meaning(), "failed: " + e.getMessage());
-    } catch (TimeoutException | HttpTimeoutException e) {
+    } catch (TimeoutException e) {
       return new ProviderOutcome.Unknown<>(
           Cause.TIMEOUT, "did not answer within " + settings.timeout());
     } catch (InterruptedException e) {

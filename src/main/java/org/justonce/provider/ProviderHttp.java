@@ -2,56 +2,25 @@ package org.justonce.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.concurrent.TimeoutException;
+import org.apache.hc.core5.http.ContentTooLongException;
+import org.justonce.outbound.OutboundHttp;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.Log;
 
-/**
- * Sends requests to payment providers, and follows no redirect.
- *
- * <p>Answers are received on threads that the container makes for this purpose: the server's own
- * may all be waiting for these answers.
- */
+/** Sends requests to payment providers. */
 @ApplicationScoped
 class ProviderHttp {
 
   private static final Log LOG = Log.of(ProviderHttp.class);
 
-  @Resource private ManagedThreadFactory containersThreads;
-
-  private ExecutorService threads;
-  private HttpClient http;
-
-  @PostConstruct
-  void open() {
-    threads = Executors.newCachedThreadPool(containersThreads);
-    http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .executor(threads)
-            .build();
-  }
-
-  @PreDestroy
-  void close() {
-    threads.shutdownNow();
-  }
+  @Inject private OutboundHttp http;
 
   /**
    * Sends a request that may arrive twice, and waits for the whole answer.
@@ -63,12 +32,12 @@ class ProviderHttp {
    * @throws TimeoutException when the answer is not complete within the provider's timeout
    * @throws IOException when there is none
    */
-  HttpResponse<byte[]> send(ProviderSettings provider, HttpRequest request, int mostBytes)
+  OutboundResponse send(ProviderSettings provider, OutboundRequest request, int mostBytes)
       throws IOException, TimeoutException, InterruptedException {
     long end = System.nanoTime() + provider.timeout().toNanos();
     try {
       return send(request, mostBytes, end);
-    } catch (HttpTimeoutException | BoundedBody.TooLongException e) {
+    } catch (ContentTooLongException e) {
       throw e;
     } catch (IOException e) {
       LOG.trace("Payment provider " + provider.name() + " is asked once more", e);
@@ -76,17 +45,12 @@ class ProviderHttp {
     }
   }
 
-  private HttpResponse<byte[]> send(HttpRequest request, int mostBytes, long end)
+  private OutboundResponse send(OutboundRequest request, int mostBytes, long end)
       throws IOException, TimeoutException, InterruptedException {
-    CompletableFuture<HttpResponse<byte[]>> answer =
-        http.sendAsync(request, head -> new BoundedBody(mostBytes));
-    try {
-      return answer.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof IOException lost ? lost : new IOException(e.getCause());
-    } finally {
-      answer.cancel(true);
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
     }
+    return http.send(request, Duration.ofNanos(end - System.nanoTime()), mostBytes);
   }
 
   /** An id as a part of a path or query. */

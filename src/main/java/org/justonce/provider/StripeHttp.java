@@ -10,11 +10,13 @@ import com.stripe.net.StripeResponse;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.StrictJson;
 
 /** Sends the requests of Stripe's library as those to other providers are sent. */
@@ -41,26 +43,28 @@ final class StripeHttp extends HttpClient {
    */
   @Override
   public StripeResponse request(StripeRequest request) throws ApiConnectionException {
-    HttpRequest.Builder sent = HttpRequest.newBuilder(URI.create(request.url().toString()));
-    request.headers().map().forEach((name, values) -> sent.header(name, String.join(",", values)));
-    HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.noBody();
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    request.headers().map().forEach((name, values) -> headers.put(name, String.join(",", values)));
+    String body = "";
     if (request.content() != null) {
-      sent.setHeader("Content-Type", request.content().contentType());
-      body = HttpRequest.BodyPublishers.ofByteArray(request.content().byteArrayContent());
+      headers.put("Content-Type", request.content().contentType());
+      body = request.content().stringContent();
     }
-    sent.setHeader("User-Agent", buildUserAgentString(request));
-    sent.method(request.method().name(), body);
+    headers.put("User-Agent", buildUserAgentString(request));
+    OutboundRequest sent =
+        new OutboundRequest(
+            request.method().name(), URI.create(request.url().toString()), headers, body);
     try {
-      HttpResponse<byte[]> answer = http.send(provider, sent.build(), MAX_BODY_BYTES);
+      OutboundResponse answer = http.send(provider, sent, MAX_BODY_BYTES);
       return new StripeResponse(
-          answer.statusCode(), HttpHeaders.of(answer.headers().map()), body(answer));
+          answer.statusCode(), HttpHeaders.of(answer.headers()), body(answer));
     } catch (IOException | TimeoutException | InterruptedException e) {
       throw new ApiConnectionException("no answer", e);
     }
   }
 
   /** The library fails on an error that is not in Stripe's form, as when a proxy has answered. */
-  private static String body(HttpResponse<byte[]> answer) {
+  private static String body(OutboundResponse answer) {
 
     if (answer.statusCode() >= 300 && !isStripes(answer.body())) {
       return "{\"error\":{}}";

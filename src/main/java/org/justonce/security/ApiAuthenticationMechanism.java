@@ -94,7 +94,7 @@ public class ApiAuthenticationMechanism implements HttpAuthenticationMechanism {
             .getWriter()
             .write("<partial-response><redirect url=\"" + login + "\"/></partial-response>");
       } else {
-        response.sendRedirect(login);
+        ConsoleAnswer.redirect(response, login);
       }
     } catch (IOException e) {
       LOG.trace("The browser has closed the connection", e);

@@ -8,7 +8,6 @@ import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.TokenRequest;
 import com.nimbusds.oauth2.sdk.TokenResponse;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
-import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
@@ -119,12 +118,8 @@ record CodeFlow(OidcProvider provider, String base, String secret) {
         .orElse(Map.of());
   }
 
-  private static HTTPResponse send(Request request) throws IOException {
-    HTTPRequest http = request.toHTTPRequest();
-    http.setConnectTimeout(OidcProvider.TIMEOUT_MS);
-    http.setReadTimeout(OidcProvider.TIMEOUT_MS);
-    http.setFollowRedirects(false);
-    return http.send();
+  private HTTPResponse send(Request request) throws IOException {
+    return provider.send(request.toHTTPRequest());
   }
 
   private CodeVerifier verifier() {

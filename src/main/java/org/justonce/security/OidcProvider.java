@@ -11,49 +11,63 @@ import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
 import com.nimbusds.jose.proc.JWSKeySelector;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jose.util.Resource;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import com.nimbusds.oauth2.sdk.GeneralException;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import java.io.IOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import org.justonce.outbound.OutboundHttp;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
 
 /**
  * An OpenID Connect provider that was discovered: its endpoints, and the checks of its tokens,
  * which Nimbus makes.
  */
 final class OidcProvider {
-  static final int TIMEOUT_MS = 5_000;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private static final int MOST_KEY_BYTES = 512 * 1024;
+  private static final int MOST_BYTES = 512 * 1024;
 
   /** A token with an unknown key makes us fetch the keys, twice in this time at most. */
   private static final long REFETCH_MS = 2_000;
 
   private final OidcSettings settings;
+  private final OutboundHttp http;
   private final OIDCProviderMetadata metadata;
   private final IDTokenValidator idTokens;
   private final DefaultJWTProcessor<SecurityContext> accessTokens = new DefaultJWTProcessor<>();
 
   private volatile boolean hasKeys;
 
-  OidcProvider(OidcSettings settings) throws IOException {
+  OidcProvider(OidcSettings settings, OutboundHttp http) throws IOException {
+    this.http = http;
     this.settings = settings;
     try {
-      metadata = OIDCProviderMetadata.resolve(settings.issuer(), TIMEOUT_MS, TIMEOUT_MS);
+      metadata =
+          OIDCProviderMetadata.parse(get(OIDCProviderMetadata.resolveURL(settings.issuer())));
     } catch (GeneralException e) {
       throw new IOException(e.getMessage(), e);
+    }
+    if (!metadata.getIssuer().equals(settings.issuer())) {
+      throw new IOException("It calls itself " + metadata.getIssuer());
     }
     Set<JWSAlgorithm> algorithms = new HashSet<>(JWSAlgorithm.Family.RSA);
     algorithms.addAll(JWSAlgorithm.Family.EC);
@@ -82,11 +96,41 @@ final class OidcProvider {
 
   private Resource fetchKeys(URL place) throws IOException {
     hasKeys = false;
-    Resource keys =
-        new DefaultResourceRetriever(TIMEOUT_MS, TIMEOUT_MS, MOST_KEY_BYTES)
-            .retrieveResource(place);
+    Resource keys = new Resource(get(place), null);
     hasKeys = true;
     return keys;
+  }
+
+  private String get(URL place) throws IOException {
+    HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, place));
+    if (!response.indicatesSuccess()) {
+      throw new IOException(place + " responds with " + response.getStatusCode());
+    }
+    return response.getBody();
+  }
+
+  HTTPResponse send(HTTPRequest request) throws IOException {
+    Map<String, String> headers = new HashMap<>();
+    request.getHeaderMap().forEach((name, values) -> headers.put(name, String.join(",", values)));
+    try {
+      OutboundResponse received =
+          http.send(
+              new OutboundRequest(
+                  request.getMethod().name(),
+                  request.getURI(),
+                  headers,
+                  Objects.toString(request.getBody(), "")),
+              TIMEOUT,
+              MOST_BYTES);
+      HTTPResponse response = new HTTPResponse(received.statusCode());
+      received
+          .headers()
+          .forEach((name, values) -> response.setHeader(name, values.toArray(String[]::new)));
+      response.setBody(new String(received.body(), StandardCharsets.UTF_8));
+      return response;
+    } catch (TimeoutException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   OidcSettings settings() {

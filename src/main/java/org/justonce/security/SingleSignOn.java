@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
+import org.justonce.outbound.OutboundHttp;
 import org.justonce.platform.Log;
 
 /**
@@ -24,6 +25,7 @@ public class SingleSignOn {
   private static final Duration RETRY = Duration.ofSeconds(5);
 
   @Inject private Config config;
+  @Inject private OutboundHttp http;
 
   private Optional<OidcSettings> settings;
   private boolean takesKeys;
@@ -77,7 +79,7 @@ public class SingleSignOn {
         throw new IOException("its discovery has just failed");
       }
       try {
-        provider = new OidcProvider(own);
+        provider = new OidcProvider(own, http);
       } catch (IOException e) {
         nextTry = Instant.now().plus(RETRY);
         LOG.warn("Cannot discover the OpenID Connect provider " + own.issuer() + ": " + e);

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.TestCertificate;
+import org.justonce.outbound.OutboundProxy;
 
 /** With a resolver and servers of its own. Every address that it could connect to is loopback. */
 class EndpointClientTest {
@@ -57,7 +58,12 @@ class EndpointClientTest {
 
   private EndpointClient client(Targets targets, Duration timeout) {
     return new EndpointClient(
-        targets, timeout, deadlines, this::resolve, DefaultClientTlsStrategy.createDefault());
+        targets,
+        timeout,
+        deadlines,
+        OutboundProxy.none(),
+        this::resolve,
+        DefaultClientTlsStrategy.createDefault());
   }
 
   private Sending to(String url) {
@@ -159,7 +165,8 @@ class EndpointClientTest {
 
   @Test
   void anAddressInTheUrlIsJudgedAtTheConnectionToo() {
-    try (EndpointClient client = new EndpointClient(new Targets(List.of()), PATIENT, deadlines)) {
+    try (EndpointClient client =
+        new EndpointClient(new Targets(List.of()), PATIENT, deadlines, OutboundProxy.none())) {
       assertThat(client.send(to(receiver.url())).answer()).contains("private address");
     }
     assertThat(receiver.requests()).isEmpty();
@@ -173,7 +180,8 @@ class EndpointClientTest {
     answersOfTheResolver.add("127.0.0.1");
     try (Receiver secure = new Receiver(Optional.of(certificate.serving()));
         EndpointClient client =
-            new EndpointClient(ONE_ADDRESS, PATIENT, deadlines, this::resolve, trusting);
+            new EndpointClient(
+                ONE_ADDRESS, PATIENT, deadlines, OutboundProxy.none(), this::resolve, trusting);
         EndpointClient stranger = client(ONE_ADDRESS, PATIENT)) {
       assertThat(stranger.send(to("https://localhost:" + secure.port())).answer())
           .startsWith("TLS failed");

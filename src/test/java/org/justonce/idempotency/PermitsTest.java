@@ -6,71 +6,143 @@ import static org.justonce.idempotency.Idempotent.Hold.IN_TRANSACTION;
 import static org.justonce.idempotency.Idempotent.Hold.LEASED;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.justonce.idempotency.FairQueue.Permit;
+import org.justonce.platform.Rivals;
 
+@Timeout(60)
 class PermitsTest {
 
-  private static final Duration AT_ONCE = Duration.ZERO;
   private static final Duration LONG = Duration.ofMinutes(5);
 
-  @Test
-  void noMoreAreAdmittedThanThereArePermits() {
-    Permits permits = new Permits(2, 1, 9, AT_ONCE);
-    assertThat(permits.take(IN_TRANSACTION)).isTrue();
-    assertThat(permits.take(IN_TRANSACTION)).isTrue();
-    assertThat(permits.take(IN_TRANSACTION)).isFalse();
-    permits.giveBack(IN_TRANSACTION);
-    assertThat(permits.take(IN_TRANSACTION)).isTrue();
-  }
+  private Permits permits;
 
-  @Test
-  void leasedOperationsAndTheOthersDoNotUseUpOneAnothersPermits() {
-    Permits permits = new Permits(1, 2, 9, AT_ONCE);
-    assertThat(permits.take(LEASED)).isTrue();
-    assertThat(permits.take(LEASED)).isTrue();
-    assertThat(permits.take(LEASED)).isFalse();
-    assertThat(permits.take(IN_TRANSACTION)).isTrue();
-    assertThat(permits.take(IN_TRANSACTION)).isFalse();
-    permits.giveBack(LEASED);
-    assertThat(permits.take(IN_TRANSACTION)).isFalse();
-    assertThat(permits.take(LEASED)).isTrue();
-  }
-
-  @Test
-  void oneMoreWaitsForAPermitThatIsGivenBack() throws Exception {
-    Permits permits = new Permits(1, 1, 1, LONG);
-    permits.take(IN_TRANSACTION);
-    FutureTask<Boolean> waiting = waiter(permits);
-    permits.giveBack(IN_TRANSACTION);
-    assertThat(waiting.get()).isTrue();
-  }
-
-  @Test
-  void noMoreWaitThanTheQueueHolds() throws Exception {
-    Permits permits = new Permits(1, 1, 2, LONG);
-    permits.take(IN_TRANSACTION);
-    FutureTask<Boolean> waiting = waiter(permits);
-    FutureTask<Boolean> waitingToo = waiter(permits);
-    CompletableFuture<Boolean> oneTooMany =
-        CompletableFuture.supplyAsync(() -> permits.take(IN_TRANSACTION));
-    await("it is refused though nothing was given back").until(oneTooMany::isDone);
-    assertThat(oneTooMany.join()).isFalse();
-    assertThat(waiting.isDone()).isFalse();
-    permits.giveBack(IN_TRANSACTION);
-    assertThat(waiting.get()).isTrue();
-    permits.giveBack(IN_TRANSACTION);
-    assertThat(waitingToo.get()).isTrue();
+  private Optional<Permit> take(String tenant, String... rows) {
+    return permits.take(IN_TRANSACTION, tenant, Set.of(rows));
   }
 
   /** A caller that waits by now. */
-  private static FutureTask<Boolean> waiter(Permits permits) {
-    FutureTask<Boolean> waiting = new FutureTask<>(() -> permits.take(IN_TRANSACTION));
+  private Future<Optional<Permit>> waiter(String tenant, String... rows) {
+    FutureTask<Optional<Permit>> waiting = new FutureTask<>(() -> take(tenant, rows));
     Thread thread = new Thread(waiting);
     thread.setDaemon(true);
     thread.start();
     await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
     return waiting;
+  }
+
+  @Test
+  void oneTenantGetsAllPermitsAndNoMore() {
+    permits = new Permits(3, 1, 9, Duration.ZERO);
+    List<Permit> all = Stream.generate(() -> take("a")).limit(4).flatMap(Optional::stream).toList();
+
+    assertThat(all).hasSize(3);
+    all.get(0).giveBack();
+    assertThat(take("a")).isPresent();
+  }
+
+  @Test
+  void leasedOperationsAndTheOthersDoNotUseUpOneAnothersPermits() {
+    permits = new Permits(1, 1, 9, Duration.ZERO);
+    Permit leased = permits.take(LEASED, "a", Set.of()).orElseThrow();
+
+    assertThat(permits.take(LEASED, "a", Set.of())).isEmpty();
+    assertThat(take("a")).isPresent();
+    leased.giveBack();
+    assertThat(take("a")).isEmpty();
+    assertThat(permits.take(LEASED, "a", Set.of())).isPresent();
+  }
+
+  @Test
+  void noMoreWaitThanTheQueueHolds() throws Exception {
+    permits = new Permits(1, 1, 2, LONG);
+    Permit running = take("a").orElseThrow();
+    Future<Optional<Permit>> first = waiter("a");
+    Future<Optional<Permit>> second = waiter("a");
+
+    assertThat(take("a")).isEmpty();
+    running.giveBack();
+    first.get().orElseThrow().giveBack();
+    assertThat(second.get()).isPresent();
+  }
+
+  @Test
+  void aQuietTenantTakesThePlaceOfTheFloodsNewestAndRunsNext() throws Exception {
+    permits = new Permits(2, 1, 2, LONG);
+    Permit running = take("flood").orElseThrow();
+    take("flood");
+    Future<Optional<Permit>> oldest = waiter("flood");
+    Future<Optional<Permit>> newest = waiter("flood");
+
+    Future<Optional<Permit>> quiet = waiter("quiet");
+
+    assertThat(newest.get()).isEmpty();
+    running.giveBack();
+    assertThat(quiet.get()).isPresent();
+    assertThat(oldest).isNotDone();
+  }
+
+  @Test
+  void requestsForAHotRowLeavePermitsAndPlacesToOthers() throws Exception {
+    permits = new Permits(3, 1, 1, LONG);
+    take("a", "hot");
+    take("a", "hot");
+    Future<Optional<Permit>> third = waiter("a", "hot", "tea");
+
+    Permit cold = take("a", "tea").orElseThrow();
+    Future<Optional<Permit>> next = waiter("a", "tea");
+
+    assertThat(third.get()).isEmpty();
+    cold.giveBack();
+    assertThat(next.get()).isPresent();
+  }
+
+  @Test
+  void aTenantFloodsWhenItGoesOnBeingShedUntilItsQueueIsEmpty() {
+    permits = new Permits(1, 1, 1, LONG);
+    Permit running = take("a").orElseThrow();
+    assertThat(waiter("a")).isNotDone();
+    take("a");
+    assertThat(permits.isFlooding("a")).isFalse();
+
+    IntStream.range(0, 100).forEach(i -> take("a"));
+
+    assertThat(Stream.of("a", "b").filter(permits::isFlooding)).containsExactly("a");
+    running.giveBack();
+    assertThat(permits.isFlooding("a")).isFalse();
+  }
+
+  @Test
+  void timeoutsAndSheddingLoseNoPermit() {
+    permits = new Permits(3, 1, 3, Duration.ofNanos(20_000));
+    try (Rivals rivals = new Rivals()) {
+      rivals.race(
+          8,
+          () -> {
+            ThreadLocalRandom.current()
+                .ints(3000, 0, 6)
+                .forEach(
+                    i ->
+                        take("t" + i % 3, "r" + i % 2)
+                            .ifPresent(
+                                permit -> {
+                                  LockSupport.parkNanos(1);
+                                  permit.giveBack();
+                                }));
+            return true;
+          });
+    }
+
+    assertThat(Stream.of("x", "r0", "r1", "y").flatMap(row -> take("t0", row).stream())).hasSize(3);
   }
 }

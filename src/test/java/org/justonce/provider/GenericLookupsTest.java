@@ -2,8 +2,7 @@ package org.justonce.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.stripe.StripeApi;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
 
 class GenericLookupsTest {
   private static final String ORDER = "01a22c69-ad6a-7364-af32-2ddd15494557";
@@ -22,9 +22,9 @@ class GenericLookupsTest {
     ProviderHttp http =
         new ProviderHttp() {
           @Override
-          HttpResponse<byte[]> send(ProviderSettings provider, HttpRequest request, int mostBytes) {
+          OutboundResponse send(ProviderSettings provider, OutboundRequest request, int mostBytes) {
             calls.add(request.method() + " " + request.uri().getRawPath());
-            return new StandInHttp.Received(request, new StripeApi.Response(status, body, false));
+            return new OutboundResponse(status, Map.of(), body.getBytes(StandardCharsets.UTF_8));
           }
         };
     Map<String, String> settings =

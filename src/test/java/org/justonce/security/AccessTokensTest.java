@@ -31,9 +31,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.outbound.OutboundHttp;
+import org.justonce.outbound.OutboundProxy;
 
 /** Tokens that no real provider would issue, beside good ones. */
 class AccessTokensTest {
+  private final OutboundHttp http = new OutboundHttp(OutboundProxy.none(), Thread::new);
   private HttpServer server;
   private String issuer;
   private volatile ECKey key;
@@ -75,11 +78,13 @@ class AccessTokensTest {
         new OidcProvider(
             OidcSettings.read(
                     name -> Optional.ofNullable(settings.get(name.replace("justonce.oidc.", ""))))
-                .orElseThrow());
+                .orElseThrow(),
+            http);
   }
 
   @AfterEach
   void stop() {
+    http.close();
     server.stop(0);
   }
 

@@ -3,19 +3,24 @@ package org.justonce.speed;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TcpProxy;
-import org.justonce.it.rig.TestArchive;
 
 /**
  * Prints this build beside that of {@code speed.before}, each with a stand-alone broker: first with
- * 1 ms to the database, then without.
+ * 1 ms to the database, then without. Then this build in a flood, with larger orders and beside
+ * unpaid ones; then starts.
  */
 class BuildsSpeed {
 
@@ -31,10 +36,9 @@ class BuildsSpeed {
         List<Integer> ports = List.of(distance.port(), database.port());
         List<Site> sites =
             List.of(
-                laboratory.startWithStandAloneBroker(
-                    database.through(ports), TestArchive.product()),
-                laboratory.startWithStandAloneBroker(
-                    laboratory.createDatabase("earlier").through(ports), settings.before().get()));
+                laboratory.startAsShipped(database.through(ports), Optional.empty()),
+                laboratory.startAsShipped(
+                    laboratory.createDatabase("earlier").through(ports), settings.before()));
         List<Subject> builds = sites.stream().map(site -> new Subject(site, settings)).toList();
         builds.forEach(build -> build.warmUp(Kind.FIRST, Kind.REPLAY));
 
@@ -44,6 +48,30 @@ class BuildsSpeed {
         sites.forEach(this::awaitNewConnections);
         compare("database on loopback", builds, Kind.FIRST, Kind.HOT, Kind.REPLAY);
         builds.forEach(Subject::check);
+        for (Site site : sites) {
+          System.out.println(
+              Files.readAllLines(Path.of("/proc/" + site.server().pid() + "/status")).stream()
+                      .filter(line -> line.startsWith("VmRSS"))
+                      .toList()
+                  + " "
+                  + site.server().setup().name());
+        }
+        System.out.printf(
+            "bytes per order: %s%n",
+            database
+                .rows()
+                .run(
+                    "SELECT relname || ' ' || pg_total_relation_size(relid) / (SELECT COUNT(*) FROM customer_order) FROM pg_stat_user_tables ORDER BY pg_total_relation_size(relid) DESC LIMIT 5"));
+        System.out.printf("%n== a flood ==%n%s", new Flood(sites.get(0)).report(settings));
+        ofThisBuild(builds.get(0), database.rows());
+        sites.forEach(site -> site.server().stop());
+        print(
+            "starts",
+            3,
+            "now",
+            () -> StartSpeed.again(sites.get(0).server()),
+            "before",
+            () -> StartSpeed.again(sites.get(1).server()));
       }
     }
   }
@@ -59,17 +87,54 @@ class BuildsSpeed {
 
   private void compare(String condition, List<Subject> builds, Kind... kinds) {
     for (Kind kind : kinds) {
-      Rounds seen =
-          Rounds.of(
-              settings.rounds(),
-              Map.of(
-                  "now",
-                  () -> builds.get(0).measure(kind),
-                  "before",
-                  () -> builds.get(1).measure(kind)));
-      System.out.printf(
-          "%n== %s, %s ==%n%s%s",
-          kind, condition, seen.table(), seen.throughput("now", "before").line());
+      print(
+          kind + ", " + condition,
+          settings.rounds(),
+          "now",
+          () -> builds.get(0).measure(kind),
+          "before",
+          () -> builds.get(1).measure(kind));
     }
+  }
+
+  private void ofThisBuild(Subject build, Rows rows) {
+    build.warmUp(Kind.BASKET);
+    print(
+        "orders",
+        settings.rounds(),
+        "three lines",
+        () -> build.measure(Kind.BASKET),
+        "one line",
+        () -> build.measure(Kind.FIRST));
+    print(
+        "reading a product beside unpaid orders",
+        settings.rounds(),
+        "2,000",
+        () -> readBeside(2_000, build, rows),
+        "20,000",
+        () -> readBeside(20_000, build, rows));
+  }
+
+  private static Slice readBeside(int unpaid, Subject build, Rows rows) {
+    String first = "(SELECT id FROM customer_order ORDER BY id OFFSET " + unpaid + " LIMIT 1)";
+    rows.run(
+        "UPDATE customer_order SET status = 'EXPIRED' WHERE status <> 'EXPIRED' AND id >= "
+            + first);
+    rows.run(
+        "UPDATE customer_order SET status = 'INVENTORY_RESERVED' WHERE status = 'EXPIRED' AND id < "
+            + first);
+    rows.run("VACUUM ANALYZE customer_order, order_line");
+    return build.measure(Kind.PRODUCT);
+  }
+
+  private static void print(
+      String title,
+      int rounds,
+      String name,
+      Supplier<Slice> one,
+      String by,
+      Supplier<Slice> other) {
+    Rounds seen = Rounds.of(rounds, Map.of(name, one, by, other));
+    System.out.printf("%n== %s ==%n%s%s", title, seen.table(), seen.throughput(name, by).line());
   }
 }

@@ -39,6 +39,14 @@ final class Client {
         answered.add(new Answered(key, request, answer));
         placed.add(answer);
       }
+      case BASKET ->
+          connection.send(shop.basket(product, UUID.randomUUID().toString())).requirePlaced(false);
+      case PRODUCT -> {
+        HttpAnswer answer = connection.send(shop.product());
+        if (answer.status() != 200) {
+          throw new WrongAnswerException("not a product: " + answer);
+        }
+      }
       case REPLAY -> {
         Answered first = answered.any();
         connection.send(first.request()).requireReplayOf(first.answer());

@@ -8,6 +8,10 @@ enum Kind {
   FIRST,
   /** The same, all for one product. */
   HOT,
+  /** The same with three lines, a reference and metadata. */
+  BASKET,
+  /** A product is read. */
+  PRODUCT,
   /** With a key that has been answered: the record alone. */
   REPLAY,
   /** With a key that has been answered, and another order: refused. */

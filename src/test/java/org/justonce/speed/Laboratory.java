@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.ClassArchive;
@@ -59,14 +60,28 @@ final class Laboratory implements AutoCloseable {
 
   /** Starts Artemis in a JVM of its own, and a server that reaches it by TCP. */
   Site startWithStandAloneBroker(PostgresDatabase database, Path archive) {
+    return new Site(start(withStandAloneBroker(database, archive)), database.rows());
+  }
+
+  /**
+   * The same with the memory that the jar gives it: that of this build, or else that of ea2f804.
+   */
+  Site startAsShipped(PostgresDatabase database, Optional<Path> earlier) {
+    ServerSetup setup = withStandAloneBroker(database, earlier.orElseGet(TestArchive::product));
+    return new Site(
+        earlier.isPresent()
+            ? start(setup, List.of("-Xmx1g", "-XX:MaxNewSize=341m"))
+            : start(setup.with("malloc.arena.max", "2"), List.of("-Xmx1g")),
+        database.rows());
+  }
+
+  private ServerSetup withStandAloneBroker(PostgresDatabase database, Path archive) {
     BrokerProcess broker = BrokerProcess.startDistribution(List.of(HEAP));
     brokers.add(broker);
-    ServerSetup setup =
-        ServerSetup.postgres("speed-" + database.name(), archive, database)
-            .withBroker("remote")
-            .without("justonce.broker.acceptor")
-            .with("justonce.broker.port", String.valueOf(broker.port()));
-    return new Site(start(setup), database.rows());
+    return ServerSetup.postgres("speed-" + database.name(), archive, database)
+        .withBroker("remote")
+        .without("justonce.broker.acceptor")
+        .with("justonce.broker.port", String.valueOf(broker.port()));
   }
 
   /** Starts a server whose inbox lets some messages pass. */
@@ -125,7 +140,7 @@ final class Laboratory implements AutoCloseable {
 
   private AppServer start(ServerSetup setup, List<String> moreOptions) {
     List<String> options = new ArrayList<>(moreOptions);
-    options.add(HEAP);
+    options.add(0, HEAP);
     AppServer server =
         AppServer.start(
             setup
@@ -154,7 +169,7 @@ final class Laboratory implements AutoCloseable {
     }
     return String.format(
         Locale.ROOT,
-        "PostgreSQL %s, fsync %s, synchronous_commit %s, data on %s; %d processors; server heap %s%n",
+        "PostgreSQL %s, fsync %s, synchronous_commit %s, data on %s; %d processors; default server heap %s%n",
         show(rows, "server_version"),
         fsync,
         commit,

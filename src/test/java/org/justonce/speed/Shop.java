@@ -61,6 +61,21 @@ final class Shop {
     return HttpConnection.post(orders, apiKey, idempotencyKey, json);
   }
 
+  /** The request for three products, as a web shop sends it. */
+  byte[] basket(int first, String key) {
+    String json =
+        """
+        {"currency":"EUR","reference":"%s","metadata":{"customer":"4711","channel":"web"},"lines":[\
+        {"sku":"%s","quantity":1},{"sku":"%s","quantity":1},{"sku":"%s","quantity":1}]}"""
+            .formatted(key, sku(first), sku((first + 31) % PRODUCTS), sku((first + 59) % PRODUCTS));
+    return HttpConnection.post(orders, apiKey, key, json);
+  }
+
+  /** The request that reads one of its products. */
+  byte[] product() {
+    return HttpConnection.get(orders.resolve("/api/v1/products/" + sku(1)), apiKey);
+  }
+
   /** The request for more pieces than any first one, under a key. */
   byte[] otherOrder(String idempotencyKey) {
     String json =

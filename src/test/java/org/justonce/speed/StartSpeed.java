@@ -57,7 +57,7 @@ class StartSpeed {
     return start;
   }
 
-  private static Slice again(AppServer server) {
+  static Slice again(AppServer server) {
     long begun = System.nanoTime();
     server.restart();
     Slice start = since(begun);

@@ -39,6 +39,8 @@ class NamesPromiseTest {
   private static final Pattern AFTER_PREFIX =
       Pattern.compile("(?:name = PREFIX \\+ |\\b(?:text|number|isSecond|apply)\\()\"([a-z.-]+)\"");
 
+  private static final Pattern OF_LAUNCHER = Pattern.compile("\\bget\\(\"(http\\.[a-z.]+)\"");
+
   private static final Pattern OF_ROUTE = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
 
   /** Still accepted. They tuned ways of sending that are gone. */
@@ -89,6 +91,7 @@ class NamesPromiseTest {
 
   private static Set<String> names(String text) {
     Set<String> names = new TreeSet<>(found(NAME, text));
+    found(OF_LAUNCHER, text).forEach(name -> names.add("justonce." + name));
     for (String beginning : found(BEGINNING, text)) {
       found(END, text).forEach(end -> names.add(beginning + "*" + end));
       found(AFTER_PREFIX, text).forEach(end -> names.add(beginning + end));

@@ -270,6 +270,7 @@ class ProblemsIT {
             "outcome-unknown",
             "busy",
             "overloaded",
+            "rate-limited",
             "response-too-large",
             "unreadable-body",
             "malformed-request",

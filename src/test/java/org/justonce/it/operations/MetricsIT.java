@@ -57,7 +57,8 @@ class MetricsIT {
             "unavailable",
             "outcome_unknown",
             "busy",
-            "overloaded")) {
+            "overloaded",
+            "rate_limited")) {
       assertThat(metrics.value(outcome("api", api))).isNotNegative();
     }
     for (String domain : List.of("applied", "already_paid", "conflict", "unapplied")) {

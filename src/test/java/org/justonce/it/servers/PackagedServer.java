@@ -34,7 +34,8 @@ final class PackagedServer implements AutoCloseable {
   private final Process launcher;
 
   /** Starts it on a free port, and does not wait. */
-  PackagedServer(Path folder, Map<String, String> variables) throws IOException {
+  PackagedServer(Path folder, Map<String, String> variables, String... arguments)
+      throws IOException {
     output = Files.createTempFile(folder, "output", ".txt");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     ProcessBuilder builder =
@@ -42,12 +43,27 @@ final class PackagedServer implements AutoCloseable {
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
+    builder.command().addAll(List.of(arguments));
     builder.environment().clear();
     builder.environment().put("JVM_ARGS", "-XX:TieredStopAtLevel=1");
     builder.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
     builder.environment().putAll(variables);
-    ServerStarts.count();
+    if (arguments.length == 0) {
+      ServerStarts.count();
+    } else {
+      builder.redirectErrorStream(false).redirectError(errors().toFile());
+    }
     launcher = builder.start();
+  }
+
+  /** Of a command; a server has them among its lines. */
+  Path errors() {
+    return output.resolveSibling(output.getFileName() + ".errors");
+  }
+
+  /** Sends SIGTERM, and does not wait. */
+  void terminate() {
+    launcher.destroy();
   }
 
   void awaitReady() throws IOException {
@@ -81,7 +97,7 @@ final class PackagedServer implements AutoCloseable {
   HttpResponse<String> call(String apiKey, String method, String path, String json)
       throws IOException, InterruptedException {
     return http.send(
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port).resolve(path))
             .timeout(Duration.ofMinutes(1))
             .header("Authorization", "Bearer " + apiKey)
             .header("Content-Type", "application/json")

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.justonce.application.Version;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BuildOutput;
@@ -45,14 +46,14 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("landing")
 class ServerJarIT {
 
-  private static final String OPERATOR = "first-key-of-an-operator-" + UUID.randomUUID();
+  static final String OPERATOR = "first-key-of-an-operator-" + UUID.randomUUID();
   private static final String PRODUCT = "/api/v1/products/tea";
   private static final String FAILED = "Justonce did not start: ";
 
   @TempDir private Path folder;
 
   /** Makes a product with ten pieces, and gives the key of a new shop. */
-  private static String openShop(PackagedServer server) throws Exception {
+  static String openShop(PackagedServer server) throws Exception {
     server.json(
         OPERATOR, "PUT", PRODUCT, "{\"name\":\"Tea\",\"currency\":\"EUR\",\"priceMinor\":100}");
     server.json(
@@ -104,6 +105,9 @@ class ServerJarIT {
     EventSubscription events;
     try (PackagedServer server = new PackagedServer(folder, variables)) {
       server.awaitReady();
+      assertThat(server.lines())
+          .as("a quiet start")
+          .noneMatch(line -> line.matches(".*([0-9]{4}[AI]: |flyway).*"));
       events = EventSubscription.openEmbedded(broker, "warehouse");
       shop = openShop(server);
       placed = order(server, shop);
@@ -132,7 +136,7 @@ class ServerJarIT {
     }
   }
 
-  private static Map<String, String> on(PostgresDatabase database) {
+  static Map<String, String> on(PostgresDatabase database) {
     return new HashMap<>(
         Map.of(
             "JUSTONCE_BOOTSTRAP_OPS_KEY",
@@ -230,5 +234,13 @@ class ServerJarIT {
     assertThat(Files.size(BuildOutput.serverJar()))
         .as("only the features in use")
         .isLessThan(220_000_000);
+  }
+
+  @Test
+  void itsVersionIsThatOfThePom() throws IOException {
+    try (PackagedServer command = new PackagedServer(folder, Map.of(), "--version")) {
+      assertThat(command.awaitEnd()).isZero();
+      assertThat(command.lines()).containsExactly("Justonce " + Version.NUMBER);
+    }
   }
 }

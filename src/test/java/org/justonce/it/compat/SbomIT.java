@@ -2,36 +2,48 @@ package org.justonce.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.TestArchive;
 
-/** The document about known vulnerabilities is about the libraries that are shipped. */
-class KnownVulnerabilitiesIT {
-
-  private static final Path DOCUMENT = Path.of("src/docs/known-vulnerabilities.md");
-  private static final String LIST = "```";
+/** The software bill of materials in the server jar. */
+@Tag("landing")
+@Tag("not-per-server")
+class SbomIT {
 
   @Test
-  void eachLibraryIsListedWithItsVersionAndNoOtherOne() throws IOException {
-    String list = Files.readString(DOCUMENT).split(LIST)[1];
-    Set<String> listed =
-        Arrays.stream(list.split("[,\n]"))
-            .map(String::strip)
-            .filter(library -> !library.isEmpty())
-            .collect(Collectors.toCollection(TreeSet::new));
-    assertThat(listed).isEqualTo(shipped());
+  void itHasEachShippedLibraryWithItsVersionAndNoneOfTheTests() throws IOException {
+    try (JarFile jar = new JarFile(BuildOutput.serverJar().toFile());
+        JsonReader sbom =
+            Json.createReader(
+                jar.getInputStream(jar.getEntry("META-INF/sbom/justonce.cdx.json")))) {
+      assertThat(sbom.readObject().getJsonArray("components").getValuesAs(JsonObject.class))
+          .map(
+              part ->
+                  part.getString("name")
+                      + " "
+                      + part.getString("version")
+                      + part.getString("purl")
+                          .replaceFirst(".*classifier=([^&]+).*|.*", "-$1")
+                          .replaceFirst("-$", ""))
+          .containsAll(shipped())
+          .anyMatch(name -> name.startsWith("openliberty-runtime "))
+          .noneMatch(name -> name.startsWith("junit"));
+    }
   }
 
   private static Set<String> shipped() throws IOException {

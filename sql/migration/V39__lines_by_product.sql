@@ -1,0 +1,2 @@
+-- reading a product counts its reserved units
+CREATE INDEX order_line_product ON order_line (sku);

@@ -1,0 +1,33 @@
+package org.justonce.application;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.inject.Inject;
+import org.eclipse.microprofile.metrics.Tag;
+import org.justonce.platform.Figures;
+import org.justonce.platform.Log;
+
+/** The version of this build, in log and metrics. */
+@Singleton
+@Startup
+@TransactionManagement(TransactionManagementType.BEAN)
+public class Version {
+
+  /** That of the pom; a test compares them. */
+  public static final String NUMBER = "1.0.0";
+
+  @Inject private Figures figures;
+
+  @PostConstruct
+  void show() {
+    Log.of(Version.class).info("Justonce " + NUMBER);
+    figures.show(
+        "justonce_version",
+        "Always 1; the label has the version.",
+        () -> 1,
+        new Tag("version", NUMBER));
+  }
+}

@@ -1,0 +1,86 @@
+package org.justonce.launcher;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs the application's {@code MigrateCommand} out of the jar, without a server or a data folder.
+ */
+final class Migration {
+
+  private static final String OF_SERVER =
+      "wlp/dev/api/.*\\.jar|.*/lib/jdbc/postgres.*\\.jar|.*/apps/justonce\\.war";
+  private static final String OF_APPLICATION = "WEB-INF/(classes/.*|lib/(flyway|jackson).*)";
+
+  private Migration() {}
+
+  /** Returns what to print. */
+  static String run(Path jar, Settings settings, boolean printsSql) throws StartFailure {
+    List<String> faults = SettingRules.faults(settings);
+    if (!settings.databaseKind().equals("postgres") || settings.get("db.password").isEmpty()) {
+      faults.add("it needs JUSTONCE_DB_PASSWORD for PostgreSQL; Derby is upgraded at each start");
+    }
+    if (!faults.isEmpty()) {
+      throw StartFailure.ofSettings(faults);
+    }
+    try {
+      Path folder = Files.createTempDirectory("justonce-migrate");
+      try (URLClassLoader application = new URLClassLoader(unpack(jar, folder))) {
+        Thread.currentThread().setContextClassLoader(application);
+        return (String)
+            application
+                .loadClass("org.justonce.application.MigrateCommand")
+                .getMethod("run", String.class, String.class, String.class, boolean.class)
+                .invoke(
+                    null,
+                    url(settings),
+                    settings.get("db.user").orElse("justonce"),
+                    settings.get("db.password").orElseThrow(),
+                    printsSql);
+      } finally {
+        DataFolder.delete(folder);
+      }
+    } catch (InvocationTargetException e) {
+      throw new StartFailure(String.valueOf(e.getCause().getMessage()));
+    } catch (IOException | ReflectiveOperationException e) {
+      throw new StartFailure(e.toString());
+    }
+  }
+
+  /** With the defaults of liberty/db-postgres.xml. */
+  private static String url(Settings settings) {
+    return "jdbc:postgresql://%s:%s/%s?ApplicationName=justonce&targetServerType=primary&sslmode=%s%s"
+        .formatted(
+            settings.get("db.host").orElse("127.0.0.1"),
+            settings.get("db.port").orElse("5432"),
+            URLEncoder.encode(settings.get("db.name").orElse("justonce"), StandardCharsets.UTF_8),
+            settings.get("db.ssl-mode").orElse("prefer"),
+            settings
+                .get("db.ssl-root-cert")
+                .map(file -> "&sslrootcert=" + URLEncoder.encode(file, StandardCharsets.UTF_8))
+                .orElse(""));
+  }
+
+  private static URL[] unpack(Path jar, Path folder) throws IOException {
+    List<Path> files = new ArrayList<>(DataFolder.extract(jar, OF_SERVER, folder));
+    files.addAll(
+        DataFolder.extract(
+            folder.resolve("wlp/usr/servers/justonce/apps/justonce.war"), OF_APPLICATION, folder));
+    List<URL> classPath =
+        new ArrayList<>(List.of(folder.resolve("WEB-INF/classes").toUri().toURL()));
+    for (Path file : files) {
+      if (file.toString().endsWith(".jar")) {
+        classPath.add(file.toUri().toURL());
+      }
+    }
+    return classPath.toArray(URL[]::new);
+  }
+}

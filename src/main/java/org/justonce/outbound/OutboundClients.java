@@ -1,0 +1,147 @@
+package org.justonce.outbound;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.apache.hc.client5.http.classic.ExecChain;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.ChainElement;
+import org.apache.hc.client5.http.impl.auth.BasicScheme;
+import org.apache.hc.client5.http.impl.auth.CredentialsProviderBuilder;
+import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
+import org.apache.hc.client5.http.io.HttpClientConnectionManager;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.CharCodingConfig;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.protocol.HttpContext;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+
+/**
+ * Builds every HTTP client of the application. It sends a request once and as it is: no redirect is
+ * followed, no cookie kept, nothing decoded.
+ */
+public final class OutboundClients {
+
+  private static final String SENT = "org.justonce.sent";
+  private static final int PROXY_LOGIN_REQUIRED = 407;
+  private static final int MOST_HEADERS = 400;
+  private static final int LONGEST_HEADER = 32_000;
+
+  /** Load balancers drop connections without a word when they are idle for some minutes. */
+  private static final TimeValue CONNECTION_LIFE = TimeValue.ofSeconds(30);
+
+  private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(10);
+
+  private OutboundClients() {}
+
+  /** A pool without limits, since callers have their own. */
+  public static PoolingHttpClientConnectionManagerBuilder pool(Duration connect, Duration silence) {
+    return PoolingHttpClientConnectionManagerBuilder.create()
+        .setMaxConnPerRoute(Integer.MAX_VALUE)
+        .setMaxConnTotal(Integer.MAX_VALUE)
+        .setConnectionFactory(
+            ManagedHttpClientConnectionFactory.builder()
+                // a char for each byte of a header; without it some bytes become question marks
+                .charCodingConfig(
+                    CharCodingConfig.custom()
+                        .setCharset(StandardCharsets.ISO_8859_1)
+                        .setUnmappableInputAction(CodingErrorAction.REPLACE)
+                        .build())
+                .http1Config(
+                    Http1Config.custom()
+                        .setMaxHeaderCount(MOST_HEADERS)
+                        .setMaxLineLength(LONGEST_HEADER)
+                        .build())
+                .build())
+        .setDefaultConnectionConfig(
+            ConnectionConfig.custom()
+                .setConnectTimeout(Timeout.of(connect))
+                .setSocketTimeout(Timeout.of(silence))
+                .setTimeToLive(CONNECTION_LIFE)
+                .setValidateAfterInactivity(CHECK_AFTER_IDLE)
+                .build());
+  }
+
+  /**
+   * A client on that pool. A proxy that refuses the login or the tunnel is a {@link
+   * ConnectException}.
+   */
+  public static HttpClientBuilder on(HttpClientConnectionManager pool, OutboundProxy proxy) {
+    CredentialsProviderBuilder logins = CredentialsProviderBuilder.create();
+    proxy.login().ifPresent(login -> logins.add(proxy.host().orElseThrow(), login));
+    return HttpClients.custom()
+        .setConnectionManager(pool)
+        .setRoutePlanner(
+            new DefaultRoutePlanner(null) {
+              @Override
+              protected HttpHost determineProxy(HttpHost target, HttpContext context) {
+                return proxy.serves(target.getHostName()) ? proxy.host().orElseThrow() : null;
+              }
+            })
+        .setDefaultCredentialsProvider(logins.build())
+        .setDefaultRequestConfig(
+            RequestConfig.custom()
+                .setProtocolUpgradeEnabled(false)
+                .setAuthenticationEnabled(proxy.login().isPresent())
+                .setTargetPreferredAuthSchemes(List.of())
+                .build())
+        .disableAutomaticRetries()
+        .disableRedirectHandling()
+        .disableCookieManagement()
+        .disableContentCompression()
+        .disableAuthCaching()
+        .addExecInterceptorBefore(
+            ChainElement.CONNECT.name(), "refusal", OutboundClients::failOnRefusal)
+        .addExecInterceptorAfter(
+            ChainElement.CONNECT.name(),
+            SENT,
+            (request, scope, chain) -> {
+              scope.clientContext.setAttribute(SENT, true);
+              if (isReadByProxy(scope) && proxy.login().isPresent()) {
+                // not only when it asks: a body may be readable once
+                BasicScheme basic = new BasicScheme();
+                basic.initPreemptive(proxy.login().get());
+                request.setHeader(
+                    "Proxy-Authorization",
+                    basic.generateAuthResponse(
+                        scope.route.getProxyHost(), request, scope.clientContext));
+              }
+              return chain.proceed(request, scope);
+            });
+  }
+
+  /** Whether anything of the request may have reached its target. */
+  public static boolean wasSent(HttpContext context) {
+    return context.getAttribute(SENT) != null;
+  }
+
+  private static boolean isReadByProxy(ExecChain.Scope scope) {
+    return scope.route.getProxyHost() != null && !scope.route.isTunnelled();
+  }
+
+  /** The library would give the proxy's response as the target's. */
+  private static ClassicHttpResponse failOnRefusal(
+      ClassicHttpRequest request, ExecChain.Scope scope, ExecChain chain)
+      throws IOException, HttpException {
+    ClassicHttpResponse response = chain.proceed(request, scope);
+    if (!wasSent(scope.clientContext)
+        || (isReadByProxy(scope) && response.getCode() == PROXY_LOGIN_REQUIRED)) {
+      scope.clientContext.removeAttribute(SENT);
+      response.close();
+      throw new ConnectException("The proxy responds with " + response.getCode());
+    }
+    return response;
+  }
+}

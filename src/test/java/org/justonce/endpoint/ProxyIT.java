@@ -1,0 +1,118 @@
+package org.justonce.endpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeoutException;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.justonce.it.rig.ForwardProxy;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.TestCertificate;
+import org.justonce.outbound.OutboundHttp;
+import org.justonce.outbound.OutboundProxy;
+import org.justonce.outbound.OutboundRequest;
+
+/** Calls through an HTTP proxy. */
+@Tag("proof")
+@Tag("not-per-server")
+class ProxyIT {
+
+  private static final Duration PATIENT = Duration.ofSeconds(50);
+
+  @TempDir private Path folder;
+
+  private static Attempt deliver(
+      String url, String allowed, OutboundProxy proxy, TestCertificate trusted) {
+    ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
+    try (EndpointClient client =
+        new EndpointClient(
+            new Targets(Targets.networks(allowed)),
+            PATIENT,
+            deadlines,
+            proxy,
+            host -> new InetAddress[] {InetAddress.getLoopbackAddress()},
+            new DefaultClientTlsStrategy(TestCertificate.trusting(trusted.keystore())))) {
+      return client.send(
+          new Sending(
+              "e",
+              url,
+              Secrets.first(),
+              new EndpointHeaders("A:b"),
+              new Delivery(
+                  "event-1",
+                  "order",
+                  1,
+                  "order.paid",
+                  "{}",
+                  Delivery.Step.NEW,
+                  0,
+                  null,
+                  null,
+                  null)));
+    } finally {
+      deadlines.shutdownNow();
+    }
+  }
+
+  @Test
+  void aWebhookIsTunnelledToTheJudgedAddressAndTlsChecksItsName() throws IOException {
+    TestCertificate certificate = TestCertificate.create("receiver", folder);
+    try (Receiver shop = new Receiver(Optional.of(certificate.serving()));
+        ForwardProxy proxy = new ForwardProxy(folder, shop.port())) {
+      OutboundProxy through = proxy.with("secret", "");
+      String url = "https://localhost:" + shop.port();
+
+      assertThat(deliver(url, "127.0.0.2", through, certificate).answer())
+          .contains("private address");
+      assertThat(
+              deliver("https://shop.test:" + shop.port(), "127.0.0.1", through, certificate)
+                  .answer())
+          .startsWith("TLS failed");
+      assertThat(deliver(url, "127.0.0.1", through, certificate).isTaken()).isTrue();
+
+      assertThat(proxy.log())
+          .contains("CONNECT 127.0.0.1:" + shop.port())
+          .doesNotContain("shop.test");
+      assertThat(shop.requests()).hasSize(1);
+      assertThat(shop.requests().get(0).header("Host")).startsWith("localhost");
+    }
+  }
+
+  private static int post(String url, OutboundProxy proxy) throws IOException, TimeoutException {
+    try (OutboundHttp http = new OutboundHttp(proxy, Thread::new)) {
+      return http.send(
+              new OutboundRequest("POST", URI.create(url), Map.of(), "{}"), PATIENT, 10_000)
+          .statusCode();
+    }
+  }
+
+  @Test
+  void theProxysRefusalIsNotTheTargetsResponse() throws Exception {
+    try (Receiver target = new Receiver();
+        ForwardProxy proxy = new ForwardProxy(folder, Ports.free())) {
+      assertThat(post(target.url() + "/direct", proxy.with("wrong", "example.org, 127.0.0.1")))
+          .isBetween(200, 204);
+      assertThat(post(target.url() + "/proxied", proxy.with("secre%74", ""))).isBetween(200, 204);
+      assertThatThrownBy(() -> post("https://127.0.0.1:" + target.port(), proxy.with("secret", "")))
+          .isInstanceOf(ConnectException.class)
+          .hasMessageContaining("403");
+
+      assertThat(proxy.log()).contains("/proxied").doesNotContain("/direct");
+      assertThat(target.requests()).hasSize(2);
+    }
+  }
+}

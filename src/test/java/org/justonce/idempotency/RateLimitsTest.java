@@ -1,0 +1,40 @@
+package org.justonce.idempotency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.justonce.platform.ProblemException;
+
+class RateLimitsTest {
+
+  private static int admitted(RateLimits limits, String tenant, long atMillis) {
+    int admitted = 0;
+    for (int i = 0; i < 100; i++) {
+      try {
+        limits.require(tenant, Duration.ofMillis(atMillis).toNanos());
+        admitted++;
+      } catch (ProblemException e) {
+        assertThat(e.problem().status()).isEqualTo(429);
+      }
+    }
+    return admitted;
+  }
+
+  @Test
+  void eachTenantHasASecondsWorthThatRefillsAndRejectionsDoNotCount() {
+    RateLimits limits = new RateLimits(Optional.of("10, acme=3"));
+
+    assertThat(LongStream.of(0, 500, 9000).mapToInt(at -> admitted(limits, "globex", at)))
+        .containsExactly(10, 5, 10);
+    assertThat(admitted(limits, "initech", 9000)).isEqualTo(10);
+    assertThat(admitted(limits, "acme", 9000)).isEqualTo(3);
+  }
+
+  @Test
+  void othersHaveNoLimitUnlessOneIsGiven() {
+    assertThat(admitted(new RateLimits(Optional.of("acme=3")), "globex", 0)).isEqualTo(100);
+  }
+}

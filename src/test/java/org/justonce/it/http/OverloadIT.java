@@ -1,0 +1,121 @@
+package org.justonce.it.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * Admission with three permits and two places in the queue, while locks of the test hold requests
+ * up.
+ */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@Tag("proof")
+class OverloadIT {
+
+  private final ExecutorService callers = Executors.newCachedThreadPool();
+  private final List<Future<Answer>> held = new ArrayList<>();
+
+  @AfterEach
+  void stop() {
+    callers.shutdownNow();
+  }
+
+  private static Call order(Api api, int product) {
+    return api.order(TestArchive.sku(product), 1).key(UUID.randomUUID().toString());
+  }
+
+  private void begin(Call call) {
+    held.add(callers.submit(() -> call.send()));
+  }
+
+  private void awaitShed(int count) {
+    await(count + " are shed").until(() -> held.stream().filter(Future::isDone).count() == count);
+  }
+
+  @Test
+  void neitherAHotProductNorAFloodNorARateLimitHoldsOthersUp(TestBed bed) throws Exception {
+    PostgresDatabase database = bed.postgres().create("overload");
+    ServerSetup setup =
+        ServerSetup.postgres("overload", bed.testArchive(), database)
+            .with("justonce.idempotency.max-concurrent", "3")
+            .with("justonce.idempotency.max-queued", "2")
+            .with("justonce.idempotency.admission-wait", "PT1M")
+            .with("justonce.idempotency.rate-limit", "globex=1")
+            .with("justonce.db.lock.timeout", "60s");
+    try (AppServer server = bed.start(setup);
+        Connection rival = database.dataSource().getConnection();
+        Statement locking = rival.createStatement()) {
+      Site site = new Site(server, database.rows());
+
+      rival.setAutoCommit(false);
+      locking.execute(
+          "SELECT 1 FROM product WHERE sku IN ('%s', '%s') FOR UPDATE"
+              .formatted(TestArchive.sku(0), TestArchive.sku(1)));
+
+      IntStream.range(0, 5).forEach(i -> begin(order(site.acme(), 0)));
+      awaitShed(1);
+      assertThat(order(site.acme(), 2).send().status()).as("another product").isEqualTo(201);
+
+      begin(order(site.acme(), 1));
+      await().until(() -> site.waitingForLocks() == 3);
+      IntStream.range(0, 100).forEach(i -> order(site.acme(), 0).send());
+      Call flooding = order(site.acme(), 0);
+      assertThat(flooding.send().text()).contains("overloaded", "of your requests", "reuse");
+
+      Future<Answer> quiet = callers.submit(() -> order(site.globex(), 2).send());
+      awaitShed(2);
+      rival.rollback();
+      assertThat(quiet.get().status()).isEqualTo(201);
+      assertThat(held)
+          .map(answer -> answer.get().status())
+          .containsExactlyInAnyOrder(201, 201, 201, 201, 503, 503);
+      assertThat(flooding.send().status()).as("its key is free").isEqualTo(201);
+      aRateLimitLeavesTheKeyFree(site);
+    }
+  }
+
+  private static void aRateLimitLeavesTheKeyFree(Site site) {
+    Map.Entry<Call, Answer> limited =
+        Stream.generate(() -> order(site.globex(), 2))
+            .limit(50)
+            .map(call -> Map.entry(call, call.send()))
+            .filter(sent -> sent.getValue().status() != 201)
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(limited.getValue().summary()).isEqualTo("429 rate-limited");
+    assertThat(limited.getValue().header("Retry-After")).contains("1");
+    assertThat(
+            await()
+                .until(() -> limited.getKey().send(), answer -> answer.status() == 201)
+                .isReplay())
+        .isFalse();
+  }
+}

@@ -1,0 +1,133 @@
+package org.justonce.it.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** The command {@code migrate}, with the real psql and PgBouncer. */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@Tag("not-per-server")
+@Tag("proof")
+class MigrateIT {
+
+  @TempDir private Path folder;
+
+  /** What it prints, or its errors if it is to fail. */
+  private String run(int status, Map<String, String> variables, String... arguments)
+      throws IOException {
+    try (PackagedServer command = new PackagedServer(folder, variables, arguments)) {
+      assertThat(command.awaitEnd()).as(Files.readString(command.errors())).isEqualTo(status);
+      return status == 0 ? String.join("\n", command.lines()) : Files.readString(command.errors());
+    }
+  }
+
+  private int psql(PostgresDatabase database, String sql) throws Exception {
+    return new ProcessBuilder(
+            "psql",
+            "-X",
+            "-f",
+            Files.writeString(folder.resolve("upgrade.sql"), sql).toString(),
+            "postgresql://%s@127.0.0.1:%d/%s"
+                .formatted(PostgresDatabase.USER, database.port(), database.name()))
+        .redirectErrorStream(true)
+        .redirectOutput(folder.resolve("psql.log").toFile())
+        .start()
+        .waitFor();
+  }
+
+  private static List<String> shape(PostgresDatabase database) {
+    return database
+        .rows()
+        .run(
+            """
+            SELECT concat_ws(' ', table_name, column_name, data_type, is_nullable) FROM information_schema.columns WHERE table_schema = 'public'
+            UNION SELECT indexdef FROM pg_indexes WHERE schemaname = 'public' AND tablename <> 'schema_history'
+            UNION SELECT concat_ws(' ', installed_rank, version, description, checksum) FROM schema_history ORDER BY 1""");
+  }
+
+  @Test
+  void thePrintedSqlMakesWhatTheCommandMakesAndRunsOnce(TestBed bed) throws Exception {
+    PostgresDatabase byCommand = bed.postgres().create("migrated");
+    PostgresDatabase byHand = bed.postgres().create("migrated_by_hand");
+
+    assertThat(run(0, ServerJarIT.on(byCommand), "migrate")).startsWith("The schema has version");
+    String sql = run(0, ServerJarIT.on(byHand), "migrate", "--sql");
+    assertThat(byHand.rows().count("SELECT COUNT(*) FROM pg_tables WHERE schemaname = 'public'"))
+        .isZero();
+    assertThat(psql(byHand, sql.substring(0, sql.lastIndexOf("BEGIN;", sql.indexOf("V31__")))))
+        .as("up to schema 30")
+        .isZero();
+    String rest = run(0, ServerJarIT.on(byHand), "migrate", "--sql");
+
+    assertThat(psql(byHand, rest)).isZero();
+    assertThat(psql(byHand, rest)).isNotZero();
+    assertThat(shape(byHand)).isEqualTo(shape(byCommand));
+    assertThat(folder.resolve("justonce-data")).doesNotExist();
+  }
+
+  @Test
+  void aUserWithoutDdlRightsIsToldWhatToRun(TestBed bed) throws IOException {
+    PostgresDatabase database = bed.postgres().create("not_ours");
+    database.rows().run("ALTER DATABASE not_ours OWNER TO postgres");
+
+    assertThat(run(1, ServerJarIT.on(database), "migrate"))
+        .contains("as their owner", "permission denied");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"session, 0, The schema has", "transaction, 1, pool_mode = session"})
+  void aPoolerMustKeepSessions(String mode, int status, String said, TestBed bed)
+      throws IOException {
+    PostgresDatabase database = bed.postgres().create("pooled_" + mode);
+    int port = Ports.free();
+    Path log = folder.resolve("pgbouncer.log");
+    Path config =
+        Files.writeString(
+            folder.resolve("pgbouncer.ini"),
+            """
+            [databases]
+            * = host=127.0.0.1 port=%d user=%s
+            [pgbouncer]
+            listen_addr = 127.0.0.1
+            listen_port = %d
+            unix_socket_dir =
+            auth_type = any
+            ignore_startup_parameters = extra_float_digits
+            pool_mode = %s
+            %s
+            """
+                .formatted(
+                    database.port(),
+                    PostgresDatabase.USER,
+                    port,
+                    mode,
+                    System.getProperty("user.name").equals("root") ? "user = nobody" : ""));
+    Process pooler =
+        new ProcessBuilder("/usr/sbin/pgbouncer", config.toString())
+            .redirectError(log.toFile())
+            .start();
+    try {
+      await("PgBouncer").until(() -> Files.readString(log).contains("process up"));
+      assertThat(run(status, ServerJarIT.on(database.through(port)), "migrate")).contains(said);
+    } finally {
+      pooler.destroyForcibly();
+    }
+  }
+}

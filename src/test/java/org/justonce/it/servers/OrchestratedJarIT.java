@@ -1,0 +1,87 @@
+package org.justonce.it.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.justonce.application.Version;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** The server jar with the settings that a container platform gives it. */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@Tag("not-per-server")
+@Tag("proof")
+class OrchestratedJarIT {
+
+  private final int managementPort = Ports.free();
+
+  @TempDir private Path folder;
+
+  private HttpResponse<String> management(PackagedServer server, String path) throws Exception {
+    return server.call("none", "GET", "http://127.0.0.1:" + managementPort + path, "");
+  }
+
+  @Test
+  void itReadsSecretFilesKeepsMetricsApartSendsSpansAndDrains(TestBed bed) throws Exception {
+    try (Receiver collector = new Receiver()) {
+      Map<String, String> variables = ServerJarIT.on(bed.postgres().create("orchestrated"));
+      variables.putAll(
+          Map.of(
+              "JUSTONCE_BOOTSTRAP_OPS_KEY_FILE",
+              Files.writeString(
+                      folder.resolve("key"), variables.remove("JUSTONCE_BOOTSTRAP_OPS_KEY") + "\n")
+                  .toString(),
+              "JUSTONCE_HTTP_MANAGEMENT_PORT",
+              String.valueOf(managementPort),
+              "JUSTONCE_HTTP_DRAIN",
+              "PT15S",
+              "OTEL_EXPORTER_OTLP_ENDPOINT",
+              collector.url(),
+              "OTEL_EXPORTER_OTLP_PROTOCOL",
+              "http/protobuf"));
+      try (PackagedServer server = new PackagedServer(folder, variables)) {
+        server.awaitReady();
+
+        String shop = ServerJarIT.openShop(server);
+
+        assertThat(server.call(shop, "GET", "/metrics", "").statusCode()).isEqualTo(404);
+        assertThat(management(server, "/metrics").body()).contains("version=\"" + Version.NUMBER);
+        assertThat(management(server, "/health/ready").statusCode()).isEqualTo(200);
+        assertThat(
+                server
+                    .call(shop, "GET", "/admin/orders.xhtml", "")
+                    .headers()
+                    .firstValue("Location")
+                    .orElseThrow())
+            .as("no scheme, which a proxy may have changed")
+            .startsWith("/admin/login.xhtml");
+        await("a span")
+            .until(
+                () ->
+                    collector.requests().stream()
+                        .anyMatch(
+                            sent ->
+                                sent.path().endsWith("/v1/traces")
+                                    && sent.body().contains("stock-movements")));
+
+        server.terminate();
+        await("not ready").until(() -> management(server, "/health/ready").statusCode() == 503);
+        assertThat(server.call(shop, "POST", Api.ORDERS, Api.orderBody("tea", 1)).statusCode())
+            .isEqualTo(201);
+      }
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package org.justonce.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SettingFilesTest {
+
+  @TempDir private Path folder;
+
+  private String file(String name, String content) throws IOException {
+    return Files.writeString(folder.resolve(name), content).toString();
+  }
+
+  @Test
+  void aFileGivesItsTextWithoutTheLineEnd() throws IOException {
+    Settings settings =
+        StartCheckTest.settings(
+            "db.password.file",
+            file("db", " pä$s \r\n"),
+            "payment.providers.stripe.api-key.file",
+            file("stripe", "sk_1"));
+
+    assertThat(settings.given())
+        .isEqualTo(
+            Map.of(
+                "JUSTONCE_DB_PASSWORD",
+                " pä$s ",
+                "JUSTONCE_PAYMENT_PROVIDERS_STRIPE_API_KEY",
+                "sk_1"));
+    assertThat(settings.databaseKind()).isEqualTo("postgres");
+  }
+
+  @Test
+  void aMissingOrEmptyFileAndTwoValuesStopTheStart() throws IOException {
+    Settings settings =
+        StartCheckTest.settings(
+            "db.password.file",
+            folder.resolve("missing").toString(),
+            "secrets.keys.file",
+            file("empty", "\n"),
+            "broker.password",
+            "hunter1",
+            "broker.password.file",
+            file("broker", "hunter2"));
+
+    assertThat(SettingRules.faults(settings))
+        .hasSize(3)
+        .allMatch(fault -> fault.contains("_FILE") && !fault.contains("hunter"));
+  }
+}
