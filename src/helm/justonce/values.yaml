@@ -33,7 +33,7 @@ migration:
 # More variables, with their values in quotes. Other keys of the Secret, such as certificates, are files in /secrets.
 env: {}
 
-# Believe X-Forwarded-For and X-Forwarded-Proto from private networks, as from an ingress.
+# Believe X-Forwarded-For and X-Forwarded-Proto from private networks, as from an ingress, and keep the console's cookie to HTTPS.
 behindProxy: true
 
 resources:

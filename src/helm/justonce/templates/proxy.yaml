@@ -4,4 +4,4 @@ metadata:
   name: {{ .Release.Name }}-proxy
   labels: {{- include "justonce.labels" . | nindent 4 }}
 data:
-  proxy.xml: <server><httpEndpoint id="defaultHttpEndpoint"><remoteIp/></httpEndpoint></server>
+  proxy.xml: <server><httpEndpoint id="defaultHttpEndpoint"><remoteIp/></httpEndpoint><httpSession cookieSecure="true"/></server>

@@ -80,7 +80,6 @@
     <session-timeout>15</session-timeout>
     <cookie-config>
       <name>justonce-console</name>
-      <path>/</path>
       <http-only>true</http-only>
       <attribute>
         <attribute-name>SameSite</attribute-name>

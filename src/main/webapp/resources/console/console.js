@@ -56,6 +56,9 @@
   /* an update would take the focus away, and fold the numbers that somebody reads */
   window.justonceMayRefresh = () => !document.querySelector('.live :focus-visible, .live details[open]');
 
+  /* leaving the page aborts its update, and a reload would then cancel the click */
+  window.justonceRefreshFailed = status => status === 'abort' || location.reload();
+
   const colour = name => getComputedStyle(document.documentElement).getPropertyValue('--' + name);
 
   /* lines differ in their dashes too, for who cannot tell colours */

@@ -21,6 +21,7 @@ public final class MigrateCommand {
         installed_rank INT CONSTRAINT schema_history_pk PRIMARY KEY, version VARCHAR(50), description VARCHAR(200) NOT NULL,
         type VARCHAR(20) NOT NULL, script VARCHAR(1000) NOT NULL, checksum INTEGER, installed_by VARCHAR(100) NOT NULL,
         installed_on TIMESTAMP NOT NULL DEFAULT now(), execution_time INTEGER NOT NULL, success BOOLEAN NOT NULL);
+      CREATE INDEX IF NOT EXISTS schema_history_s_idx ON schema_history (success);
       """;
 
   /** Its row comes first: with that rank taken, the migration cannot run a second time. */

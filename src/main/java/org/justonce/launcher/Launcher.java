@@ -36,16 +36,22 @@ public final class Launcher {
     Path jar = Path.of(Launcher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     try {
       Settings settings = Settings.of(System.getenv(), System.getProperties());
+      SettingRules.unknown(settings)
+          .forEach(name -> System.err.println("Justonce does not know the setting " + name));
       switch (command) {
         case "" -> System.exit(run(jar, settings));
         case "migrate", "migrate --sql" -> {
           System.out.writeBytes(
               Migration.run(jar, settings, arguments.length > 1).getBytes(StandardCharsets.UTF_8));
-          System.exit(System.out.checkError() ? 1 : 0);
+          if (System.out.checkError()) {
+            throw new StartFailure("its output cannot be written");
+          }
+          System.exit(0);
         }
         case "--version" -> System.out.println(NAME);
         case "--help", "-h" -> System.out.println(USAGE);
         default -> {
+          System.err.println("Justonce does not know the command " + command);
           System.out.println(USAGE);
           System.exit(StartFailure.WRONG_SETTINGS);
         }
@@ -58,8 +64,7 @@ public final class Launcher {
   }
 
   private static int run(Path jar, Settings settings) throws StartFailure, InterruptedException {
-    SettingRules.unknown(settings)
-        .forEach(name -> System.err.println("Justonce does not know the setting " + name));
+
     StartCheck.require(settings);
     try (DataFolder folder = DataFolder.open(settings)) {
       String ready = ready(settings, folder);

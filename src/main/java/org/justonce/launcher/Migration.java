@@ -25,8 +25,10 @@ final class Migration {
   /** Returns what to print. */
   static String run(Path jar, Settings settings, boolean printsSql) throws StartFailure {
     List<String> faults = SettingRules.faults(settings);
-    if (!settings.databaseKind().equals("postgres") || settings.get("db.password").isEmpty()) {
-      faults.add("it needs JUSTONCE_DB_PASSWORD for PostgreSQL; Derby is upgraded at each start");
+    if (settings.get("db.kind").filter("derby"::equals).isPresent()) {
+      faults.add("it is for PostgreSQL; Derby is upgraded at each start");
+    } else if (faults.isEmpty() && settings.get("db.password").isEmpty()) {
+      faults.add("JUSTONCE_DB_PASSWORD is not set, but must be the password for PostgreSQL");
     }
     if (!faults.isEmpty()) {
       throw StartFailure.ofSettings(faults);
@@ -35,23 +37,32 @@ final class Migration {
       Path folder = Files.createTempDirectory("justonce-migrate");
       try (URLClassLoader application = new URLClassLoader(unpack(jar, folder))) {
         Thread.currentThread().setContextClassLoader(application);
-        return (String)
-            application
-                .loadClass("org.justonce.application.MigrateCommand")
-                .getMethod("run", String.class, String.class, String.class, boolean.class)
-                .invoke(
-                    null,
-                    url(settings),
-                    settings.get("db.user").orElse("justonce"),
-                    settings.get("db.password").orElseThrow(),
-                    printsSql);
+        return runIn(application, settings, printsSql);
       } finally {
         DataFolder.delete(folder);
       }
-    } catch (InvocationTargetException e) {
-      throw new StartFailure(String.valueOf(e.getCause().getMessage()));
+
     } catch (IOException | ReflectiveOperationException e) {
       throw new StartFailure(e.toString());
+    }
+  }
+
+  /** A failure is read here, while its classes can still be loaded. */
+  private static String runIn(ClassLoader application, Settings settings, boolean printsSql)
+      throws ReflectiveOperationException, StartFailure {
+    try {
+      return (String)
+          application
+              .loadClass("org.justonce.application.MigrateCommand")
+              .getMethod("run", String.class, String.class, String.class, boolean.class)
+              .invoke(
+                  null,
+                  url(settings),
+                  settings.get("db.user").orElse("justonce"),
+                  settings.get("db.password").orElseThrow(),
+                  printsSql);
+    } catch (InvocationTargetException e) {
+      throw new StartFailure(String.valueOf(e.getCause().getMessage()));
     }
   }
 

@@ -1,6 +1,7 @@
 package org.justonce.portability;
 
 import io.smallrye.openapi.api.SmallRyeOpenAPI;
+import io.smallrye.openapi.model.BaseModel;
 import io.smallrye.openapi.spi.OASFactoryResolverImpl;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -8,6 +9,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.spi.OASFactoryResolver;
 
 /**
@@ -28,6 +30,9 @@ public class OpenApiPage extends HttpServlet {
       // a search would find Payara's first, which does not fit the API in the archive
       OASFactoryResolver.setInstance(new OASFactoryResolverImpl());
     }
+    if (!(OASFactory.createOpenAPI() instanceof BaseModel<?>)) {
+      return;
+    }
     SmallRyeOpenAPI document =
         SmallRyeOpenAPI.builder()
             .withApplicationClassLoader(OpenApiPage.class.getClassLoader())
@@ -40,6 +45,13 @@ public class OpenApiPage extends HttpServlet {
   @Override
   protected void doGet(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
+    if (json == null) {
+      // Open Liberty has its own at the root, and this application is under a path
+      response.setStatus(HttpServletResponse.SC_FOUND);
+      response.setHeader(
+          "Location", request.getServletPath() + (wantsJson(request) ? "?format=json" : ""));
+      return;
+    }
     boolean asJson = wantsJson(request);
     response.setHeader("Vary", "Accept");
     response.setContentType(asJson ? "application/json" : "text/plain;charset=UTF-8");

@@ -186,6 +186,7 @@ class OutagesIT {
     Random random = new Random(seed);
     List<Settlement> settlements = unpaid(TORN);
     List<String> orders = ids(settlements);
+    awaitAllEventsSent();
     EventSubscription subscription = EventSubscription.open(broker.url(), "torn-" + seed);
     CompletableFuture<Void> sent = new InsistentSender(broker.url()).send(letters(settlements));
     List<Runnable> blows = List.of(this::killBroker, this::killDatabase, this::killBoth);
@@ -375,6 +376,7 @@ class OutagesIT {
   @MethodSource("seeds")
   void eventsFirstArriveInOrderAlthoughRelaysArePausedAndKilled(long seed) {
     Random random = new Random(seed);
+    awaitAllEventsSent();
     EventSubscription subscription = EventSubscription.open(broker.url(), "events-" + seed);
     List<Blow> blows =
         List.of(

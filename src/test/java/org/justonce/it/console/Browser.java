@@ -259,6 +259,14 @@ final class Browser implements AutoCloseable {
     return !driver.findElements(By.cssSelector(selector)).isEmpty();
   }
 
+  /** Clicks a link of the menu while an update of the page is under way. */
+  void followDuringAnUpdate(String page) {
+    awaitTrue("!!PrimeFaces.getWidgetById('live:poll')");
+    driver.executeScript(
+        "PrimeFaces.getWidgetById('live:poll').cfg.fn(); arguments[0].click()",
+        find(By.cssSelector("nav a[href='" + page + "']")));
+  }
+
   void reload() {
     driver.navigate().refresh();
   }

@@ -294,4 +294,13 @@ class ConsoleJobsIT {
             "money.xhtml?from=%s&to=%s&movements=true&format=xlsx"
                 .formatted(last.atDay(1), last.atEndOfMonth()));
   }
+
+  @Test
+  void anUpdateOfTheOverviewDoesNotSwallowAClick() {
+    fromTheOverview();
+
+    browser.followDuringAnUpdate("node.xhtml");
+
+    browser.awaitText("Other nodes have figures of their own");
+  }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.application.SchemaMigration;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
@@ -58,7 +59,7 @@ class MigrateIT {
         .run(
             """
             SELECT concat_ws(' ', table_name, column_name, data_type, is_nullable) FROM information_schema.columns WHERE table_schema = 'public'
-            UNION SELECT indexdef FROM pg_indexes WHERE schemaname = 'public' AND tablename <> 'schema_history'
+            UNION SELECT indexdef FROM pg_indexes WHERE schemaname = 'public'
             UNION SELECT concat_ws(' ', installed_rank, version, description, checksum) FROM schema_history ORDER BY 1""");
   }
 
@@ -89,6 +90,13 @@ class MigrateIT {
 
     assertThat(run(1, ServerJarIT.on(database), "migrate"))
         .contains("as their owner", "permission denied");
+
+    SchemaMigration.migrate(database.dataSource(), false);
+    Map<String, String> misspelt = ServerJarIT.on(database);
+    misspelt.put("JUSTONCE_DB_USRE", "postgres");
+    assertThat(run(1, misspelt, "migrate"))
+        .contains("JUSTONCE_DB_USRE", "permission denied for table")
+        .doesNotContain("\tat ");
   }
 
   @ParameterizedTest
