@@ -3,7 +3,6 @@ package org.justonce.console;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
-import org.justonce.security.ConsoleAnswer;
 
 /**
  * A response whose redirect leaves when the request has been served. Faces keeps what the next page
@@ -30,7 +29,7 @@ final class LateRedirect extends HttpServletResponseWrapper {
   /** Sends the redirect, if there is one. */
   void send() throws IOException {
     if (location != null) {
-      ConsoleAnswer.redirect((HttpServletResponse) getResponse(), location);
+      super.sendRedirect(location);
     }
   }
 }

@@ -94,7 +94,7 @@ public class ApiAuthenticationMechanism implements HttpAuthenticationMechanism {
             .getWriter()
             .write("<partial-response><redirect url=\"" + login + "\"/></partial-response>");
       } else {
-        ConsoleAnswer.redirect(response, login);
+        response.sendRedirect(login);
       }
     } catch (IOException e) {
       LOG.trace("The browser has closed the connection", e);

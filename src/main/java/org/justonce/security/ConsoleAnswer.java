@@ -88,18 +88,6 @@ public final class ConsoleAnswer {
         "Nothing was changed.");
   }
 
-  /**
-   * To a path of this site. The server's own redirect would name its scheme and host, which are not
-   * those of a proxy.
-   */
-  public static void redirect(HttpServletResponse response, String path) throws IOException {
-    response.resetBuffer();
-    response.setStatus(HttpServletResponse.SC_FOUND);
-    response.setHeader("Location", path);
-    response.setContentLength(0);
-    response.flushBuffer();
-  }
-
   static String escaped(String text) {
     return text.replace("&", "&amp;").replace("<", "&lt;");
   }

@@ -1,5 +1,7 @@
 package org.justonce.it.messaging;
 
+import static org.awaitility.Awaitility.await;
+
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -8,8 +10,10 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
@@ -84,7 +88,15 @@ final class BrokerConsole {
                 Collectors.summingInt(consumer -> number.of(text(consumer, field)))));
   }
 
+  /** Artemis fails a list when one of its entries goes meanwhile. */
   private List<JsonObject> list(String operation, String filter) {
+    return await(operation)
+        .pollDelay(Duration.ZERO)
+        .ignoreExceptionsMatching(e -> String.valueOf(e.getMessage()).endsWith(" is null"))
+        .until(() -> listOnce(operation, filter), Objects::nonNull);
+  }
+
+  private List<JsonObject> listOnce(String operation, String filter) {
     String answer =
         ask(
             request ->

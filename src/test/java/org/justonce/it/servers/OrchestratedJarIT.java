@@ -60,14 +60,7 @@ class OrchestratedJarIT {
         assertThat(server.call(shop, "GET", "/metrics", "").statusCode()).isEqualTo(404);
         assertThat(management(server, "/metrics").body()).contains("version=\"" + Version.NUMBER);
         assertThat(management(server, "/health/ready").statusCode()).isEqualTo(200);
-        assertThat(
-                server
-                    .call(shop, "GET", "/admin/orders.xhtml", "")
-                    .headers()
-                    .firstValue("Location")
-                    .orElseThrow())
-            .as("no scheme, which a proxy may have changed")
-            .startsWith("/admin/login.xhtml");
+
         await("a span")
             .until(
                 () ->
