@@ -173,15 +173,6 @@
     <dispatcher>REQUEST</dispatcher>
     <dispatcher>ERROR</dispatcher>
   </filter-mapping>
-  <filter>
-    <filter-name>flood</filter-name>
-    <filter-class>org.justonce.idempotency.FloodFilter</filter-class>
-    <async-supported>true</async-supported>
-  </filter>
-  <filter-mapping>
-    <filter-name>flood</filter-name>
-    <url-pattern>/api/*</url-pattern>
-  </filter-mapping>
   <!-- before whatever is led by the URL -->
   <filter>
     <filter-name>host</filter-name>
@@ -201,6 +192,15 @@
   <filter-mapping>
     <filter-name>length</filter-name>
     <url-pattern>/*</url-pattern>
+  </filter-mapping>
+  <filter>
+    <filter-name>flood</filter-name>
+    <filter-class>org.justonce.idempotency.FloodFilter</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>flood</filter-name>
+    <url-pattern>/api/*</url-pattern>
   </filter-mapping>
 
   <!-- not for 401: its body would be appended to the one that the authentication has written -->
