@@ -22,12 +22,16 @@ final class SessionCheck {
    * own; and as {@link DatabaseEncoding#check}.
    */
   static void require(DataSource dataSource) throws SQLException {
-    try (Connection one = dataSource.getConnection();
-        Connection other = dataSource.getConnection()) {
+    try (Connection one = dataSource.getConnection()) {
       DatabaseEncoding.check(one);
-      if (!SqlDialect.of(one).isRemote()) {
-        return;
+      if (SqlDialect.of(one).isRemote()) {
+        requireOwn(one, dataSource);
       }
+    }
+  }
+
+  private static void requireOwn(Connection one, DataSource dataSource) throws SQLException {
+    try (Connection other = dataSource.getConnection()) {
       int own = session(one);
       for (int i = 0; i < LOOKS; i++) {
         if (session(other) == own || session(one) != own) {
