@@ -50,19 +50,41 @@ record ArtemisActivation(String queue, Object activation) {
     return open;
   }
 
-  /**
-   * Has the adapter replace them in the background. False while it is still making some, which must
-   * not be disturbed.
-   */
-  boolean restart() throws ReflectiveOperationException {
-    boolean isSetUp = ((List<?>) field(activation, "handlers")).size() >= wanted();
-    if (isSetUp) {
-      activation
-          .getClass()
-          .getMethod("startReconnectThread", String.class)
-          .invoke(activation, "consumers are missing");
+  /** Has the adapter replace them in the background, unless it is still making some. */
+  void restart() throws ReflectiveOperationException {
+    if (progress().made() >= wanted()) {
+      reconnect();
     }
-    return isSetUp;
+  }
+
+  /**
+   * How far the adapter has come.
+   *
+   * @param factory a new one for each attempt; null between two
+   */
+  record Progress(Object factory, int made) {}
+
+  Progress progress() throws ReflectiveOperationException {
+    return new Progress(
+        call(activation, "getConnectionFactory"), ((List<?>) field(activation, "handlers")).size());
+  }
+
+  /**
+   * Drops the connections of an attempt, and has another made. When a broker dies during one, the
+   * adapter waits for that broker, though its backup is active.
+   */
+  void abandon(Progress attempt) throws ReflectiveOperationException {
+    if (attempt.factory() != null) {
+      call(call(attempt.factory(), "getServerLocator"), "cleanup");
+    }
+    reconnect();
+  }
+
+  private void reconnect() throws ReflectiveOperationException {
+    activation
+        .getClass()
+        .getMethod("startReconnectThread", String.class)
+        .invoke(activation, "consumers are missing");
   }
 
   private static Object call(Object target, String method) throws ReflectiveOperationException {

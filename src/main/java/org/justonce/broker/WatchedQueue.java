@@ -28,6 +28,7 @@ final class WatchedQueue {
   private Instant missingSince;
   private Instant nextRestart;
   private int restarts;
+  private ArtemisActivation.Progress atLastRestart;
   private String cause;
 
   WatchedQueue(ConsumedQueue queue) {
@@ -77,7 +78,14 @@ final class WatchedQueue {
           restarts < 3
               ? "Its consumers are being replaced."
               : "The broker closes or rejects new consumers. Check its log and the permissions.";
-      if (activation.restart() && restarts == 0) {
+      ArtemisActivation.Progress now = activation.progress();
+      if (restarts >= 2 && now.equals(atLastRestart)) {
+        activation.abandon(now);
+      } else {
+        activation.restart();
+      }
+      atLastRestart = now;
+      if (restarts == 0 && now.made() >= activation.wanted()) {
         LOG.info(
             "Replacing the consumers of "
                 + queue.queue()

@@ -1,0 +1,157 @@
+package org.justonce.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSContext;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import jakarta.resource.spi.BootstrapContext;
+import jakarta.resource.spi.endpoint.MessageEndpoint;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import jakarta.resource.spi.work.WorkManager;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.activemq.artemis.api.core.Interceptor;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
+import org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnectorFactory;
+import org.apache.activemq.artemis.core.server.ActiveMQServer;
+import org.apache.activemq.artemis.core.server.ActiveMQServers;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.ra.ActiveMQRAManagedConnectionFactory;
+import org.apache.activemq.artemis.ra.inflow.ActiveMQActivationSpec;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.adapter.PairAdapter;
+import org.justonce.it.rig.Ports;
+import org.justonce.messaging.ConsumedQueue;
+
+/** Artemis' adapter and two brokers in this JVM; the first dies while consumers are being made. */
+@Tag("proof")
+@Tag("not-per-server")
+class WatchedQueueIT {
+  private static final String QUEUE = "orders";
+  private static final int SESSIONS = 5;
+
+  private final int firstPort = Ports.free();
+  private final int secondPort = Ports.free();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final List<String> received = new CopyOnWriteArrayList<>();
+  private final PairAdapter adapter = new PairAdapter();
+
+  /** What the message-driven bean is to the adapter. */
+  interface Listener extends MessageEndpoint, MessageListener {}
+
+  @ParameterizedTest
+  @ValueSource(
+      bytes = {PacketImpl.CREATESESSION_V2, PacketImpl.SESS_CREATECONSUMER, PacketImpl.SESS_START})
+  void theOtherBrokerIsConsumedWhicheverCallGotNoReply(byte call) throws Exception {
+    ActiveMQServer first = broker(firstPort);
+    ActiveMQServer second = broker(secondPort);
+    try {
+      first.start();
+      AtomicInteger calls = new AtomicInteger();
+      Interceptor silence =
+          (packet, connection) -> packet.getType() != call || calls.incrementAndGet() < 3;
+      first.getRemotingService().addIncomingInterceptor(silence);
+      BrokerQuestions questions = new BrokerQuestions(activate());
+      await("the third call").until(() -> calls.get() >= 3);
+      first.stop();
+      second.start();
+      try (var factory = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + secondPort);
+          JMSContext jms = factory.createContext()) {
+        jms.createProducer().send(jms.createQueue(QUEUE), "an order");
+      }
+
+      WatchedQueue watched = new WatchedQueue(new ConsumedQueue(QUEUE, QUEUE));
+      await("all consumers")
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () -> {
+                watched.lookAtListener(questions);
+                assertThat(watched.state().consumers()).isEqualTo(SESSIONS);
+                assertThat(second.locateQueue(QUEUE).getConsumerCount()).isEqualTo(SESSIONS);
+                assertThat(received).containsExactly("an order");
+              });
+    } finally {
+      adapter.stop();
+      threads.shutdownNow();
+      second.stop();
+      first.stop();
+    }
+  }
+
+  private static ActiveMQServer broker(int port) throws Exception {
+    return ActiveMQServers.newActiveMQServer(
+        new ConfigurationImpl()
+            .setPersistenceEnabled(false)
+            .setSecurityEnabled(false)
+            .setJMXManagementEnabled(false)
+            .addAcceptorConfiguration("tcp", "tcp://127.0.0.1:" + port + "?protocols=CORE")
+            .addQueueConfiguration(
+                QueueConfiguration.of(QUEUE).setRoutingType(RoutingType.ANYCAST)));
+  }
+
+  /** As a server does it, with the values of ra.xml. */
+  private ConnectionFactory activate() throws Exception {
+    adapter.setConnectorClassName(NettyConnectorFactory.class.getName());
+    adapter.setConnectionParameters(
+        "host=127.0.0.1:%d,127.0.0.1:%d;port=%d".formatted(firstPort, secondPort, firstPort));
+    adapter.setReconnectAttempts(-1);
+    WorkManager work =
+        with(
+            WorkManager.class,
+            "scheduleWork",
+            (self, method, arguments) -> threads.submit((Runnable) arguments[0]));
+    adapter.start(
+        with(BootstrapContext.class, "getWorkManager", (self, method, arguments) -> work));
+
+    ActiveMQActivationSpec specification = new ActiveMQActivationSpec();
+    specification.setResourceAdapter(adapter);
+    specification.setUseJNDI(false);
+    specification.setDestination(QUEUE);
+    specification.setDestinationType("jakarta.jms.Queue");
+    specification.setMaxSession(SESSIONS);
+    specification.setSetupAttempts(-1);
+    specification.setSetupInterval(1000L);
+    Listener listener =
+        with(
+            Listener.class,
+            "onMessage",
+            (self, method, arguments) ->
+                received.add(((Message) arguments[0]).getBody(String.class)));
+    adapter.endpointActivation(
+        with(MessageEndpointFactory.class, "createEndpoint", (self, method, arguments) -> listener),
+        specification);
+
+    ActiveMQRAManagedConnectionFactory outbound = new ActiveMQRAManagedConnectionFactory();
+    outbound.setResourceAdapter(adapter);
+    outbound.setReconnectAttempts(0);
+    return (ConnectionFactory) outbound.createConnectionFactory();
+  }
+
+  /** A part of the server with one method; the others give false or null. */
+  private static <T> T with(Class<T> type, String name, InvocationHandler body) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (self, method, arguments) -> {
+              if (method.getName().equals(name)) {
+                return body.invoke(self, method, arguments);
+              }
+              return method.getReturnType() == boolean.class ? Boolean.FALSE : null;
+            }));
+  }
+}
