@@ -11,6 +11,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,7 @@ final class BrokerConsole {
   private static final long ANSWER_MS = 10_000;
 
   private final String url;
+  private final Map<String, JsonObject> configured = new HashMap<>();
 
   /** Of the broker at the address. */
   BrokerConsole(String url) {
@@ -128,12 +130,12 @@ final class BrokerConsole {
 
   /** Lets the broker give a message of the queue up after two deliveries, without a delay. */
   void giveUpSoon(String queue) {
-    JsonObject configured = json(call(ResourceNames.BROKER, "getAddressSettingsAsJSON", queue));
+    JsonObject before = configured.computeIfAbsent(queue, this::settings);
     call(
         ResourceNames.BROKER,
         "addAddressSettings",
         queue,
-        Json.createObjectBuilder(configured)
+        Json.createObjectBuilder(before)
             .add("maxDeliveryAttempts", 2)
             .add("redeliveryDelay", 0)
             .build()
@@ -142,10 +144,15 @@ final class BrokerConsole {
 
   /** Lets the broker.xml count again for the queue. */
   void giveUpAsConfigured(String queue) {
-    ask(
-        request ->
-            JMSManagementHelper.putOperationInvocation(
-                request, ResourceNames.BROKER, "removeAddressSettings", queue));
+    call(ResourceNames.BROKER, "removeAddressSettings", queue);
+    // Artemis silently keeps changed settings of a name that broker.xml has too
+    if (configured.containsKey(queue)) {
+      call(ResourceNames.BROKER, "addAddressSettings", queue, configured.remove(queue).toString());
+    }
+  }
+
+  JsonObject settings(String address) {
+    return json(call(ResourceNames.BROKER, "getAddressSettingsAsJSON", address));
   }
 
   /** Calls a management operation. */

@@ -126,6 +126,7 @@ class StandAloneBrokerIT {
       second.server().restart();
     }
     awaitConsumersOfBothNodes();
+    assertThat(console.settings(RESULTS).getInt("maxDeliveryAttempts")).isEqualTo(10);
   }
 
   private void awaitConsumersOfBothNodes() {
