@@ -7,17 +7,22 @@ import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ProxySelector;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
@@ -43,7 +48,9 @@ public class OutboundHttp implements AutoCloseable {
   @Resource private ManagedThreadFactory containersThreads;
   @Inject private OutboundProxy proxy;
 
-  private ScheduledThreadPoolExecutor deadlines;
+  /** A caller's own thread could not be taken back from a name server that is silent. */
+  private ExecutorService calls;
+
   private CloseableHttpClient http;
 
   /** For the container. */
@@ -51,21 +58,25 @@ public class OutboundHttp implements AutoCloseable {
 
   /** One that is open. */
   public OutboundHttp(OutboundProxy proxy, ThreadFactory threads) {
+    this(proxy, threads, SystemDefaultDnsResolver.INSTANCE);
+  }
+
+  OutboundHttp(OutboundProxy proxy, ThreadFactory threads, DnsResolver names) {
     this.proxy = proxy;
-    openOn(threads);
+    openOn(threads, names);
   }
 
   @PostConstruct
   void open() {
-    openOn(containersThreads);
+    openOn(containersThreads, SystemDefaultDnsResolver.INSTANCE);
   }
 
-  private void openOn(ThreadFactory threads) {
-    deadlines = new ScheduledThreadPoolExecutor(1, threads);
-    deadlines.setRemoveOnCancelPolicy(true);
+  private void openOn(ThreadFactory threads, DnsResolver names) {
+    calls = Executors.newCachedThreadPool(threads);
     HttpClientBuilder builder =
         OutboundClients.on(
                 OutboundClients.pool(PATIENCE, PATIENCE)
+                    .setDnsResolver(names)
                     .setTlsSocketStrategy(DefaultClientTlsStrategy.createSystemDefault())
                     .build(),
                 proxy)
@@ -77,7 +88,7 @@ public class OutboundHttp implements AutoCloseable {
   }
 
   /**
-   * Sends it once, and ends within the timeout unless the name server takes longer.
+   * Sends it once, and ends within the timeout. Nothing is sent after that.
    *
    * @throws ContentTooLongException when the body has more than so many bytes
    * @throws IOException when there is no whole response
@@ -89,7 +100,22 @@ public class OutboundHttp implements AutoCloseable {
     if (!request.body().isEmpty()) {
       call.setEntity(new ByteArrayEntity(request.body().getBytes(StandardCharsets.UTF_8), null));
     }
-    Future<?> deadline = deadlines.schedule(call::cancel, timeout.toNanos(), TimeUnit.NANOSECONDS);
+    Future<OutboundResponse> response = calls.submit(() -> exchange(call, mostBytes));
+    try {
+      return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      call.cancel();
+      throw new TimeoutException("No response within " + timeout);
+    } catch (InterruptedException e) {
+      call.cancel();
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("The call was interrupted.");
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+    }
+  }
+
+  private OutboundResponse exchange(HttpUriRequestBase call, int mostBytes) throws IOException {
     try (ClassicHttpResponse response =
         http.executeOpen(new HttpHost(call.getScheme(), call.getAuthority()), call, null)) {
       byte[] body =
@@ -109,13 +135,6 @@ public class OutboundHttp implements AutoCloseable {
                       header -> header.getName().toLowerCase(Locale.ROOT),
                       Collectors.mapping(Header::getValue, Collectors.toList()))),
           body);
-    } catch (IOException | IllegalStateException e) {
-      if (call.isCancelled() && !(e instanceof ContentTooLongException)) {
-        throw new TimeoutException("No response within " + timeout);
-      }
-      throw e;
-    } finally {
-      deadline.cancel(false);
     }
   }
 
@@ -123,6 +142,6 @@ public class OutboundHttp implements AutoCloseable {
   @Override
   public void close() {
     http.close(CloseMode.IMMEDIATE);
-    deadlines.shutdownNow();
+    calls.shutdownNow();
   }
 }
