@@ -3,6 +3,7 @@ package org.justonce.it.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,8 @@ class OrchestratedJarIT {
   }
 
   @Test
-  void itReadsSecretFilesKeepsMetricsApartSendsSpansAndDrains(TestBed bed) throws Exception {
+  void itFollowsATlsProxyReadsSecretFilesKeepsMetricsApartSendsSpansAndDrains(TestBed bed)
+      throws Exception {
     try (Receiver collector = new Receiver()) {
       Map<String, String> variables = ServerJarIT.on(bed.postgres().create("orchestrated"));
       variables.putAll(
@@ -52,8 +54,10 @@ class OrchestratedJarIT {
               collector.url(),
               "OTEL_EXPORTER_OTLP_PROTOCOL",
               "http/protobuf"));
+      trustTheProxy();
       try (PackagedServer server = new PackagedServer(folder, variables)) {
         server.awaitReady();
+        assertTheConsoleStaysOnHttps(server);
 
         String shop = ServerJarIT.openShop(server);
 
@@ -76,5 +80,31 @@ class OrchestratedJarIT {
             .isEqualTo(201);
       }
     }
+  }
+
+  /** With the file that the manual gives for a proxy. */
+  private void trustTheProxy() throws IOException {
+    String server =
+        Files.readAllLines(Path.of("src/docs/installation.md")).stream()
+            .filter(line -> line.contains("<remoteIp/>"))
+            .findFirst()
+            .orElseThrow();
+    Files.writeString(
+        Files.createDirectories(folder.resolve("justonce-data/config")).resolve("proxy.xml"),
+        server);
+  }
+
+  private static void assertTheConsoleStaysOnHttps(PackagedServer server) throws Exception {
+    assertThat(
+            server
+                .getAsTlsProxy("/admin/index.xhtml")
+                .headers()
+                .firstValue("Location")
+                .orElseThrow())
+        .startsWith("https://")
+        .contains("/admin/login.xhtml");
+    assertThat(server.getAsTlsProxy("/admin/login.xhtml").headers().allValues("Set-Cookie"))
+        .isNotEmpty()
+        .allMatch(cookie -> cookie.contains("; Secure"));
   }
 }

@@ -107,6 +107,17 @@ final class PackagedServer implements AutoCloseable {
         HttpResponse.BodyHandlers.ofString());
   }
 
+  /** Asks as a proxy does at which TLS has ended. */
+  HttpResponse<String> getAsTlsProxy(String path) throws IOException, InterruptedException {
+    return http.send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+            .timeout(Duration.ofMinutes(1))
+            .header("X-Forwarded-Proto", "https")
+            .header("X-Forwarded-For", "203.0.113.7")
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
   /** As {@link #call}, where it has to succeed. */
   JsonObject json(String apiKey, String method, String path, String json)
       throws IOException, InterruptedException {
