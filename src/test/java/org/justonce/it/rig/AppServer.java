@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  */
 public final class AppServer implements AutoCloseable {
 
-  /** The longest start, on a machine that has much else to do. */
-  public static final Duration START = Duration.ofMinutes(4);
+  /** The longest start: beside a chaos test, a server may get only a fifth of a core. */
+  public static final Duration START = Duration.ofMinutes(10);
 
   private static final Duration STOP = START;
   private static final Duration POLL = Duration.ofMillis(100);
