@@ -32,7 +32,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Admission with three permits and two places in the queue, while locks of the test hold requests
- * up.
+ * up. On the shipped WAR: with the test archive's filters, WildFly lets no request be asynchronous.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -63,7 +63,7 @@ class OverloadIT {
   void neitherAHotProductNorAFloodNorARateLimitHoldsOthersUp(TestBed bed) throws Exception {
     PostgresDatabase database = bed.postgres().create("overload");
     ServerSetup setup =
-        ServerSetup.postgres("overload", bed.testArchive(), database)
+        ServerSetup.postgres("overload", TestArchive.product(), database)
             .with("justonce.idempotency.max-concurrent", "3")
             .with("justonce.idempotency.max-queued", "2")
             .with("justonce.idempotency.admission-wait", "PT1M")
@@ -72,6 +72,7 @@ class OverloadIT {
     try (AppServer server = bed.start(setup);
         Connection rival = database.dataSource().getConnection();
         Statement locking = rival.createStatement()) {
+      database.rows().run(TestArchive.products());
       Site site = new Site(server, database.rows());
 
       rival.setAutoCommit(false);
