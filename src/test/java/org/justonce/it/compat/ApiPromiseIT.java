@@ -17,6 +17,7 @@ import org.justonce.it.rig.GatewayGrounds;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestArchive;
@@ -73,9 +74,16 @@ class ApiPromiseIT {
         .untilAsserted(
             () ->
                 assertThat(Promises.gone(release, METRICS, metrics()))
+                    .filteredOn(ApiPromiseIT::wasShownByThisServer)
                     .as("released metrics, or labels of them, that are not shown")
                     .isEmpty());
     Promises.write(METRICS, metrics());
+  }
+
+  /** The lists are those of Open Liberty. No release has quantiles on WildFly. */
+  private static boolean wasShownByThisServer(String metric) {
+    return ServerKind.ofThisRun() != ServerKind.WILDFLY
+        || !metric.matches("justonce_gateway_service_seconds( .*)?");
   }
 
   private void giveEachMetricSomethingToCount() {
