@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
+import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
@@ -46,7 +47,7 @@ class SingleSignOnIT {
                     .with("justonce.oidc.client-secret", "of-the-tests")
                     .with(
                         "justonce.oidc.groups",
-                        "helpdesk=support@acme,accounting=finance,shops=orders@acme,shops=payments-in@acme")
+                        "helpdesk=support@acme,accounting=finance,shops=orders@acme,shops=payments-in@acme,partners=orders@initech")
                     .with("justonce.login.keys", "false")
                     .with("justonce.approval.thresholds", "500 EUR")
                     .with("justonce.time-zone", "Europe/Berlin")),
@@ -102,6 +103,8 @@ class SingleSignOnIT {
       browser.width(360);
       browser.pressAndConfirm("Approve");
       browser.awaitText("approved and carried out");
+      browser.open("index.xhtml");
+      browser.awaitText("1 open refund");
     }
 
     assertThat(site.rows().run("SELECT amount_minor FROM refund")).containsExactly("900000");
@@ -123,6 +126,22 @@ class SingleSignOnIT {
     assertThat(retry.orderId()).isEqualTo(first.orderId());
     assertThat(invoice(site.as(provider.accessToken("other-api"))).send().summary())
         .isEqualTo("401 unauthenticated");
+  }
+
+  @Test
+  void aTenantWithAGroupAndNoApiKeyOrdersByMessage() {
+    String order =
+        """
+        {"tenant":"initech","reference":"1","currency":"EUR","lines":[{"name":"Consulting","quantity":1,"unitPriceMinor":100}]}""";
+    try (MessagePartner partner = MessagePartner.of(site)) {
+      assertThat(partner.ask("justonce.orders", "known", order).summary()).isEqualTo("201");
+      assertThat(
+              partner
+                  .ask("justonce.orders", "unknown", order.replace("initech", "none"))
+                  .body()
+                  .toString())
+          .contains("unknown-tenant");
+    }
   }
 
   @Test
