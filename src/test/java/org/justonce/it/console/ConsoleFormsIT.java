@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** What operators type into the console is kept, understood, and never lost without a word. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ConsoleFormsIT {
 
   private final String id = UUID.randomUUID().toString();

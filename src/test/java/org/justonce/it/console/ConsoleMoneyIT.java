@@ -3,6 +3,7 @@ package org.justonce.it.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -15,6 +16,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** An accountant compares a day in the console with the provider's report. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ConsoleMoneyIT {
 
   private final Site site;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -20,6 +21,7 @@ import org.justonce.it.rig.TestBedExtension;
  * Somebody finds money in the console, books it, gives it back, and reads what has become of it.
  */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ConsolePaymentsIT {
 
   private final String id = UUID.randomUUID().toString();

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -18,6 +19,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Somebody makes a product in the console, fills its shelf and takes it out of the shop. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ConsoleProductsIT {
 
   private final String sku = "tea & co. " + UUID.randomUUID();

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Bodies made to break a parser: each door that takes JSON refuses them, and nothing is kept. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class HostileBodiesIT {
 
   private static final int LIMIT = 1_048_576;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.justonce.it.rig.Traces;
 
 /** An answer's secret is in the first answer and nowhere else, whichever way the others take. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class SecretAnswersIT {
 
   private static final String SECRETS = "/api/v1/test/secrets/";

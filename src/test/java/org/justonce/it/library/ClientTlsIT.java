@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.security.KeyStore;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.client.JustonceClient;
 import org.justonce.client.Outcome;
@@ -20,6 +21,7 @@ import org.justonce.it.rig.TestCertificate;
 
 /** The client and a server whose certificate has signed itself. */
 @OwnServers
+@Tag("landing")
 class ClientTlsIT {
 
   @Test

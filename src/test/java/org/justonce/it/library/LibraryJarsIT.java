@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.BuildOutput;
 
 /** What others get by the coordinates {@code justonce-layers} and {@code justonce-client}. */
+@Tag("landing")
 class LibraryJarsIT {
 
   private static List<String> entries(Path archive) throws IOException {

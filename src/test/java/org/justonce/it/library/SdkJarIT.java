@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.justonce.it.rig.TicketsArchive;
 
 /** What the SDK's jar holds, and that it stands by itself. The classes are read once. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("landing")
 class SdkJarIT {
 
   private static final List<String> LIBRARIES =

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import org.justonce.security.Roles;
 
 /** Each page and form of the console is open to the roles of the {@link RoleTable} alone. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ConsoleRolesIT {
   private static final Path WEB = Path.of("src/main/webapp");
   private static final Pattern INCLUDE = Pattern.compile("include src=\"/([^\"]+)\"");
