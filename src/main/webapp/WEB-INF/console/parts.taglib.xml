@@ -108,7 +108,7 @@
     <source>parts/live.xhtml</source>
   </tag>
   <tag>
-    <description>An option of a plain select: value, chosen, and label if it is not the value.</description>
+    <description>An option of a plain select: value, chosen, and label if it is not the value. One with an empty value comes first.</description>
     <tag-name>option</tag-name>
     <source>parts/option.xhtml</source>
   </tag>
