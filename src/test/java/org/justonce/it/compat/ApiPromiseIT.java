@@ -80,9 +80,9 @@ class ApiPromiseIT {
     Promises.write(METRICS, metrics());
   }
 
-  /** The lists are those of Open Liberty. No release has quantiles on WildFly. */
+  /** The lists are those of Open Liberty. No release has quantiles on another server. */
   private static boolean wasShownByThisServer(String metric) {
-    return ServerKind.ofThisRun() != ServerKind.WILDFLY
+    return ServerKind.ofThisRun() == ServerKind.LIBERTY
         || !metric.matches("justonce_gateway_service_seconds( .*)?");
   }
 

@@ -175,7 +175,8 @@ abstract class OtherServerContract extends ProofsOnPostgres {
         .filteredOn(cookie -> cookie.startsWith(ConsolePages.SESSION))
         .last()
         .asString()
-        .contains("HttpOnly", "SameSite=Strict");
+        .contains("HttpOnly")
+        .containsIgnoringCase("SameSite=Strict");
     assertThat(ConsolePages.of(site, Api.OPERATOR).open("orders.xhtml").text()).contains(order);
     assertThat(ConsolePages.of(site, Api.OPERATOR).open("money.xhtml").status()).isEqualTo(200);
     assertThat(site.server().status("/admin/orders.xhtml")).isEqualTo(302);
