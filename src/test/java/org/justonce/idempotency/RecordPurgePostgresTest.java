@@ -34,6 +34,11 @@ class RecordPurgePostgresTest extends RecordPurgeContract {
     database().execute("ALTER TABLE idempotency_record SET (autovacuum_enabled = off)");
   }
 
+  @BeforeEach
+  void keepTheCountersOfSessionsApart() {
+    database().useNewConnections();
+  }
+
   @Test
   void purgersAtTheSameTimeDeleteEachRowOnceAndNoneFails() {
     int rows = 3000;

@@ -15,6 +15,7 @@ class OutboxClaimsPostgresTest extends SkippingOutboxClaimsContract {
   /** A connection keeps the plan of a statement that it has run some times. */
   @Test
   void aMarkReadsNoBacklogThoughTheTableWasSmallBefore(TestDatabase database) {
+    database.useNewConnections();
     new OutboxRows(database).append("e1", "a", 1);
     database.execute("VACUUM FULL ANALYZE outbox");
     long read =

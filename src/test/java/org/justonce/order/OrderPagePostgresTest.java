@@ -49,6 +49,7 @@ class OrderPagePostgresTest extends OrderPageContract {
    */
   @Test
   void noSearchReadsManyMoreOrdersThanItFinds() {
+    database().useNewConnections();
     fill();
     List<OrderFilter> searches =
         List.of(

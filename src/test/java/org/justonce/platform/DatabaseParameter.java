@@ -1,21 +1,11 @@
 package org.justonce.platform;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.time.Duration;
 import java.util.Map;
-import java.util.UUID;
 import javax.sql.DataSource;
-import org.apache.derby.jdbc.EmbeddedDataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * Gives test methods the database that their class names by {@link OnDerby} or its like: one {@link
@@ -34,24 +24,6 @@ class DatabaseParameter implements ParameterResolver {
 
   private static final String DERBY_LOCK_WAITS =
       "SELECT count(*) FROM SYSCS_DIAG.LOCK_TABLE WHERE STATE = 'WAIT'";
-
-  /** Closed by JUnit at the end of the run. */
-  private record PostgresServer(EmbeddedPostgres server) implements AutoCloseable {
-
-    static PostgresServer start() {
-      try {
-        return new PostgresServer(
-            EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(1)).start());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-
-    @Override
-    public void close() throws IOException {
-      server.close();
-    }
-  }
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -73,8 +45,7 @@ class DatabaseParameter implements ParameterResolver {
         .getStore(SPACE)
         .computeIfAbsent(
             owner,
-            key ->
-                new TestDatabase(emptyDatabase(context), kind(context), lockWaits(kind(context))),
+            key -> new TestDatabase(withTables(context), lockWaits(kind(context))),
             TestDatabase.class);
   }
 
@@ -120,48 +91,39 @@ class DatabaseParameter implements ParameterResolver {
   }
 
   private static DataSource emptyDatabase(ExtensionContext context) {
-    String name = "t" + UUID.randomUUID().toString().replace("-", "");
     return switch (kind(context)) {
-      case "postgresql" -> postgres(context, name);
-      case "derby" -> derby(name);
-      case "h2" -> h2(name);
+      case "postgresql", "derby" -> server(context).empty();
+      case "h2" -> h2(DatabaseServer.newName());
       default ->
           context
               .getRoot()
               .getStore(SPACE)
               .computeIfAbsent(kind(context), MySqlServer::new, MySqlServer.class)
-              .create(name);
+              .create(DatabaseServer.newName());
     };
   }
 
-  private static DataSource postgres(ExtensionContext context, String name) {
-    EmbeddedPostgres server =
-        context
-            .getRoot()
-            .getStore(SPACE)
-            .computeIfAbsent("postgres", key -> PostgresServer.start(), PostgresServer.class)
-            .server();
-    execute(server.getPostgresDatabase(), "CREATE DATABASE " + name);
-    PGSimpleDataSource dataSource = (PGSimpleDataSource) server.getDatabase("postgres", name);
-    dataSource.setOptions("-c lock_timeout=5s -c timezone=UTC");
-    return dataSource;
-  }
-
-  private static DataSource derby(String name) {
-    EmbeddedDataSource dataSource = new EmbeddedDataSource();
-    dataSource.setDatabaseName("memory:" + name);
-    dataSource.setCreateDatabase("create");
-    execute(
-        dataSource, "CALL SYSCS_UTIL.SYSCS_SET_DATABASE_PROPERTY('derby.locks.waitTimeout', '10')");
-    return dataSource;
-  }
-
-  private static void execute(DataSource dataSource, String sql) {
-    try (Connection connection = dataSource.getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    } catch (SQLException e) {
-      throw new AssertionError(sql, e);
+  /** A database that only the library supports gets its tables, and one for the tests' effect. */
+  private static DataSource withTables(ExtensionContext context) {
+    String kind = kind(context);
+    if (kind.equals("postgresql") || kind.equals("derby")) {
+      return server(context).migrated();
     }
+    DataSource dataSource = emptyDatabase(context);
+    TestDatabase.createLibraryTables(dataSource, kind);
+    DatabaseServer.execute(
+        dataSource,
+        "CREATE TABLE product (sku VARCHAR(64) PRIMARY KEY, available BIGINT CHECK (available >= 0), currency CHAR(3), moved BIGINT, counted BIGINT, track_stock SMALLINT, name VARCHAR(255), price_minor BIGINT CHECK (price_minor >= 0), withdrawn_at TIMESTAMP NULL)");
+    return dataSource;
+  }
+
+  private static DatabaseServer server(ExtensionContext context) {
+    return context
+        .getRoot()
+        .getStore(SPACE)
+        .computeIfAbsent(
+            kind(context),
+            kind -> kind.equals("derby") ? new DerbyServer() : new PostgresServer(),
+            DatabaseServer.class);
   }
 }

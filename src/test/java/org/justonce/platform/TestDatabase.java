@@ -20,7 +20,6 @@ import org.apache.commons.dbcp2.PoolableConnection;
 import org.apache.commons.dbcp2.PoolableConnectionFactory;
 import org.apache.commons.dbcp2.PoolingDataSource;
 import org.apache.commons.pool2.impl.GenericObjectPool;
-import org.justonce.application.SchemaMigration;
 
 /**
  * A database of its own for the tests of one class: migrated as the application migrates it, with
@@ -34,41 +33,29 @@ public final class TestDatabase implements AutoCloseable {
   private final EntityManagerFactory unit;
 
   /**
-   * Migrates the database, without development data; one that only the library supports gets its
-   * tables.
+   * On a database that has its tables.
    *
    * @param lockWaits a query for the number of transactions that wait for a lock
    */
-  TestDatabase(DataSource dataSource, String kind, String lockWaits) {
+  TestDatabase(DataSource dataSource, String lockWaits) {
     this.lockWaits = lockWaits;
-    boolean isMigrated = kind.equals("derby") || kind.equals("postgresql");
-    if (isMigrated) {
-      SchemaMigration.migrate(dataSource, false);
-    } else {
-      createLibraryTables(dataSource, kind);
-    }
-
     PoolableConnectionFactory factory =
         new PoolableConnectionFactory(new DataSourceConnectionFactory(dataSource), null);
     connections = new GenericObjectPool<>(factory);
-    connections.setMaxIdle(0);
+    connections.setMaxIdle(-1);
     connections.setMaxTotal(-1);
     factory.setPool(connections);
     this.pool = new PoolingDataSource<>(connections);
     this.unit = persistenceUnit(pool);
-    if (!isMigrated) {
-      // the effect of the contracts
-      execute(
-          "CREATE TABLE product (sku VARCHAR(64) PRIMARY KEY, available BIGINT CHECK (available >= 0), currency CHAR(3), moved BIGINT, counted BIGINT, track_stock SMALLINT, name VARCHAR(255), price_minor BIGINT CHECK (price_minor >= 0), withdrawn_at TIMESTAMP NULL)");
-    }
   }
 
   /**
-   * From now on connections are used again, which is much faster on PostgreSQL. Not for tests that
+   * From now on each transaction has a new connection, which is slow on PostgreSQL. For tests that
    * read the statistics of their session, or change its settings.
    */
-  public void reuseConnections() {
-    connections.setMaxIdle(-1);
+  public void useNewConnections() {
+    connections.setMaxIdle(0);
+    connections.clear();
   }
 
   /** The application's persistence unit on the given database, without JTA. */

@@ -46,7 +46,6 @@ public final class Transactions {
 
   public Transactions(TestDatabase store) {
     this.store = store;
-    store.reuseConnections();
   }
 
   /** Whether the calling thread is in a transaction. */

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.justonce.application.SchemaMigration;
 
 /**
  * Moves the application's clock and the database's forward together. Closing it sets them right.
@@ -22,7 +23,8 @@ public final class VirtualClock implements AutoCloseable {
   private final AtomicLong aheadSeconds = new AtomicLong();
 
   public VirtualClock(DataSource empty) {
-    database = new TestDatabase(shifted(DataSource.class, empty), "derby", "VALUES (0)");
+    SchemaMigration.migrate(empty, false);
+    database = new TestDatabase(shifted(DataSource.class, empty), "VALUES (0)");
   }
 
   /** By two seconds or more: the application ignores a smaller difference. */

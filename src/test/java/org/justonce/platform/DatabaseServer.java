@@ -1,0 +1,33 @@
+package org.justonce.platform;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.UUID;
+import javax.sql.DataSource;
+
+/** Makes the databases of tests. */
+interface DatabaseServer {
+
+  /** A new database without tables. */
+  DataSource empty();
+
+  /**
+   * A new database as the application migrates it, without development data. It is a copy of one
+   * that was migrated once, which is several times faster.
+   */
+  DataSource migrated();
+
+  static String newName() {
+    return "t" + UUID.randomUUID().toString().replace("-", "");
+  }
+
+  static void execute(DataSource dataSource, String sql) {
+    try (Connection connection = dataSource.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    } catch (SQLException e) {
+      throw new AssertionError(sql, e);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package org.justonce.platform;
+
+import static org.justonce.platform.DatabaseServer.execute;
+import static org.justonce.platform.DatabaseServer.newName;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import javax.sql.DataSource;
+import org.justonce.application.SchemaMigration;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** A real PostgreSQL. JUnit closes it at the end of the run. */
+final class PostgresServer implements DatabaseServer, AutoCloseable {
+
+  private static final String EMPTY = "template1";
+  private static final String MIGRATED = "migrated";
+
+  private final EmbeddedPostgres server;
+
+  PostgresServer() {
+    try {
+      server = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(1)).start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    SchemaMigration.migrate(create(MIGRATED, EMPTY), false);
+  }
+
+  @Override
+  public DataSource empty() {
+    return create(newName(), EMPTY);
+  }
+
+  @Override
+  public DataSource migrated() {
+    return create(newName(), MIGRATED);
+  }
+
+  private DataSource create(String name, String template) {
+    execute(server.getPostgresDatabase(), "CREATE DATABASE " + name + " TEMPLATE " + template);
+    PGSimpleDataSource dataSource = (PGSimpleDataSource) server.getDatabase("postgres", name);
+    dataSource.setOptions("-c lock_timeout=5s -c timezone=UTC");
+    return dataSource;
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+  }
+}
