@@ -74,6 +74,8 @@ class OverloadIT {
         Statement locking = rival.createStatement()) {
       database.rows().run(TestArchive.products());
       Site site = new Site(server, database.rows());
+      // a cold server's first order may outlast the socket timeout of those that are held up
+      assertThat(order(site.acme(), 2).send().status()).isEqualTo(201);
 
       rival.setAutoCommit(false);
       locking.execute(
