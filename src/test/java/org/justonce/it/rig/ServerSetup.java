@@ -38,6 +38,8 @@ public record ServerSetup(
           "-Xmn192m",
           "-XX:MetaspaceSize=160m",
           "-XX:TieredStopAtLevel=1",
+          // that level leaves 48 MB, which a server fills
+          "-XX:ReservedCodeCacheSize=240m",
           "-XX:-UseParallelGC",
           "-XX:+UseSerialGC",
           "-XX:+UseTransparentHugePages",
