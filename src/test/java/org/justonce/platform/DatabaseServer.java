@@ -14,7 +14,7 @@ interface DatabaseServer {
 
   /**
    * A new database as the application migrates it, without development data. It is a copy of one
-   * that was migrated once, which is several times faster.
+   * that was migrated once.
    */
   DataSource migrated();
 
