@@ -46,7 +46,7 @@
     <!-- when target/justonce-server.jar is made -->
     <server.phase>none</server.phase>
 
-    <!-- when the format is checked, and the tests' servers and tools are fetched -->
+    <!-- when the tests' servers and tools are fetched -->
     <test-tools.phase>pre-integration-test</test-tools.phase>
 
     <!-- whether these are not fetched for tests -->
@@ -368,23 +368,11 @@
         <version>3.16.0</version>
         <configuration>
           <proc>none</proc>
-          <annotationProcessorPaths>
-            <!-- the newest that runs on Java 17 -->
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>2.42.0</version>
-            </path>
-          </annotationProcessorPaths>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-classfile,-path,-serial</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <!-- resources are looked up by JNDI here, and what the container injects is set by tests -->
-            <arg>-Xplugin:ErrorProne -Xep:BanJNDI:OFF -Xep:UnnecessaryAssignment:OFF -XepExcludedPaths:${error-prone.exempt}</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -400,14 +388,6 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>${test-tools.phase}</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -417,7 +397,7 @@
           <excludedGroups>${unit.excluded.groups}</excludedGroups>
           <!-- many tests wait for a database or a timeout -->
           <forkCount>3</forkCount>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Duser.timezone=UTC -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
           <!-- what the tests log is in target/surefire-reports -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
@@ -758,6 +738,8 @@
           <systemPropertyVariables>
             <it.server>${it.server}</it.server>
             <it.starts>${it.starts}</it.starts>
+            <!-- for tests that run Maven -->
+            <it.maven.settings>${session.request.userSettingsFile.path}</it.maven.settings>
             <!-- or else each object of JSON would search the class path -->
             <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
             <!-- the container of arquillian.xml -->
@@ -838,6 +820,44 @@
       <properties>
         <server.phase>package</server.phase>
       </properties>
+    </profile>
+    <!-- test-compile -Plint: format and Error Prone. It has a folder of its own, so that LintIT runs it beside other tests -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals><goal>check</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <!-- the newest that runs on Java 17 -->
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>2.42.0</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <!-- resources are looked up by JNDI here, and what the container injects is set by tests -->
+                <arg>-Xplugin:ErrorProne -Xep:BanJNDI:OFF -Xep:UnnecessaryAssignment:OFF -XepExcludedPaths:${error-prone.exempt}</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- the second tier: what decides beside the default build whether a change lands -->
     <profile>

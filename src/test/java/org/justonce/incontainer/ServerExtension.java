@@ -43,6 +43,7 @@ public class ServerExtension implements LoadableExtension {
         -Xmn256m
         -XX:MetaspaceSize=160m
         -XX:TieredStopAtLevel=1
+        -XX:ReservedCodeCacheSize=240m
         -XX:-UseParallelGC
         -XX:+UseSerialGC
         """;

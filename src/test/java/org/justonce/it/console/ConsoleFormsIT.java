@@ -26,7 +26,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** What operators type into the console is kept, understood, and never lost without a word. */
 @ExtendWith(TestBedExtension.class)
-@Tag("landing")
+@Tag("proof")
 class ConsoleFormsIT {
 
   private final String id = UUID.randomUUID().toString();

@@ -16,7 +16,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** An accountant compares a day in the console with the provider's report. */
 @ExtendWith(TestBedExtension.class)
-@Tag("landing")
+@Tag("proof")
 class ConsoleMoneyIT {
 
   private final Site site;

@@ -21,7 +21,7 @@ import org.justonce.it.rig.TestBedExtension;
  * Somebody finds money in the console, books it, gives it back, and reads what has become of it.
  */
 @ExtendWith(TestBedExtension.class)
-@Tag("landing")
+@Tag("proof")
 class ConsolePaymentsIT {
 
   private final String id = UUID.randomUUID().toString();

@@ -19,7 +19,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Somebody makes a product in the console, fills its shelf and takes it out of the shop. */
 @ExtendWith(TestBedExtension.class)
-@Tag("landing")
+@Tag("proof")
 class ConsoleProductsIT {
 
   private final String sku = "tea & co. " + UUID.randomUUID();

@@ -3,7 +3,7 @@ package org.justonce.it.console;
 import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.TestBed;
 
-@Tag("landing")
+@Tag("proof")
 class ConsoleSearchOnPostgresIT extends ConsoleSearchContract {
 
   ConsoleSearchOnPostgresIT(TestBed bed) {

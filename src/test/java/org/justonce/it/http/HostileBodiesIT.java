@@ -29,7 +29,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Bodies made to break a parser: each door that takes JSON refuses them, and nothing is kept. */
 @ExtendWith(TestBedExtension.class)
-@Tag("landing")
+@Tag("proof")
 class HostileBodiesIT {
 
   private static final int LIMIT = 1_048_576;

@@ -16,10 +16,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.justonce.it.rig.Maven;
+import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ProcessEnd;
 
 /** The README's first command, in a copy of the sources where nothing was built. */
+@OwnServers
 @Tag("landing")
 @Tag("not-per-server")
 class QuickStartIT {
@@ -39,17 +42,12 @@ class QuickStartIT {
     int port = Ports.free();
     Path log = copy.resolve("maven.log");
     ProcessBuilder command =
-        new ProcessBuilder(
-                "sh",
-                "./mvnw",
-                "-B",
-                "-ntp",
-                "liberty:run",
-                "-Dliberty.bootstrap.justonce.broker.acceptor=tcp://127.0.0.1:" + Ports.free())
-            .directory(copy.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile());
-    command.environment().remove("MAVEN_PROJECTBASEDIR");
+        Maven.command(
+            copy,
+            log,
+            "liberty:run",
+            "-Dliberty.bootstrap.justonce.broker.acceptor=tcp://127.0.0.1:" + Ports.free());
+    command.environment().put("JVM_ARGS", Maven.QUICK_JVM);
     command.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
     Process maven = command.start();
     try {

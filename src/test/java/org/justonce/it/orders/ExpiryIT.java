@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -22,6 +23,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Orders whose time is over, on two nodes that both expire them. */
 @ExtendWith(TestBedExtension.class)
+@Tag("landing")
 class ExpiryIT {
 
   private static final long STOCK = 1_000_000;

@@ -22,7 +22,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Price lists and stock lists that people send as files. */
 @ExtendWith(TestBedExtension.class)
-@Tag("landing")
+@Tag("proof")
 class ProductFilesIT {
 
   private static final String IMPORT = "/api/v1/products/import";

@@ -6,7 +6,7 @@ package org.justonce.it.rig;
  */
 public final class RunOrder {
 
-  /** The server that leaves its archive of classes to the others. */
+  /** What starts a server that others use, or that leaves its classes to them; and the lint. */
   public static final int FIRST = 0;
 
   public static final int LONG = 1;

@@ -1,0 +1,35 @@
+package org.justonce.it.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.justonce.it.rig.RunOrder;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * Starts the two shared nodes at once, while the in-container tests run. Other tests may use them
+ * meanwhile, so it only reads.
+ */
+@Execution(ExecutionMode.CONCURRENT)
+@Order(RunOrder.FIRST)
+@ExtendWith(TestBedExtension.class)
+@Tag("not-per-server")
+class StartingTogetherIT {
+
+  @Test
+  void twoNodesOnAnEmptyDatabaseApplyEachMigrationOnce(TestBed bed) {
+    Site second = bed.secondNode();
+
+    assertThat(bed.onPostgres().server().isServing()).isTrue();
+    assertThat(second.rows().run("SELECT version FROM schema_history"))
+        .contains("1", "30")
+        .doesNotHaveDuplicates();
+  }
+}
