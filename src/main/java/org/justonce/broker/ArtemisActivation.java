@@ -37,17 +37,25 @@ record ArtemisActivation(String queue, Object activation) {
     return (Integer) call(call(activation, "getActivationSpec"), "getMaxSession");
   }
 
-  /** Those that are connected and open. */
+  /** Those that are connected and take messages. */
   int consumers() throws ReflectiveOperationException {
     int open = 0;
     for (Object handler : ((List<?>) field(activation, "handlers")).toArray()) {
       if (handler != null
           && (Boolean) field(handler, "connected")
-          && !(Boolean) call(field(handler, "consumer"), "isClosed")) {
+          && takesMessages(field(handler, "consumer"))) {
         open++;
       }
     }
     return open;
+  }
+
+  /**
+   * One that fails over while it is being started stays stopped, and keeps what the broker hands to
+   * it until it is closed.
+   */
+  private static boolean takesMessages(Object consumer) throws ReflectiveOperationException {
+    return !(Boolean) call(consumer, "isClosed") && !(Boolean) field(consumer, "stopped");
   }
 
   /** Has the adapter replace them in the background, unless it is still making some. */

@@ -14,11 +14,15 @@ import jakarta.resource.spi.work.WorkManager;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.apache.activemq.artemis.api.core.Interceptor;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
@@ -31,6 +35,7 @@ import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.ra.ActiveMQRAManagedConnectionFactory;
 import org.apache.activemq.artemis.ra.inflow.ActiveMQActivationSpec;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.adapter.PairAdapter;
@@ -49,6 +54,7 @@ class WatchedQueueIT {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final PairAdapter adapter = new PairAdapter();
+  private Runnable beforeAnEndpoint = () -> {};
 
   /** What the message-driven bean is to the adapter. */
   interface Listener extends MessageEndpoint, MessageListener {}
@@ -69,27 +75,72 @@ class WatchedQueueIT {
       await("the third call").until(() -> calls.get() >= 3);
       first.stop();
       second.start();
-      try (var factory = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + secondPort);
-          JMSContext jms = factory.createContext()) {
-        jms.createProducer().send(jms.createQueue(QUEUE), "an order");
-      }
 
-      WatchedQueue watched = new WatchedQueue(new ConsumedQueue(QUEUE, QUEUE));
-      await("all consumers")
-          .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () -> {
-                watched.lookAtListener(questions);
-                assertThat(watched.state().consumers()).isEqualTo(SESSIONS);
-                assertThat(second.locateQueue(QUEUE).getConsumerCount()).isEqualTo(SESSIONS);
-                assertThat(received).containsExactly("an order");
-              });
+      assertConsumedAt(second, secondPort, questions, List.of("an order"));
     } finally {
-      adapter.stop();
-      threads.shutdownNow();
-      second.stop();
-      first.stop();
+      stop(first, second);
     }
+  }
+
+  /** Artemis' client then leaves a consumer stopped, while the broker hands messages to it. */
+  @Test
+  void noMessageStaysWithAConsumerThatFailedOverWhileItWasStarted() throws Exception {
+    ActiveMQServer first = broker(firstPort);
+    // the client fails over only to a backup, or to the same address
+    ActiveMQServer second = broker(firstPort);
+    Semaphore endpoints = new Semaphore(SESSIONS - 1);
+    AtomicReference<Thread> maker = new AtomicReference<>();
+    beforeAnEndpoint =
+        () -> {
+          maker.set(Thread.currentThread());
+          endpoints.acquireUninterruptibly();
+        };
+    try {
+      first.start();
+      ConnectionFactory outbound = activate();
+      await("the last endpoint").until(endpoints::hasQueuedThreads);
+      first.stop();
+      ArtemisActivation activation = ArtemisActivation.behind(outbound).orElseThrow().get(0);
+      await("a failover").during(Duration.ofSeconds(1)).until(() -> activation.consumers() == 0);
+      endpoints.release(Short.MAX_VALUE);
+      await("a start that waits for it")
+          .until(() -> Arrays.toString(maker.get().getStackTrace()).contains("sessionStart"));
+      second.start();
+      await("its end")
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> second.locateQueue(QUEUE).getConsumerCount() == SESSIONS);
+
+      List<String> orders = IntStream.range(0, 4 * SESSIONS).mapToObj(i -> "order " + i).toList();
+      assertConsumedAt(second, firstPort, new BrokerQuestions(outbound), orders);
+    } finally {
+      endpoints.release(Short.MAX_VALUE);
+      stop(first, second);
+    }
+  }
+
+  private void assertConsumedAt(
+      ActiveMQServer second, int port, BrokerQuestions questions, List<String> messages) {
+    try (var factory = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + port);
+        JMSContext jms = factory.createContext()) {
+      messages.forEach(message -> jms.createProducer().send(jms.createQueue(QUEUE), message));
+    }
+    WatchedQueue watched = new WatchedQueue(new ConsumedQueue(QUEUE, QUEUE));
+    await("all consumers")
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              watched.lookAtListener(questions);
+              assertThat(watched.state().consumers()).isEqualTo(SESSIONS);
+              assertThat(second.locateQueue(QUEUE).getConsumerCount()).isEqualTo(SESSIONS);
+              assertThat(received).containsExactlyInAnyOrderElementsOf(messages);
+            });
+  }
+
+  private void stop(ActiveMQServer first, ActiveMQServer second) throws Exception {
+    adapter.stop();
+    threads.shutdownNow();
+    second.stop();
+    first.stop();
   }
 
   private static ActiveMQServer broker(int port) throws Exception {
@@ -132,7 +183,13 @@ class WatchedQueueIT {
             (self, method, arguments) ->
                 received.add(((Message) arguments[0]).getBody(String.class)));
     adapter.endpointActivation(
-        with(MessageEndpointFactory.class, "createEndpoint", (self, method, arguments) -> listener),
+        with(
+            MessageEndpointFactory.class,
+            "createEndpoint",
+            (self, method, arguments) -> {
+              beforeAnEndpoint.run();
+              return listener;
+            }),
         specification);
 
     ActiveMQRAManagedConnectionFactory outbound = new ActiveMQRAManagedConnectionFactory();
