@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -218,12 +219,14 @@ class StoreDownIT {
         .until(() -> works.stream().allMatch(work -> lines(begin, work + " failed") == 1));
     await("so has the fail-fast switch")
         .until(() -> lines(begin, "Refusing protected operations: [UNREADABLE]") == 1);
-    Map<String, Long> before = complaints();
+    // the server first says the same of each broken connection that it destroys
+    AtomicReference<Map<String, Long>> last = new AtomicReference<>(complaints());
     await("nothing is said again")
         .during(Duration.ofSeconds(5))
         .until(
             () -> {
               Map<String, Long> now = complaints();
+              Map<String, Long> before = last.getAndSet(now);
               return before.keySet().stream().allMatch(e -> now.get(e).equals(before.get(e)));
             });
     proxy.mend();
