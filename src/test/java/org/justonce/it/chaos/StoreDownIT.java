@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -219,14 +219,13 @@ class StoreDownIT {
         .until(() -> works.stream().allMatch(work -> lines(begin, work + " failed") == 1));
     await("so has the fail-fast switch")
         .until(() -> lines(begin, "Refusing protected operations: [UNREADABLE]") == 1);
-    // the server first says the same of each broken connection that it destroys
-    AtomicReference<Map<String, Long>> last = new AtomicReference<>(complaints());
+    awaitBrokenConnectionsDestroyed(begin);
+    Map<String, Long> before = complaints();
     await("nothing is said again")
         .during(Duration.ofSeconds(5))
         .until(
             () -> {
               Map<String, Long> now = complaints();
-              Map<String, Long> before = last.getAndSet(now);
               return before.keySet().stream().allMatch(e -> now.get(e).equals(before.get(e)));
             });
     proxy.mend();
@@ -242,6 +241,14 @@ class StoreDownIT {
   void aConnectionThatIsLostDuringAStartIsNoReasonNotToStart() {
     assertThat(site.server().log())
         .contains("Preparing the database schema: the database is unavailable or busy; retrying");
+  }
+
+  /** Liberty says the same of each one. */
+  private void awaitBrokenConnectionsDestroyed(int begin) {
+    AtomicLong destroyed = new AtomicLong();
+    await("the broken connections are destroyed")
+        .during(Duration.ofSeconds(3))
+        .until(() -> lines(begin, "DSRA0180W"), now -> destroyed.getAndSet(now) == now);
   }
 
   /** How often each was said, without times, threads and traces. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** The project's Maven wrapper, with the settings and the repository of the build that runs. */
 public final class Maven {
 
-  /** The optimizing compiler would double the CPU time of a short run. */
+  /** Without the optimizing compiler, which would take CPU time from other tests. */
   public static final String QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
 
   private Maven() {}
