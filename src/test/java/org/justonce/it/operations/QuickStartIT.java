@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,9 +21,11 @@ import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ProcessEnd;
+import org.justonce.it.rig.RunOrder;
 
 /** The README's first command, in a copy of the sources where nothing was built. */
 @OwnServers
+@Order(RunOrder.LONG)
 @Tag("landing")
 @Tag("not-per-server")
 class QuickStartIT {

@@ -11,6 +11,10 @@ public final class Maven {
   /** Without the optimizing compiler, which would take CPU time from other tests. */
   public static final String QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
 
+  /** The collector that takes the least CPU time, in place of one that MAVEN_OPTS may name. */
+  private static final String OPTIONS =
+      QUICK_JVM + " -XX:-UseG1GC -XX:-UseParallelGC -XX:+UseSerialGC -Xmn400m";
+
   private Maven() {}
 
   /** The command in the project's folder, or a copy of it; all that it says goes to the log. */
@@ -28,7 +32,7 @@ public final class Maven {
         .ifPresent(folder -> command.add("-Dmaven.repo.local=" + folder));
     command.addAll(List.of(arguments));
     builder.environment().remove("MAVEN_PROJECTBASEDIR");
-    builder.environment().merge("MAVEN_OPTS", QUICK_JVM, (given, own) -> given + " " + own);
+    builder.environment().merge("MAVEN_OPTS", OPTIONS, (given, own) -> given + " " + own);
     return builder;
   }
 }
