@@ -25,19 +25,9 @@ import org.justonce.it.rig.RunOrder;
 class LintIT {
 
   @Test
-  void allSourcesAreFormattedAndTheApplicationPassesErrorProne() throws IOException {
-    lintUpTo("compile");
-  }
-
-  @Test
-  @Tag("landing")
-  void theTestsPassErrorProne() throws IOException {
-    lintUpTo("test-compile");
-  }
-
-  private static void lintUpTo(String phase) throws IOException {
+  void theSourcesAreFormattedAndPassErrorProne() throws IOException {
     Path log = Path.of("target", "lint.log");
-    Process maven = Maven.command(Path.of("."), log, phase, "-Plint").start();
+    Process maven = Maven.command(Path.of("."), log, "test-compile", "-Plint").start();
     try {
       await("the lint").atMost(Duration.ofMinutes(30)).until(() -> !maven.isAlive());
       assertThat(maven.exitValue()).as("%s", Files.readString(log)).isZero();

@@ -20,7 +20,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Retries that come after the retention of their key, on a server with tombstones. */
 @ExtendWith(TestBedExtension.class)
-@Tag("proof")
+@Tag("landing")
 class LateRetriesIT {
 
   private final String id = UUID.randomUUID().toString();

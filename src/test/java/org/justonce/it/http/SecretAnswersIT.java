@@ -26,7 +26,7 @@ import org.justonce.it.rig.Traces;
 
 /** An answer's secret is in the first answer and nowhere else, whichever way the others take. */
 @ExtendWith(TestBedExtension.class)
-@Tag("proof")
+@Tag("landing")
 class SecretAnswersIT {
 
   private static final String SECRETS = "/api/v1/test/secrets/";

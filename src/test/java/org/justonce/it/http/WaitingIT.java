@@ -24,7 +24,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Callers that would rather wait for the answer than be told that the first request runs. */
 @ExtendWith(TestBedExtension.class)
-@Tag("proof")
+@Tag("landing")
 class WaitingIT {
 
   private static final String WAITING = "org.justonce.idempotency.Patience";

@@ -37,7 +37,7 @@ import org.justonce.it.rig.Traces;
 
 /** How operators make, find, replace and revoke the keys of clients. */
 @ExtendWith(TestBedExtension.class)
-@Tag("proof")
+@Tag("landing")
 class ApiKeysAdminIT {
 
   private static final String KEYS = Api.ADMIN + "/api-keys";

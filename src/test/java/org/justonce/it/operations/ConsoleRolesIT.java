@@ -24,7 +24,7 @@ import org.justonce.security.Roles;
 
 /** Each page and form of the console is open to the roles of the {@link RoleTable} alone. */
 @ExtendWith(TestBedExtension.class)
-@Tag("proof")
+@Tag("landing")
 class ConsoleRolesIT {
   private static final Path WEB = Path.of("src/main/webapp");
   private static final Pattern INCLUDE = Pattern.compile("include src=\"/([^\"]+)\"");

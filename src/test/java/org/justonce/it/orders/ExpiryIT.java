@@ -23,7 +23,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Orders whose time is over, on two nodes that both expire them. */
 @ExtendWith(TestBedExtension.class)
-@Tag("proof")
+@Tag("landing")
 class ExpiryIT {
 
   private static final long STOCK = 1_000_000;

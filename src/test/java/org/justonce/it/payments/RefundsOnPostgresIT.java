@@ -7,7 +7,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Two nodes on one PostgreSQL. */
 @ExtendWith(TestBedExtension.class)
-@Tag("proof")
+@Tag("landing")
 class RefundsOnPostgresIT extends RefundsContract {
 
   RefundsOnPostgresIT(TestBed bed) {

@@ -11,7 +11,7 @@ public final class Maven {
   /** Without the optimizing compiler, which would take CPU time from other tests. */
   public static final String QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
 
-  /** The collector that takes the least CPU time, in place of one that MAVEN_OPTS may name. */
+  /** The serial collector takes less CPU time than G1. It replaces one that MAVEN_OPTS names. */
   private static final String OPTIONS =
       QUICK_JVM + " -XX:-UseG1GC -XX:-UseParallelGC -XX:+UseSerialGC -Xmn400m";
 

@@ -87,7 +87,6 @@ class ServerJarIT {
   }
 
   @Test
-  @Tag("proof")
   void aRestoredBackupHasTheOrdersTheKeysAndTheMessages() throws Exception {
     String broker = "tcp://127.0.0.1:" + Ports.free();
     Map<String, String> variables =
@@ -209,7 +208,6 @@ class ServerJarIT {
   }
 
   @Test
-  @Tag("proof")
   void whatOnlyTheApplicationFindsOutIsTheLastLine(TestBed bed) throws IOException {
     Map<String, String> variables = on(bed.postgres().create("server_jar_refused"));
     variables.put("JUSTONCE_DB_NAME", "misspelt");
