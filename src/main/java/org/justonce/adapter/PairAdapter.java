@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.activemq.artemis.api.core.TransportConfiguration;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.ra.ActiveMQResourceAdapter;
+import org.apache.activemq.artemis.ra.ConnectionFactoryProperties;
 
 /**
  * Artemis' resource adapter, whose connection parameters may begin with a list of hosts: {@code
@@ -40,6 +43,16 @@ public class PairAdapter extends ActiveMQResourceAdapter {
       setMaxRetryInterval(2000L);
     }
     super.start(context);
+  }
+
+  @Override
+  public ActiveMQConnectionFactory newConnectionFactory(ConnectionFactoryProperties properties) {
+    ActiveMQConnectionFactory factory = super.newConnectionFactory(properties);
+    List<TransportConfiguration> connectors = List.of(factory.getStaticConnectors());
+    if (connectors.size() > 1) {
+      factory.getServerLocator().addIncomingInterceptor(new ConfiguredConnectors(connectors));
+    }
+    return factory;
   }
 
   /** Of two values for one parameter, Artemis takes the later. */

@@ -53,6 +53,10 @@ class BrokerPairIT {
         assertWorks(site, pair);
         pair.killPrimary();
         assertWorks(site, pair);
+        // WildFly's own adapter tries what brokers announce, until its consumers are replaced
+        if (kind != ServerKind.WILDFLY) {
+          assertThat(server.log().lines().filter(line -> line.contains("PKIX path"))).isEmpty();
+        }
         console.delete(RESULTS);
         await("no consumers")
             .until(

@@ -33,7 +33,6 @@ public final class BrokerPair implements AutoCloseable {
             common.replace(
                 "</core>",
                 pair.substring(pair.indexOf("<ha-policy>")).replace("primary>", role + ">")));
-    String parameters = "?" + certificate.ofBrokerClients();
     return BrokerProcess.start(
         configuration,
         port,
@@ -43,10 +42,13 @@ public final class BrokerPair implements AutoCloseable {
             "-Djustonce.broker.ssl=true",
             "-Djustonce.broker.keystore=" + certificate.keystore(),
             "-Djustonce.broker.keystore.password=" + TestCertificate.PASSWORD,
-            "-Dpair.self=tcp://127.0.0.1:" + port + parameters,
-            "-Dpair.other=tcp://127.0.0.1:" + other + parameters,
+            // what they announce to clients is of no use without their own trust store
+            "-Djavax.net.ssl.trustStore=" + certificate.keystore(),
+            "-Djavax.net.ssl.trustStorePassword=" + TestCertificate.PASSWORD,
+            "-Dpair.self=tcp://127.0.0.1:" + port + "?sslEnabled=true",
+            "-Dpair.other=tcp://127.0.0.1:" + other + "?sslEnabled=true",
             "-Dpair.password=" + ServerSetup.BROKER_PASSWORD),
-        parameters,
+        "?" + certificate.ofBrokerClients(),
         Optional.empty());
   }
 
