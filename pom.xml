@@ -742,6 +742,8 @@
             <it.maven.settings>${session.request.userSettingsFile.path}</it.maven.settings>
             <!-- or else each object of JSON would search the class path -->
             <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
+            <!-- in seconds. Java 17 keeps an idle connection for 20 minutes, and may send on one just as the server closes it -->
+            <jdk.httpclient.keepalive.timeout>20</jdk.httpclient.keepalive.timeout>
             <!-- the container of arquillian.xml -->
             <arquillian.launch>${it.in-container.database}</arquillian.launch>
           </systemPropertyVariables>
