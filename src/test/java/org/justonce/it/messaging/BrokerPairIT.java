@@ -53,7 +53,7 @@ class BrokerPairIT {
         assertWorks(site, pair);
         pair.killPrimary();
         assertWorks(site, pair);
-        // WildFly's own adapter tries what brokers announce, until its consumers are replaced
+        // WildFly's own adapter may try what brokers announce, until its consumers are replaced
         if (kind != ServerKind.WILDFLY) {
           assertThat(server.log().lines().filter(line -> line.contains("PKIX path"))).isEmpty();
         }
