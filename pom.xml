@@ -54,6 +54,8 @@
     <payara.skip>true</payara.skip>
     <activemq.skip>true</activemq.skip>
 
+    <!-- classes load sooner. The packaged server and liberty:run are tested with the JVM's verifier -->
+    <test.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.unverified>
     <!-- which tests run: the profiles below choose others -->
     <unit.skip>false</unit.skip>
     <unit.excluded.groups/>
@@ -66,7 +68,7 @@
     <it.in-container.database>postgres</it.in-container.database>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <!-- what starts soon, for tests that do not measure -->
-    <it.jit>-XX:TieredStopAtLevel=1</it.jit>
+    <it.jit>${test.unverified} -XX:TieredStopAtLevel=1</it.jit>
 
     <!-- what only `liberty:run` sets: development data, a lasting data folder, a broker that outside clients reach on loopback,
          the payment provider of the examples and the published secret of its callbacks -->
@@ -385,7 +387,6 @@
             <googleJavaFormat>
               <version>1.28.0</version>
             </googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
       </plugin>
@@ -397,7 +398,7 @@
           <excludedGroups>${unit.excluded.groups}</excludedGroups>
           <!-- many tests wait for a database or a timeout -->
           <forkCount>3</forkCount>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
+          <argLine>${test.unverified} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.timezone=UTC -Dderby.stream.error.file=${project.build.directory}/derby.log</argLine>
           <!-- what the tests log is in target/surefire-reports -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>

@@ -46,6 +46,8 @@ public class ServerExtension implements LoadableExtension {
         -XX:ReservedCodeCacheSize=240m
         -XX:-UseParallelGC
         -XX:+UseSerialGC
+        -XX:+UnlockDiagnosticVMOptions
+        -XX:-BytecodeVerificationRemote
         """;
     private static final int AFTER_THE_CONTAINER = -10;
 

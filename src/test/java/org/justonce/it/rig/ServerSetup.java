@@ -43,6 +43,8 @@ public record ServerSetup(
           "-XX:-UseParallelGC",
           "-XX:+UseSerialGC",
           "-XX:+UseTransparentHugePages",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
           "-XX:CICompilerCount=1");
 
   private static final String HTTP_KIND = "justonce.http.kind";

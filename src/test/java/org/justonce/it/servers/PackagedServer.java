@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BuildOutput;
+import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ServerStarts;
 
@@ -45,7 +46,7 @@ final class PackagedServer implements AutoCloseable {
             .redirectOutput(output.toFile());
     builder.command().addAll(List.of(arguments));
     builder.environment().clear();
-    builder.environment().put("JVM_ARGS", "-XX:TieredStopAtLevel=1");
+    builder.environment().put("JVM_ARGS", Maven.QUICK_JVM);
     builder.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
     builder.environment().putAll(variables);
     if (arguments.length == 0) {
