@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Makes a commit that has failed a {@link TransactionalException}. WildFly and Payara throw its
- * checked exception from methods that do not declare it, past every handler of the caller.
+ * checked exception from methods that do not declare it, past every handler of the caller. Being
+ * outside the server's interceptor, it also restores {@link PayaraInvocation}'s note.
  */
 @Interceptor
 @EndsTransactions
@@ -28,6 +29,7 @@ class FailedCommitInterceptor implements Serializable {
 
   @AroundInvoke
   Object unchecked(InvocationContext call) throws Exception {
+    PayaraInvocation.Note note = PayaraInvocation.note();
     try {
       return call.proceed();
     } catch (RollbackException
@@ -40,6 +42,8 @@ class FailedCommitInterceptor implements Serializable {
         throw e;
       }
       throw new TransactionalException("The commit failed", e);
+    } finally {
+      note.restore();
     }
   }
 
