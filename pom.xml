@@ -54,7 +54,7 @@
     <payara.skip>true</payara.skip>
     <activemq.skip>true</activemq.skip>
 
-    <!-- classes load sooner. The packaged server and liberty:run are tested with the JVM's verifier -->
+    <!-- classes load sooner. The packaged server, liberty:run, WildFly and Payara are tested with the JVM's verifier -->
     <test.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.unverified>
     <!-- which tests run: the profiles below choose others -->
     <unit.skip>false</unit.skip>

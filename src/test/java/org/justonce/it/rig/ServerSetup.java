@@ -43,8 +43,6 @@ public record ServerSetup(
           "-XX:-UseParallelGC",
           "-XX:+UseSerialGC",
           "-XX:+UseTransparentHugePages",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:-BytecodeVerificationRemote",
           "-XX:CICompilerCount=1");
 
   private static final String HTTP_KIND = "justonce.http.kind";
@@ -195,6 +193,8 @@ public record ServerSetup(
   List<String> jvm() {
     List<String> options = new ArrayList<>(jvmOptions);
     if (startsQuickly()) {
+      // on Open Liberty alone, whose packaged server is tested with the verifier
+      options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
       options.addAll(ClassArchive.read());
     }
     return options;
