@@ -36,6 +36,7 @@ final class SettingRules {
   private static final String HEADER = " *[!#$%&'*+.^_`|~0-9A-Za-z-]+ *";
   private static final String NETWORK =
       " *([0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+)(/[0-9]{1,3})? *";
+  private static final String RATE = " *([^,]+=)?[1-9][0-9]{0,5} *";
 
   private static final Map<String, Rule> RULES = new TreeMap<>();
 
@@ -104,7 +105,7 @@ final class SettingRules {
         matching("http://([^:@]+:.*@)?[\\w.-]+:[0-9]{1,5}/?", "http://[user:password@]host:port")
             .secret(),
         "proxy.url");
-    add(TEXT, "proxy.except", "idempotency.rate-limit");
+    add(TEXT, "proxy.except");
     add(atLeast(1), "http.threads", "http.max-request-bytes", "login.max-failures");
     add(duration("PT1S", "P1D"), "login.failure-window");
     add(
@@ -195,6 +196,9 @@ final class SettingRules {
     add(duration(MILLISECOND, "PT10S"), "idempotency.claim-wait");
     add(atLeast(1), "idempotency.max-concurrent", "idempotency.max-concurrent-leased");
     add(atLeast(0), "idempotency.max-queued", "idempotency.max-waiting");
+    add(
+        matching(RATE + "(," + RATE + ")*", "requests a second, such as 100 or 100,acme=500"),
+        "idempotency.rate-limit");
     add(duration("PT0S", "PT10M"), "idempotency.admission-wait", "idempotency.max-wait");
     add(atLeast(1), "idempotency.fail-fast-failures", "idempotency.max-response-bytes");
     add(number(0, Long.MAX_VALUE), "idempotency.cache-bytes");

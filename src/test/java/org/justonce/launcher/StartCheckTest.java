@@ -58,6 +58,21 @@ class StartCheckTest {
         .doesNotContainKey(Settings.variable("outbox.topic"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"5/s", "0", "2.5", "acme", "acme=", "100,", "100;200", "1000000"})
+  void aRateLimitOfAnotherFormIsNamed(String limit) {
+    assertThat(SettingRules.faults(settings("idempotency.rate-limit", limit)))
+        .singleElement()
+        .asString()
+        .startsWith("JUSTONCE_IDEMPOTENCY_RATE_LIMIT is '" + limit + "', but must be");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"100", "acme=500", "100, acme=500,a=b=1", "999999"})
+  void aRateLimitIsForAllTenantsOrForNamedOnes(String limit) {
+    assertThat(SettingRules.faults(settings("idempotency.rate-limit", limit))).isEmpty();
+  }
+
   @Test
   void anOptionWinsOverTheEnvironment() {
     Properties options = new Properties();
