@@ -2,6 +2,7 @@ package org.justonce.broker;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,12 @@ final class WatchedQueue {
   /** Until then it may be starting, or failing over. */
   private static final Duration UNREPORTED = Duration.ofSeconds(10);
 
+  /** A server activates its listeners last, on a busy machine long after the watch has begun. */
+  private static final Duration LONGEST_START = Duration.ofMinutes(1);
+
   private final ConsumedQueue queue;
+  private final InstantSource clock;
+  private final Instant begin;
   private volatile QueueState state;
   private Instant missingSince;
   private Instant nextRestart;
@@ -32,7 +38,13 @@ final class WatchedQueue {
   private String cause;
 
   WatchedQueue(ConsumedQueue queue) {
+    this(queue, InstantSource.system());
+  }
+
+  WatchedQueue(ConsumedQueue queue, InstantSource clock) {
     this.queue = queue;
+    this.clock = clock;
+    this.begin = clock.instant();
     this.state = new QueueState(queue, null, null, null);
   }
 
@@ -49,13 +61,16 @@ final class WatchedQueue {
     Optional<ArtemisActivation> own =
         all.get().stream().filter(one -> one.queue().equals(queue.queue())).findFirst();
     if (own.isEmpty()) {
+      if (all.get().isEmpty() && clock.instant().isBefore(begin.plus(LONGEST_START))) {
+        missingSince = null;
+      }
       cause =
           "No listener of this server is active on it. Check the destination of its activation specification.";
       count(0, 1);
       return;
     }
     count(own.get().consumers(), own.get().wanted());
-    if (missingSince != null && !Instant.now().isBefore(nextRestart)) {
+    if (missingSince != null && !clock.instant().isBefore(nextRestart)) {
       restart(own.get(), broker);
     }
   }
@@ -95,14 +110,15 @@ final class WatchedQueue {
       restarts++;
     }
     nextRestart =
-        Instant.now()
+        clock
+            .instant()
             .plus(
                 Collections.min(
                     List.of(PATIENCE.multipliedBy(Math.max(1, restarts)), LONGEST_BACKOFF)));
   }
 
   private void count(int consumers, int wanted) {
-    Instant now = Instant.now();
+    Instant now = clock.instant();
     if (consumers >= wanted) {
       missingSince = null;
       restarts = 0;
