@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,59 +39,66 @@ final class Flood {
     quiet = Shop.open(site);
   }
 
-  /** The orders that were placed, up to the last of them. */
+  /** The orders that were placed once all clients were at work, up to the last of them. */
   Slice measure(int connections, Duration time) {
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
-      long begun = System.nanoTime();
-      long end = begun + time.toNanos();
-      AtomicLong last = new AtomicLong();
-      List<CompletableFuture<long[]>> many =
-          IntStream.range(0, connections)
-              .mapToObj(i -> CompletableFuture.supplyAsync(() -> order(loud, end, last), threads))
+      Window window = new Window(connections + 1, time);
+      List<CompletableFuture<long[]>> clients =
+          Stream.concat(Stream.of(quiet), Collections.nCopies(connections, loud).stream())
+              .map(shop -> CompletableFuture.supplyAsync(() -> order(shop, window), threads))
               .toList();
-      long[] beside = order(quiet, end, last);
-      List<long[]> placed = many.stream().map(CompletableFuture::join).toList();
+      List<long[]> placed = clients.stream().map(CompletableFuture::join).toList();
+      long[] beside = placed.get(0);
       quietMedians
           .computeIfAbsent(connections, any -> new ArrayList<>())
           .add(beside.length == 0 ? Double.NaN : Slice.of(time, List.of(beside)).percentileMs(0.5));
-      Slice slice =
-          Slice.of(
-              Duration.ofNanos(last.get() - begun),
-              Stream.concat(placed.stream(), Stream.of(beside)).toList());
-      loudPlaced.addAndGet((long) slice.requests() - beside.length);
       loud.awaitEvents();
-      return slice;
+      return Slice.of(window.elapsed(), placed);
     } finally {
       threads.shutdownNow();
     }
   }
 
-  private long[] order(Shop shop, long end, AtomicLong lastPlaced) {
+  private long[] order(Shop shop, Window window) {
     LongStream.Builder latencies = LongStream.builder();
     try (HttpConnection connection = shop.connect()) {
-      for (long sent = System.nanoTime(); sent < end; sent = System.nanoTime()) {
-        HttpAnswer answer =
-            connection.send(
-                shop.order(
-                    ThreadLocalRandom.current().nextInt(Shop.PRODUCTS),
-                    UUID.randomUUID().toString()));
-        boolean isRejected = answer.status() == 503 && answer.text().contains("overloaded");
-        if (!isRejected) {
-          answer.requirePlaced(false);
+      try {
+        place(shop, connection);
+      } finally {
+        window.arrive(System.nanoTime());
+      }
+      for (long sent = System.nanoTime(); !window.isOver(sent); sent = System.nanoTime()) {
+        if (place(shop, connection)) {
           long now = System.nanoTime();
-          lastPlaced.accumulateAndGet(now, Math::max);
-          latencies.add(now - sent);
-        }
-        if (shop == quiet) {
-          quietSent.incrementAndGet();
-          quietRejected.addAndGet(isRejected ? 1 : 0);
+          if (window.count(now)) {
+            latencies.add(now - sent);
+          }
         }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return latencies.build().toArray();
+  }
+
+  /** False if the order was rejected. */
+  private boolean place(Shop shop, HttpConnection connection) throws IOException {
+    HttpAnswer answer =
+        connection.send(
+            shop.order(
+                ThreadLocalRandom.current().nextInt(Shop.PRODUCTS), UUID.randomUUID().toString()));
+    boolean isRejected = answer.status() == 503 && answer.text().contains("overloaded");
+    if (!isRejected) {
+      answer.requirePlaced(false);
+    }
+    if (shop == quiet) {
+      quietSent.incrementAndGet();
+      quietRejected.addAndGet(isRejected ? 1 : 0);
+    } else if (!isRejected) {
+      loudPlaced.incrementAndGet();
+    }
+    return !isRejected;
   }
 
   /**
