@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +22,9 @@ final class PastEvents {
 
   /** Ids are made by the clocks of nodes, which may be wrong by so much. */
   private static final Duration CLOCKS = Duration.ofHours(1);
+
+  /** Where the events are looked for that seem to lie ahead. */
+  private static final Duration JUST_NOW = Duration.ofSeconds(5);
 
   private static final String TENANT =
       "(SELECT o.tenant FROM customer_order o WHERE o.id = e.stream) AS tenant";
@@ -50,6 +54,24 @@ final class PastEvents {
   /** Where the first page of a span begins. */
   static String startOf(Instant from) {
     return Identifiers.before(Collections.max(List.of(from.minus(CLOCKS), Instant.EPOCH)));
+  }
+
+  /**
+   * The end of a span that has all events stored so far. Their times are those of nodes, whose
+   * clocks may be a little ahead of the database's.
+   */
+  Instant endOfAll(Instant databaseTime) {
+    Instant newest =
+        database
+            .read(
+                new SqlQuery<>(
+                    "SELECT MAX(created_at) AS newest FROM outbox WHERE id > ?"
+                        + database.withoutWaiting(),
+                    row -> Optional.ofNullable(Columns.instant(row, "newest"))),
+                Identifiers.before(databaseTime.minus(JUST_NOW)))
+            .get(0)
+            .orElse(Instant.EPOCH);
+    return newest.isBefore(databaseTime) ? databaseTime : newest.plus(1, ChronoUnit.MICROS);
   }
 
   Optional<Past> find(String id) {

@@ -107,7 +107,8 @@ public class Resends {
     String id = Identifiers.next();
     Instant now = Columns.now(database);
     boolean isSpan = choice.eventId() == null;
-    Instant to = choice.to() == null || choice.to().isAfter(now) ? now : choice.to();
+    Instant latest = isSpan ? new PastEvents(database).endOfAll(now) : now;
+    Instant to = choice.to() == null || choice.to().isAfter(latest) ? latest : choice.to();
     database.execute(
         """
         INSERT INTO event_resend (id, endpoint_id, event_id, span_from, span_to, too_old, place,

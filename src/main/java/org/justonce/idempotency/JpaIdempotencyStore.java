@@ -178,11 +178,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
   @Override
   public boolean complete(KeyClaim claim, StoredAnswer answer) {
     entityManager.flush();
-    List<SqlChange> ofOperation = postponed.get();
-    boolean held =
-        (ofOperation.isEmpty() && !claim.isLeased())
-            ? records().complete(claim, answer)
-            : completeWith(ofOperation, claim, answer);
+    boolean held = completeWith(postponed.get(), claim, answer);
     if (held) {
       tombstones.set(claim);
     }

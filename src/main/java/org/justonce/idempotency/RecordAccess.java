@@ -24,8 +24,5 @@ interface RecordAccess {
 
   boolean isHeldBy(KeyClaim claim);
 
-  /** Of a claim without a lease. */
-  boolean complete(KeyClaim claim, StoredAnswer answer);
-
   boolean delete(KeyClaim claim);
 }

@@ -4,7 +4,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.Query;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.platform.StoredInstant;
 
 /**
  * Reads and changes records as {@link IdempotencyRecord} entities. By queries, since a managed one
@@ -31,22 +30,6 @@ record RecordEntities(EntityManager entityManager) implements RecordAccess {
   @Override
   public boolean isHeldBy(KeyClaim claim) {
     return !query("SELECT r.owner FROM IdempotencyRecord r", claim).getResultList().isEmpty();
-  }
-
-  @Override
-  public boolean complete(KeyClaim claim, StoredAnswer answer) {
-    return query(
-                """
-            UPDATE IdempotencyRecord r SET r.state = :state, r.owner = NULL,
-              r.status = :status, r.headers = :headers, r.body = :body, r.completedAt = :now""",
-                claim)
-            .setParameter("state", IdempotencyRecord.State.COMPLETED)
-            .setParameter("status", answer.status())
-            .setParameter("headers", answer.headersAsText())
-            .setParameter("body", answer.body())
-            .setParameter("now", StoredInstant.now())
-            .executeUpdate()
-        == 1;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package org.justonce.idempotency;
 
-import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
@@ -58,11 +57,6 @@ record RecordRows(Database database) implements RecordAccess {
   @Override
   public boolean isHeldBy(KeyClaim claim) {
     return !database.read(OF_OWNER, claim.id().tenant(), claim.id().key(), claim.owner()).isEmpty();
-  }
-
-  @Override
-  public boolean complete(KeyClaim claim, StoredAnswer answer) {
-    return database.executeTogether(List.of(completing(claim, answer))) == 1;
   }
 
   /** The retention of a leased key, whose operation may run long, counts from now. */

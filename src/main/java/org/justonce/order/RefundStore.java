@@ -57,9 +57,14 @@ class RefundStore {
     this.database = database;
   }
 
+  /** One that is to be sent is due at once by the database's clock, which judges the claim. */
   void add(Refund refund) {
     entityManager.persist(refund);
     entityManager.flush();
+    if (refund.isToBeTried()) {
+      database.execute(
+          "UPDATE refund SET due_at = " + database.now() + " WHERE id = ?", refund.id());
+    }
   }
 
   /** All of an order, the first ones first. */

@@ -14,7 +14,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.messaging.Delivery;
+import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
 /**
@@ -33,6 +35,15 @@ class Replies {
   @Inject private Database database;
   @Inject private Event<ReplyAppended> appended;
 
+  /** For the container. */
+  Replies() {}
+
+  Replies(EntityManager entityManager, Database database, Event<ReplyAppended> appended) {
+    this.entityManager = entityManager;
+    this.database = database;
+    this.appended = appended;
+  }
+
   /**
    * Keeps the answer to a message, and has it sent if its sender asks for it.
    *
@@ -43,7 +54,23 @@ class Replies {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   void add(Delivery delivery, Optional<ReplyAddress> to, int status, String body) {
-    entityManager.persist(new Reply(delivery, to.orElse(null), status, body));
+    // due by the database's clock, which judges the claim
+    database.execute(
+        """
+        INSERT INTO reply (id, consumer, message_id, status, body, trace_context,
+          destination, topic, correlation_id, asked, asked_at, due_at)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, %s, %s)"""
+            .formatted(database.now(), to.isPresent() ? database.now() : "NULL"),
+        Identifiers.next(),
+        delivery.consumer(),
+        delivery.messageId(),
+        status,
+        body,
+        CallContext.current().trace().stored(),
+        to.map(ReplyAddress::destination).orElse(null),
+        to.filter(ReplyAddress::isTopic).isPresent() ? 1 : 0,
+        to.map(ReplyAddress::correlationId).orElse(null),
+        to.isPresent() ? 1 : 0);
     if (to.isPresent()) {
       appended.fire(new ReplyAppended());
     }

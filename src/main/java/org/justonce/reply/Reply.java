@@ -6,10 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
-import org.justonce.messaging.Delivery;
 import org.justonce.messaging.OutgoingMessage;
-import org.justonce.platform.CallContext;
-import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TraceContext;
 
@@ -53,26 +50,6 @@ public class Reply {
 
   /** For JPA. */
   protected Reply() {}
-
-  /**
-   * @param to null when nobody asks for it
-   */
-  Reply(Delivery delivery, ReplyAddress to, int status, String body) {
-    this.id = Identifiers.next();
-    this.consumer = delivery.consumer();
-    this.messageId = delivery.messageId();
-    this.status = status;
-    this.body = body;
-    this.traceContext = CallContext.current().trace().stored();
-    this.askedAt = StoredInstant.now();
-    if (to != null) {
-      this.destination = to.destination();
-      this.topic = to.isTopic() ? 1 : 0;
-      this.correlationId = to.correlationId();
-      this.asked = 1;
-      this.dueAt = askedAt;
-    }
-  }
 
   String id() {
     return id;

@@ -123,6 +123,15 @@ abstract class ResendsContract {
   }
 
   @Test
+  void aSpanWithoutAnEndHasTheEventThatANodeWithAFastClockHasJustStored() {
+    int justNow = (int) Duration.between(noon, line.in(Columns::now)).toSeconds() + 2;
+    sent(order(line.tenant), 1, "order.placed", justNow, justNow, "newest");
+    ask(new EventChoice(null, noon, null));
+    assertThat(workOnePage()).isTrue();
+    assertThat(bodies(line.claim())).containsExactly("newest");
+  }
+
+  @Test
   void oneEventIsSentAgainUnderItsIdEvenWhenTheOutboxNoLongerHasIt() {
     String event = line.tell("a", 1);
     line.turn(answered(line.claim(), 200));

@@ -1,9 +1,11 @@
 package org.justonce.messaging;
 
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import org.justonce.messaging.OutboxClaims.Claimed;
+import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
 /**
@@ -57,13 +59,13 @@ final class OutboxRows extends OutboxClaims {
                 .list(filter, order, after, limit).stream().map(StoredEvent::id).toList());
   }
 
-  /** An event whose id is its name. */
+  /** An event whose id is its name. Its time is the node's, as that of a real one. */
   void append(String id, String stream, int sequence) {
     database.execute(
         """
         INSERT INTO outbox (id, stream, sequence, type, payload, created_at)
-        VALUES ('%1$s', '%2$s', %3$d, 'test', 'payload of %1$s', CURRENT_TIMESTAMP)"""
-            .formatted(id, stream, sequence));
+        VALUES ('%1$s', '%2$s', %3$d, 'test', 'payload of %1$s', '%4$s')"""
+            .formatted(id, stream, sequence, Timestamp.from(StoredInstant.now())));
   }
 
   /** As if an event that waits had been caused within this trace. */
@@ -82,7 +84,7 @@ final class OutboxRows extends OutboxClaims {
   /** As if the time of all claims were over. */
   void endClaims() {
     database.execute(
-        "UPDATE outbox SET claimed_until = created_at WHERE claimed_until IS NOT NULL");
+        "UPDATE outbox SET claimed_until = '2000-01-01 00:00:00' WHERE claimed_until IS NOT NULL");
   }
 
   long unsent() {

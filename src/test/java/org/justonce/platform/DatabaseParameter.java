@@ -1,8 +1,11 @@
 package org.justonce.platform;
 
+import java.time.Duration;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -11,8 +14,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Gives test methods the database that their class names by {@link OnDerby} or its like: one {@link
  * TestDatabase} for a class, or an empty {@link DataSource} for each parameter. JUnit closes the
  * databases; one PostgreSQL server serves the whole run.
+ *
+ * <p>The {@link NodeClock} is behind PostgreSQL and ahead of the others, so a contract meets both.
  */
-class DatabaseParameter implements ParameterResolver {
+class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterEachCallback {
 
   private static final ExtensionContext.Namespace SPACE =
       ExtensionContext.Namespace.create(DatabaseParameter.class);
@@ -24,6 +29,16 @@ class DatabaseParameter implements ParameterResolver {
 
   private static final String DERBY_LOCK_WAITS =
       "SELECT count(*) FROM SYSCS_DIAG.LOCK_TABLE WHERE STATE = 'WAIT'";
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    NodeClock.skew(kind(context).equals("postgresql") ? NodeClock.SKEW.negated() : NodeClock.SKEW);
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    NodeClock.skew(Duration.ZERO);
+  }
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -4,7 +4,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -38,8 +37,7 @@ public final class VirtualClock implements AutoCloseable {
 
   private void set(long seconds) {
     aheadSeconds.set(seconds);
-    Instant now = Instant.now();
-    StoredInstant.correct(now, now.plusSeconds(seconds), now);
+    NodeClock.follow(Duration.ofSeconds(seconds));
   }
 
   private <T> T shifted(Class<T> type, T real) {

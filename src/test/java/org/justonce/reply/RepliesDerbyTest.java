@@ -1,0 +1,6 @@
+package org.justonce.reply;
+
+import org.justonce.platform.OnDerby;
+
+@OnDerby
+class RepliesDerbyTest extends RepliesContract {}
