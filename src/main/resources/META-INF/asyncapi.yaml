@@ -302,7 +302,7 @@ components:
       required: [sku, quantity, reference]
       properties:
         sku: {$ref: "#/components/schemas/Name"}
-        quantity: {type: integer, description: below 0 for units that went}
+        quantity: {type: integer, format: int64, description: below 0 for units that went}
         reference: {type: string, minLength: 1}
         reason: {type: string}
     OrderReply:
@@ -336,8 +336,8 @@ components:
       properties:
         sku: {$ref: "#/components/schemas/Name"}
         reference: {type: string}
-        quantity: {type: integer}
-        available: {type: integer}
+        quantity: {type: integer, format: int64}
+        available: {type: integer, format: int64}
         reason: {type: [string, "null"]}
         actor: {type: string}
         at: {$ref: "#/components/schemas/Time"}

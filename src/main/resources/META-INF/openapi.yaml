@@ -2167,10 +2167,10 @@ components:
         sku: {type: string}
         name: {type: [string, "null"]}
         currency: {type: string}
-        priceMinor: {type: integer, description: price of one piece in minor units}
-        available: {type: integer, description: pieces that can be ordered}
-        reserved: {type: integer, description: pieces of orders that wait for their payment}
-        sold: {type: integer, description: pieces of paid orders}
+        priceMinor: {type: integer, format: int64, description: price of one piece in minor units}
+        available: {type: integer, format: int64, description: pieces that can be ordered}
+        reserved: {type: integer, format: int64, description: pieces of orders that wait for their payment}
+        sold: {type: integer, format: int64, description: pieces of paid orders}
         withdrawn: {type: boolean, description: whether it is not sold any more}
         trackStock: {type: boolean, description: "if false, it is never sold out, and orders change none of its counts"}
     ProductPage:
@@ -2263,15 +2263,15 @@ components:
           $ref: "#/components/schemas/Text"
           maxLength: 255
         currency: {type: string, description: an ISO 4217 code}
-        priceMinor: {type: integer, minimum: 0, maximum: 1000000000000, description: price of one piece in minor units}
+        priceMinor: {type: integer, format: int64, minimum: 0, maximum: 1000000000000, description: price of one piece in minor units}
         trackStock: {type: boolean, description: "false for what is never sold out. Left out, it stays as it is, and is true for a new product"}
     StockMovement:
       type: object
       properties:
         sku: {type: string}
         reference: {type: string}
-        quantity: {type: integer, description: below 0 for pieces that went}
-        available: {type: integer, description: pieces that could be ordered afterwards}
+        quantity: {type: integer, format: int64, description: below 0 for pieces that went}
+        available: {type: integer, format: int64, description: pieces that could be ordered afterwards}
         reason: {type: [string, "null"]}
         actor: {type: string, description: the client or operator who said so}
         at: {type: string, format: date-time}
@@ -2287,7 +2287,7 @@ components:
       additionalProperties: false
       required: [quantity, reference]
       properties:
-        quantity: {type: integer, minimum: -1000000000, maximum: 1000000000, description: below 0 for pieces that went; not 0}
+        quantity: {type: integer, format: int64, minimum: -1000000000, maximum: 1000000000, description: below 0 for pieces that went; not 0}
         reference:
           $ref: "#/components/schemas/Text"
           maxLength: 255
@@ -2306,7 +2306,7 @@ components:
         label:
           $ref: "#/components/schemas/Text"
           maxLength: 64
-        amountMinor: {type: integer, description: in minor units; below 0 for a discount}
+        amountMinor: {type: integer, format: int64, description: in minor units; below 0 for a discount}
     MoneyFigure:
       type: string
       enum: [applied, waiting, returned, givenBack, disputed]
@@ -2316,12 +2316,12 @@ components:
         day: {type: string, format: date}
         provider: {type: string}
         currency: {type: [string, "null"], description: null for payments without readable data}
-        arrivedMinor: {type: integer, description: what came on the day; the next three together}
-        appliedMinor: {type: integer, description: of it, what pays orders}
-        waitingMinor: {type: integer, description: "of it, what waits for an operator"}
-        returnedMinor: {type: integer, description: "of it, what was sent back without having paid an order"}
-        givenBackMinor: {type: integer, description: "refunds of the day, whenever the money had come"}
-        disputedMinor: {type: integer, description: disputes of the day that are open or lost}
+        arrivedMinor: {type: integer, format: int64, description: what came on the day; the next three together}
+        appliedMinor: {type: integer, format: int64, description: of it, what pays orders}
+        waitingMinor: {type: integer, format: int64, description: "of it, what waits for an operator"}
+        returnedMinor: {type: integer, format: int64, description: "of it, what was sent back without having paid an order"}
+        givenBackMinor: {type: integer, format: int64, description: "refunds of the day, whenever the money had come"}
+        disputedMinor: {type: integer, format: int64, description: disputes of the day that are open or lost}
         unreadable: {type: integer, description: number of payments without readable data}
     MoneyList:
       type: object
@@ -2349,7 +2349,7 @@ components:
         providerRef: {type: [string, "null"], description: "the provider's name of the payment"}
         refundOrDisputeRef: {type: [string, "null"], description: "the provider's name of the refund or dispute"}
         orderId: {type: [string, "null"]}
-        amountMinor: {type: [integer, "null"]}
+        amountMinor: {type: [integer, "null"], format: int64}
         currency: {type: [string, "null"]}
     MoneyMovementPage:
       type: object
@@ -2364,10 +2364,10 @@ components:
         currency: {type: string}
         figure:
           $ref: "#/components/schemas/MoneyFigure"
-        listedMinor: {type: integer, description: the sum of all days}
-        withoutOrderMinor: {type: integer, description: "of it, what belongs to no order"}
-        ordersMinor: {type: integer, description: the sum of all orders}
-        differenceMinor: {type: integer, description: what is left; 0 if all is well}
+        listedMinor: {type: integer, format: int64, description: the sum of all days}
+        withoutOrderMinor: {type: integer, format: int64, description: "of it, what belongs to no order"}
+        ordersMinor: {type: integer, format: int64, description: the sum of all orders}
+        differenceMinor: {type: integer, format: int64, description: what is left; 0 if all is well}
     MoneyCheckList:
       type: object
       properties:

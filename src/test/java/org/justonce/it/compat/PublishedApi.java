@@ -142,6 +142,8 @@ record PublishedApi(Map<String, Promise> promises) {
     }
     before.types.stream()
         .filter(type -> !JsonShape.isAmong(type, now.types))
+        // the server has never read a wider integer
+        .filter(type -> !(type.equals("integer") && now.types.contains("integer(int64)")))
         .forEach(
             type ->
                 broken.add("%s may not be %s any more, only %s".formatted(place, type, now.types)));

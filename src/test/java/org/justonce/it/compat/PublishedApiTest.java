@@ -145,6 +145,16 @@ class PublishedApiTest {
   }
 
   @Test
+  void anIntegerOfARequestMayBecomeInt64AndNothingNarrower() {
+    String parameter = "{\"type\": \"boolean\"}";
+    PublishedApi plain = api(OPERATION.replace(parameter, "{\"type\": \"integer\"}"));
+    String sized = OPERATION.replace(parameter, "{\"type\": \"integer\", \"format\": \"int64\"}");
+
+    assertThat(plain.brokenBy(api(sized))).isEmpty();
+    assertThat(plain.brokenBy(api(sized.replace("int64", "int32")))).hasSize(1);
+  }
+
+  @Test
   void aChangedTypeIsNamed() {
     assertThat(
             broken(
