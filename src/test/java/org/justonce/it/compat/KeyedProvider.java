@@ -42,6 +42,10 @@ final class KeyedProvider implements AutoCloseable {
     silent = true;
   }
 
+  void speakAgain() {
+    silent = false;
+  }
+
   /** The payment that was asked for last and not answered. */
   Optional<String> unanswered() {
     return Optional.ofNullable(unanswered);

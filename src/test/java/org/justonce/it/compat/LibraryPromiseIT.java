@@ -16,7 +16,10 @@ class LibraryPromiseIT {
     "schema-15, sdk.jar",
     "schema-30, sdk.jar",
     "schema-30, layers.jar",
-    "schema-30, client.jar"
+    "schema-30, client.jar",
+    "schema-39, sdk.jar",
+    "schema-39, layers.jar",
+    "schema-39, client.jar"
   })
   void everyPublicOrProtectedPartOfTheReleasedClassesIsAsItWas(String release, String jar)
       throws IOException {

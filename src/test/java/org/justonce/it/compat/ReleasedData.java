@@ -20,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.PostgresDatabase;
@@ -37,6 +38,9 @@ import org.justonce.it.rig.ServerSetup;
  * @param database which a server has it in
  */
 record ReleasedData(Path files, Path folder, StoredDatabase database) {
+
+  /** The field of the memory with the settings that the data need; absent for none. */
+  static final String SETTINGS = "settings";
 
   private static final Path ALL = Path.of("src/test/resources/released");
   private static final String STOPPED_AT = "stoppedAt";
@@ -73,6 +77,19 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
   /** A server that has these data. */
   ServerSetup server(String name, Path war) {
     return database.server(name, war).with("justonce.data.dir", folder.toString());
+  }
+
+  /**
+   * The server with these settings.
+   *
+   * @param settings null for none
+   */
+  static ServerSetup with(JsonObject settings, ServerSetup server) {
+    ServerSetup changed = server;
+    for (String name : settings == null ? Set.<String>of() : settings.keySet()) {
+      changed = changed.with(name, settings.getString(name));
+    }
+    return changed;
   }
 
   private Path memoryFile() {

@@ -51,7 +51,8 @@ abstract class ReleasedDataContract {
     this.memory = data.memory();
     this.age = data.layDown();
     this.peers = new ReleasedPeers(bed);
-    this.server = bed.start(peers.knownTo(data.server(name, TestArchive.product())));
+    ServerSetup setup = peers.knownTo(data.server(name, TestArchive.product()));
+    this.server = bed.start(ReleasedData.with(memory.getJsonObject(ReleasedData.SETTINGS), setup));
     this.operator = new Api(server, Api.OPERATOR);
   }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,7 +38,7 @@ import org.justonce.it.rig.WebhookSender;
  * build; to add a release, run in its checkout, or with {@code -Drelease.war=} its archive:
  *
  * <pre>
- * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-30
+ * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-39
  * </pre>
  */
 @ExtendWith(TestBedExtension.class)
@@ -83,8 +84,11 @@ class ReleasedDataWriter {
   }
 
   private void write(ReleasedData data, String name) {
+    JsonObject settings = Json.createObjectBuilder(new TreeMap<>(Schema39Writer.SETTINGS)).build();
+    memory.add(ReleasedData.SETTINGS, settings);
     ServerSetup usual =
-        peers.knownTo(data.server(name, archive())).with("justonce.idempotency.lease", "PT3S");
+        ReleasedData.with(settings, peers.knownTo(data.server(name, archive())))
+            .with("justonce.idempotency.lease", "PT3S");
     server = bed.start(usual);
     EventSubscription.openEmbedded(usual.brokerUrl(), ReleasedDataContract.SUBSCRIBER);
     useAllDoors();
@@ -98,14 +102,19 @@ class ReleasedDataWriter {
                     .run(
                         "UPDATE customer_order SET expires_at = created_at WHERE id = ?",
                         orders.get("expired")));
+    data.database().change(rows -> Schema39Writer.addAccountant(new JdbcRows(rows)));
 
     server = bed.start(usual.named(name + "-2").with("justonce.outbox.topic", "nowhere"));
     await("the expiry")
         .until(() -> new Api(server, shop).statusOf(order("expired")).equals("EXPIRED"));
+    provider.speakAgain();
+    new Schema39Writer(server, shop, this::command, memory, looks).write();
     leaveThingsWaiting();
     remember();
+    provider.fallSilent();
     later.leaveARefundUnanswered(new Api(server, shop), provider);
     server.stop();
+    data.database().change(rows -> Schema39Writer.assertSecretsAreEncrypted(new JdbcRows(rows)));
     data.save(memory.build());
   }
 

@@ -1,0 +1,84 @@
+package org.justonce.it.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.JsonObject;
+import org.junit.jupiter.api.Test;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Subscriber;
+import org.justonce.it.rig.TestBed;
+
+/**
+ * As {@link Schema30Contract}, whose endpoint now has an encrypted secret, and what {@link
+ * Schema39Writer} has stored goes on, too.
+ */
+abstract class Schema39Contract extends Schema30Contract {
+
+  private final Api shop;
+
+  Schema39Contract(TestBed bed, ReleasedData data, String name) {
+    super(bed, data, name);
+    this.shop = new Api(server, Api.ACME);
+  }
+
+  private JsonObject invoice(String name) {
+    return shop.get(Api.ORDERS + "/" + memory.getString(name)).send().json();
+  }
+
+  private Answer approve(String apiKey, String approval) {
+    return new Api(server, apiKey).post(memory.getString(approval) + "/approval").send();
+  }
+
+  @Test
+  void anInvoiceIsKnownByItsReferenceAndTakesTheRestOfItsMoney() {
+    String id = memory.getString("invoicePartPaid");
+    Answer again = shop.post(Api.ORDERS, Schema39Writer.invoiceBody("invoicePartPaid")).send();
+    assertThat(again.status()).as(again.text()).isEqualTo(200);
+    assertThat(again.json().getString("id")).isEqualTo(id);
+    assertThat(again.json().getInt("dueMinor")).isEqualTo(11_000);
+
+    shop.pay(new Settlement("test-pay", "invoice-rest", id, 11_000, "EUR")).send();
+    assertThat(shop.statusOf(id)).isEqualTo("PAID");
+  }
+
+  @Test
+  void aWaitingApprovalStillNeedsASecondPersonAndIsCarriedOutOnce() {
+    assertThat(approve(Api.OPERATOR, "waitingApproval").summary())
+        .isEqualTo("403 second-person-required");
+    assertThat(approve(memory.getString("keyMadeByRequester"), "waitingApproval").summary())
+        .isEqualTo("403 second-person-required");
+    assertThat(invoice("invoiceUnpaid").getInt("paidMinor")).isZero();
+
+    assertThat(approve(Schema39Writer.ACCOUNTANT, "waitingApproval").status()).isEqualTo(200);
+    assertThat(approve(Schema39Writer.ACCOUNTANT, "waitingApproval").status()).isEqualTo(200);
+    assertThat(invoice("invoiceUnpaid").getString("status")).isEqualTo("PAID");
+    assertThat(invoice("invoiceUnpaid").getInt("paidMinor")).isEqualTo(15_000);
+  }
+
+  @Test
+  void aRejectedApprovalCannotBeGranted() {
+    assertThat(approve(Schema39Writer.ACCOUNTANT, "rejectedApproval").summary())
+        .isEqualTo("409 approval-state-conflict");
+    assertThat(invoice("invoiceRefunded").getInt("refundedMinor")).isEqualTo(9000);
+  }
+
+  @Test
+  void anEndpointGetsItsEncryptedHeader() {
+    Api globex = new Api(server, Api.GLOBEX);
+    String endpoint = memory.getString("endpointWithHeader");
+    try (Receiver receiver = new Receiver()) {
+      Subscriber.patch(globex, endpoint, "{\"url\":\"" + receiver.url() + "\"}").send();
+      globex.post(endpoint + "/test").send();
+
+      assertThat(await().until(receiver::requests, requests -> !requests.isEmpty()))
+          .allSatisfy(
+              request ->
+                  assertThat(request.header("Authorization"))
+                      .isEqualTo(Schema39Writer.ENDPOINT_TOKEN));
+    }
+  }
+}

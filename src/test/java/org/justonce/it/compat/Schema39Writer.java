@@ -1,0 +1,174 @@
+package org.justonce.it.compat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Map;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Subscriber;
+
+/** Stores what schema 30 did not have: invoices, approvals and encrypted secrets. */
+final class Schema39Writer {
+
+  /** What a server needs to write these data, and to open them. */
+  static final Map<String, String> SETTINGS =
+      Map.of(
+          "justonce.approval.thresholds", "50 EUR",
+          "justonce.secrets.keys", "a2V5LW9mLXRoZS1yZWxlYXNlZC10ZXN0LWRhdGEtMzk=");
+
+  /** The API key of a second person. */
+  static final String ACCOUNTANT = "key-of-the-accountant";
+
+  static final String APPROVALS = Api.ADMIN + "/approvals/";
+  static final String ENDPOINT_TOKEN = "Bearer token-of-the-receiver";
+
+  private final AppServer server;
+  private final Api shop;
+  private final Schema30Writer.Commands commands;
+  private final JsonObjectBuilder memory;
+  private final List<String> looks;
+
+  /** The parameters are those of {@link Schema30Writer}. */
+  Schema39Writer(
+      AppServer server,
+      String apiKey,
+      Schema30Writer.Commands commands,
+      JsonObjectBuilder memory,
+      List<String> looks) {
+    this.server = server;
+    this.shop = new Api(server, apiKey);
+    this.commands = commands;
+    this.memory = memory;
+    this.looks = looks;
+  }
+
+  /** By SQL, since a key that an operator makes counts as that operator. */
+  static void addAccountant(Rows rows) {
+    ApiKeys.add(rows, ACCOUNTANT, "accountant", null, "finance");
+  }
+
+  static void assertSecretsAreEncrypted(Rows rows) {
+    assertThat(rows.run("SELECT secrets FROM webhook_endpoint"))
+        .hasSize(2)
+        .allMatch(secret -> secret.startsWith("$"));
+    assertThat(rows.run("SELECT headers FROM webhook_endpoint WHERE tenant = 'globex'"))
+        .singleElement()
+        .matches(headers -> headers.startsWith("$"));
+  }
+
+  /** Of 150.00: a line without a product, and a product without stock. */
+  static String invoiceBody(String reference) {
+    return """
+        {"currency":"EUR","reference":"%s","partialPayments":true,"lines":[\
+        {"name":"Consulting","quantity":2,"unitPriceMinor":5000},{"sku":"licence","quantity":1}]}"""
+        .formatted(reference);
+  }
+
+  void write() {
+    String licence = "/api/v1/products/licence";
+    new Api(server, Api.OPERATOR)
+        .call(
+            "PUT",
+            licence,
+            """
+            {"name":"Licence","currency":"EUR","priceMinor":5000,"trackStock":false}"""
+                .getBytes(UTF_8))
+        .header("Content-Type", "application/json")
+        .send();
+    looks.add(licence);
+    pay(invoice("invoicePartPaid"), "invoice-part", 4000);
+    decideApprovals();
+    leaveApprovalsWaiting();
+    subscribeWithAHeader();
+  }
+
+  private String invoice(String name) {
+    String order =
+        commands.send(shop.apiKey(), "place-" + name, Api.ORDERS, invoiceBody(name)).orderId();
+    memory.add(name, order);
+    return order;
+  }
+
+  private void pay(String order, String reference, long amountMinor) {
+    Settlement payment = new Settlement("test-pay", reference, order, amountMinor, "EUR");
+    assertThat(shop.pay(payment).send().status()).isEqualTo(201);
+  }
+
+  /** Returns the path of the approval. */
+  private String request(String name, String order, String what, String body) {
+    Answer waiting = commands.send(Api.OPERATOR, name, Api.ADMIN_ORDERS + "/" + order + what, body);
+    assertThat(waiting.status()).as(waiting.text()).isEqualTo(202);
+    String path = APPROVALS + waiting.json().getString("id");
+    memory.add(name, path);
+    return path;
+  }
+
+  private String requestRefund(String name, String order, long amountMinor) {
+    return request(
+        name, order, "/refunds", "{\"amountMinor\":" + amountMinor + ",\"reason\":\"goodwill\"}");
+  }
+
+  /** The approved refund takes money of both payments. */
+  private void decideApprovals() {
+    String order = invoice("invoiceRefunded");
+    pay(order, "invoice-first", 7000);
+    pay(order, "invoice-second", 8000);
+    String rejected = requestRefund("rejectedApproval", order, 15_000);
+    commands.send(ACCOUNTANT, "reject", rejected + "/rejection", "{\"reason\":\"too much\"}");
+    String approved = requestRefund("grantedApproval", order, 9000);
+    commands.send(ACCOUNTANT, "approve", approved + "/approval", "");
+    String path = Api.ADMIN_ORDERS + "/" + order;
+    await("both parts")
+        .until(
+            () -> new Api(server, ACCOUNTANT).get(path).send().json().getInt("refundedMinor"),
+            refunded -> refunded == 9000);
+    looks.addAll(
+        List.of(
+            rejected,
+            approved,
+            path,
+            path + "/refunds",
+            path + "/history",
+            Api.ADMIN + "/audit?target=" + approved.substring(APPROVALS.length())));
+  }
+
+  private void leaveApprovalsWaiting() {
+    request(
+        "waitingApproval",
+        invoice("invoiceUnpaid"),
+        "/payments",
+        """
+        {"provider":"bank","providerRef":"by-hand","amountMinor":15000,"currency":"EUR","reason":"statement 12"}""");
+    JsonObject colleague =
+        new Api(server, Api.OPERATOR)
+            .post(
+                Api.ADMIN + "/api-keys",
+                "{\"client\":\"colleague\",\"roles\":[\"finance\"],\"reason\":\"new\"}")
+            .send()
+            .json();
+    memory.add("keyMadeByRequester", colleague.getString("key"));
+  }
+
+  private void subscribeWithAHeader() {
+    Api globex = new Api(server, Api.GLOBEX);
+    JsonObject endpoint =
+        globex
+            .post(
+                Subscriber.ENDPOINTS,
+                """
+                {"url":"http://127.0.0.1:1/","events":["order.disputed"],"headers":{"Authorization":"%s"}}"""
+                    .formatted(ENDPOINT_TOKEN))
+            .send()
+            .json();
+    memory.add("endpointWithHeader", Subscriber.ENDPOINTS + "/" + endpoint.getString("id"));
+  }
+}
