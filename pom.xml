@@ -413,7 +413,7 @@
           <failOnMissingWebXml>true</failOnMissingWebXml>
           <!-- what an earlier build left and this one lacks is no part of the archive -->
           <outdatedCheckPath>/</outdatedCheckPath>
-          <packagingExcludes>WEB-INF/classes/org/justonce/adapter/**,WEB-INF/classes/org/justonce/launcher/**,WEB-INF/classes/org/justonce/library/**,WEB-INF/classes/org/justonce/client/**</packagingExcludes>
+          <packagingExcludes>WEB-INF/classes/org/justonce/adapter/**,WEB-INF/classes/org/justonce/demo/**,WEB-INF/classes/org/justonce/launcher/**,WEB-INF/classes/org/justonce/library/**,WEB-INF/classes/org/justonce/client/**</packagingExcludes>
         </configuration>
       </plugin>
       <plugin>
@@ -858,6 +858,27 @@
                 <arg>-Xplugin:ErrorProne -Xep:BanJNDI:OFF -Xep:UnnecessaryAssignment:OFF -XepExcludedPaths:${error-prone.exempt}</arg>
               </compilerArgs>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- ./mvnw -q -Pdemo. It has a folder of its own, since liberty:run reloads what changes in target/classes -->
+    <profile>
+      <id>demo</id>
+      <build>
+        <defaultGoal>compiler:compile exec:java</defaultGoal>
+        <directory>${project.basedir}/target/demo</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration><includes><include>org/justonce/demo/**</include></includes></configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.4</version>
+            <!-- that scope has the JMS client and an implementation of JSON -->
+            <configuration><mainClass>org.justonce.demo.Demo</mainClass><classpathScope>test</classpathScope></configuration>
           </plugin>
         </plugins>
       </build>

@@ -24,7 +24,8 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public class DemoProvider {
 
-  private static final int PORT = 9090;
+  private static final int PORT =
+      Integer.parseInt(System.getenv().getOrDefault("DEMO_PROVIDER_PORT", "9090"));
   private static final URI CALLBACK =
       URI.create(
           "http://127.0.0.1:%s/api/v1/webhooks/demo"

@@ -47,6 +47,7 @@ class ArchitectureTest {
           entry("outbound", Set.of("platform")),
           entry("adapter", Set.of()),
           entry("client", Set.of()),
+          entry("demo", Set.of("client")),
           entry("application", Set.of("platform")),
           entry("security", Set.of("outbound", "application", "platform")),
           entry("idempotency", Set.of("platform")),
@@ -234,6 +235,8 @@ class ArchitectureTest {
             .should()
             .callMethod(Instant.class, "now")
             .orShould()
+            .callMethod(org.justonce.platform.StoredInstant.class, "now")
+            .orShould()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()
             .dependOnClassesThat()
@@ -303,6 +306,8 @@ class ArchitectureTest {
         .and()
         // it speaks before there is a server
         .doNotHaveFullyQualifiedName(ROOT + "launcher.Launcher")
+        .and()
+        .doNotHaveFullyQualifiedName(ROOT + "demo.Demo")
         .and(
             describe(
                 "are no part of it", type -> !type.getName().startsWith(ROOT + "platform.Log$")))

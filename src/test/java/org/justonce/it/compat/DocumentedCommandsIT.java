@@ -54,13 +54,7 @@ class DocumentedCommandsIT {
 
   DocumentedCommandsIT(TestBed bed) {
     this.server =
-        bed.start(
-            ServerSetup.derby("documented", TestArchive.product())
-                .with("justonce.payment.providers.demo.lookups", "true")
-                .with("justonce.payment.providers.demo.url", "http://127.0.0.1:9090")
-                .with(
-                    "justonce.payment.providers.demo.webhook-secrets",
-                    "whsec_anVzdG9uY2UtZGV2ZWxvcG1lbnQtc2VjcmV0LTE="));
+        bed.start(ServerSetup.derby("documented", TestArchive.product()).withDemoProvider(9090));
   }
 
   @AfterAll
@@ -71,7 +65,7 @@ class DocumentedCommandsIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "README.md",
+        "src/docs/getting-started.md",
         "src/docs/api.md",
         "src/docs/messaging.md",
         "src/docs/monitoring.md",

@@ -23,7 +23,7 @@ import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.RunOrder;
 
-/** The README's first command, in a copy of the sources where nothing was built. */
+/** The README's first two commands, in a copy of the sources where nothing was built. */
 @OwnServers
 @Order(RunOrder.LONG)
 @Tag("landing")
@@ -33,8 +33,9 @@ class QuickStartIT {
   @TempDir private Path copy;
 
   @Test
-  void libertyRunStartsAndConsumesItsQueues() throws IOException {
-    for (String part : List.of("pom.xml", "mvnw", ".mvn", "liberty", "sql", "src/main")) {
+  void libertyRunStartsAndConsumesItsQueuesAndTheDemosBooksAgree() throws IOException {
+    for (String part :
+        List.of("pom.xml", "mvnw", ".mvn", "liberty", "sql", "src/main", "src/docs/examples")) {
       try (Stream<Path> files = Files.walk(Path.of(part))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           Files.createDirectories(copy.resolve(file).getParent());
@@ -43,13 +44,17 @@ class QuickStartIT {
       }
     }
     int port = Ports.free();
+    int providerPort = Ports.free();
+    String brokerUrl = "tcp://127.0.0.1:" + Ports.free();
     Path log = copy.resolve("maven.log");
     ProcessBuilder command =
         Maven.command(
             copy,
             log,
             "liberty:run",
-            "-Dliberty.bootstrap.justonce.broker.acceptor=tcp://127.0.0.1:" + Ports.free());
+            "-Dliberty.bootstrap.justonce.broker.acceptor=" + brokerUrl,
+            "-Dliberty.bootstrap.justonce.payment.providers.demo.url=http://127.0.0.1:"
+                + providerPort);
     command.environment().put("JVM_ARGS", Maven.QUICK_JVM);
     command.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
     Process maven = command.start();
@@ -72,10 +77,28 @@ class QuickStartIT {
               () ->
                   assertThat(http.send(metrics, HttpResponse.BodyHandlers.ofString()).body())
                       .containsPattern("justonce_queue_consumers\\{.*\"justonce.orders\".*} 5"));
+      runDemo(port, brokerUrl, providerPort);
     } finally {
       List<ProcessHandle> server = maven.descendants().toList();
       server.forEach(ProcessHandle::destroyForcibly);
       ProcessEnd.kill(maven);
+    }
+  }
+
+  private void runDemo(int port, String brokerUrl, int providerPort) throws IOException {
+    Path log = copy.resolve("demo.log");
+    ProcessBuilder command = Maven.command(copy, log, "-q", "-Pdemo");
+    command.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
+    command.environment().put("JUSTONCE_BROKER_URL", brokerUrl);
+    command.environment().put("DEMO_PROVIDER_PORT", String.valueOf(providerPort));
+    Process demo = command.start();
+    try {
+      await("the demo").atMost(Duration.ofMinutes(10)).until(() -> !demo.isAlive());
+      assertThat(log).content().contains("The books agree.");
+      assertThat(demo.exitValue()).isZero();
+    } finally {
+      demo.descendants().forEach(ProcessHandle::destroyForcibly);
+      ProcessEnd.kill(demo);
     }
   }
 }

@@ -130,6 +130,14 @@ public record ServerSetup(
         .with(prefix + "other-pay.webhook-secrets", WEBHOOK_SECRET);
   }
 
+  /** The same with the provider {@code demo} as {@code liberty:run} has it, on this port. */
+  public ServerSetup withDemoProvider(int port) {
+    String prefix = "justonce.payment.providers.demo.";
+    return with(prefix + "url", "http://127.0.0.1:" + port)
+        .with(prefix + "lookups", "true")
+        .with(prefix + "webhook-secrets", "whsec_anVzdG9uY2UtZGV2ZWxvcG1lbnQtc2VjcmV0LTE=");
+  }
+
   /** The same with another value of a setting. */
   public ServerSetup with(String setting, String value) {
     Map<String, String> changed = new TreeMap<>(settings);

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /**
  * What the test classes of a run share: one PostgreSQL, and servers that are started when they are
@@ -21,8 +19,6 @@ import org.awaitility.Awaitility;
  */
 public final class TestBed implements AutoCloseable {
 
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
-
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
   private final Thread lastResort = new Thread(this::closeAll);
   private final Lazy<Path> archive = new Lazy<>(TestBed::writeArchive);
@@ -30,6 +26,7 @@ public final class TestBed implements AutoCloseable {
   private final Lazy<PostgresDatabase> sharedDatabase =
       new Lazy<>(() -> postgres.get().create("shared"));
   private final int providerPort = Ports.free();
+  private final int demoProviderPort = Ports.free();
   private final Lazy<ProviderProcess> provider =
       new Lazy<>(() -> keep(ProviderProcess.start(providerPort)));
   private final Lazy<Site> first = new Lazy<>(() -> node(setup("shared-1")));
@@ -41,7 +38,6 @@ public final class TestBed implements AutoCloseable {
 
   TestBed() {
     Runtime.getRuntime().addShutdownHook(lastResort);
-    Awaitility.setDefaultTimeout(LONGEST_WAIT);
   }
 
   /** A value that is made once, by whoever needs it first. */
@@ -79,7 +75,8 @@ public final class TestBed implements AutoCloseable {
   }
 
   private ServerSetup setup(String name) {
-    return shared(ServerSetup.postgres(name, testArchive(), sharedDatabase.get()));
+    return shared(ServerSetup.postgres(name, testArchive(), sharedDatabase.get()))
+        .withDemoProvider(demoProviderPort);
   }
 
   /**
@@ -96,6 +93,11 @@ public final class TestBed implements AutoCloseable {
   /** Where that provider is. */
   public String providerUrl() {
     return ProviderProcess.url(providerPort);
+  }
+
+  /** Where the nodes on PostgreSQL expect the provider that the demo starts. */
+  public int demoProviderPort() {
+    return demoProviderPort;
   }
 
   private Site node(ServerSetup setup) {

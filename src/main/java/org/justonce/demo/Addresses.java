@@ -1,0 +1,27 @@
+package org.justonce.demo;
+
+import java.net.URI;
+import java.util.Map;
+
+/** Where the parts listen: as under {@code liberty:run}, unless the environment says otherwise. */
+record Addresses(
+    URI server, URI provider, String brokerUrl, String brokerUser, String brokerPassword) {
+
+  /** By the variables that the examples of the manual take. */
+  static Addresses of(Map<String, String> environment) {
+    return new Addresses(
+        loopback(environment, "JUSTONCE_HTTP_PORT", "9080"),
+        loopback(environment, "DEMO_PROVIDER_PORT", "9090"),
+        environment.getOrDefault("JUSTONCE_BROKER_URL", "tcp://127.0.0.1:61616"),
+        environment.getOrDefault("JUSTONCE_BROKER_USER", "justonce"),
+        environment.getOrDefault("JUSTONCE_BROKER_PASSWORD", "development-only"));
+  }
+
+  private static URI loopback(Map<String, String> environment, String variable, String usual) {
+    String port = environment.getOrDefault(variable, usual);
+    if (!port.matches("[1-9][0-9]{0,4}") || Integer.parseInt(port) > 65_535) {
+      throw new DemoException(variable + " must be a port from 1 to 65535, not '" + port + "'.");
+    }
+    return URI.create("http://127.0.0.1:" + port);
+  }
+}

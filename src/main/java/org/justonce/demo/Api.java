@@ -1,0 +1,106 @@
+package org.justonce.demo;
+
+import jakarta.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.justonce.client.JustonceClient;
+import org.justonce.client.Outcome;
+
+/** The HTTP API, with the keys of the development data. A call that fails ends the demo. */
+final class Api {
+
+  private static final String SHOP = "demo-key-a";
+  private static final String OPERATOR = "demo-key-ops";
+  private static final Pattern NEXT_PAGE = Pattern.compile("<([^>]+)>; rel=\"next\"");
+
+  /** A first attempt that timed out would make its own retry look like the duplicate. */
+  private final JustonceClient client =
+      JustonceClient.builder().deadline(Wait.LONGEST).tryTimeout(Wait.LONGEST).build();
+
+  private final URI server;
+
+  private Api(URI server) {
+    this.server = server;
+  }
+
+  /** Waits for a server that is still starting. */
+  static Api connect(URI server) {
+    JustonceClient probe = JustonceClient.builder().deadline(Duration.ofSeconds(5)).build();
+    HttpRequest ready = HttpRequest.newBuilder(server.resolve("/health/ready")).build();
+    Wait.until(
+        "Justonce to be ready at " + server,
+        () -> {
+          Outcome outcome = probe.send(ready);
+          if (outcome.response().isEmpty() && !Ports.isOpen(server)) {
+            throw new DemoException(
+                "No server listens at " + server + ". Start it with ./mvnw liberty:run first.");
+          }
+          return outcome.kind() == Outcome.Kind.DONE;
+        });
+    return new Api(server);
+  }
+
+  /** Sends a command of the shop under an idempotency key. */
+  Response post(String path, String key, String body) {
+    return response(client.send(request(SHOP, "POST", path, body), key), path);
+  }
+
+  /** The same under a new key. */
+  Response post(String path, String body) {
+    return post(path, JustonceClient.newKey(), body);
+  }
+
+  Response asOperator(String method, String path, String body) {
+    return response(client.send(request(OPERATOR, method, path, body)), path);
+  }
+
+  /** Reads as an operator. */
+  JsonObject get(String path) {
+    return asOperator("GET", path, "").json();
+  }
+
+  /** Reads all pages of a list, as an operator. */
+  List<JsonObject> list(String path) {
+    List<JsonObject> items = new ArrayList<>();
+    Optional<String> page = Optional.of(path);
+    while (page.isPresent()) {
+      Outcome outcome = client.send(request(OPERATOR, "GET", page.get(), ""));
+      items.addAll(response(outcome, path).items());
+      page =
+          outcome
+              .response()
+              .flatMap(response -> response.headers().firstValue("Link"))
+              .map(NEXT_PAGE::matcher)
+              .filter(Matcher::find)
+              .map(link -> link.group(1));
+    }
+    return items;
+  }
+
+  private HttpRequest request(String apiKey, String method, String path, String body) {
+    return HttpRequest.newBuilder(server.resolve("/api/v1/").resolve(path))
+        .header("Authorization", "Bearer " + apiKey)
+        .header("Content-Type", "application/json")
+        .method(method, HttpRequest.BodyPublishers.ofString(body))
+        .build();
+  }
+
+  private Response response(Outcome outcome, String path) {
+    int status = outcome.response().map(HttpResponse::statusCode).orElse(0);
+    if (status == 401) {
+      throw new DemoException(
+          "The server at " + server + " does not take the API keys of the development data.");
+    }
+    if (outcome.kind() != Outcome.Kind.DONE) {
+      throw new DemoException("The call of " + path + " failed: " + outcome + " " + outcome.text());
+    }
+    return new Response(status, outcome.replayed(), outcome.text());
+  }
+}

@@ -1,0 +1,116 @@
+package org.justonce.demo;
+
+import jakarta.json.JsonObject;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the shop meant to happen, beside what the server and the card provider have recorded. */
+final class Books {
+
+  /** That of the shop's API key. */
+  static final String TENANT = "acme";
+
+  private final Api api;
+  private final CardProvider cards;
+  private final List<String> references = new ArrayList<>();
+  private final List<String> cardPayments = new ArrayList<>();
+  private long availableBefore;
+  private long soldUnits;
+  private long byCardMinor;
+  private long byTransferMinor;
+  private long refundedMinor;
+  private long unappliedMinor;
+
+  Books(Api api, CardProvider cards) {
+    this.api = api;
+    this.cards = cards;
+  }
+
+  /** One comparison. */
+  record Figure(String name, String expected, String found) {
+
+    static Figure count(String name, long expected, long found) {
+      return new Figure(name, String.valueOf(expected), String.valueOf(found));
+    }
+
+    static Figure euros(String name, long expectedMinor, long foundMinor) {
+      return new Figure(
+          name + ", EUR",
+          BigDecimal.valueOf(expectedMinor, 2).toPlainString(),
+          BigDecimal.valueOf(foundMinor, 2).toPlainString());
+    }
+
+    boolean agrees() {
+      return expected.equals(found);
+    }
+  }
+
+  /** Before the first order. */
+  void countStock() {
+    availableBefore = available();
+  }
+
+  void expectOrder(String reference) {
+    references.add(reference);
+  }
+
+  void expectCardPayment(String paymentId, long amountMinor) {
+    cardPayments.add(paymentId);
+    byCardMinor += amountMinor;
+  }
+
+  void expectTransfer(long amountMinor) {
+    byTransferMinor += amountMinor;
+  }
+
+  void expectUnapplied(long amountMinor) {
+    unappliedMinor += amountMinor;
+  }
+
+  void expectRefund(long amountMinor) {
+    refundedMinor += amountMinor;
+  }
+
+  /** Below 0 for a return. */
+  void expectSold(int units) {
+    soldUnits += units;
+  }
+
+  /** Finds the orders by their references, so that one which was placed twice counts twice. */
+  List<Figure> read() {
+    List<JsonObject> orders =
+        references.stream()
+            .flatMap(
+                one -> api.list("admin/orders?tenant=" + TENANT + "&reference=" + one).stream())
+            .toList();
+    Set<String> ids = orders.stream().map(one -> one.getString("id")).collect(Collectors.toSet());
+    Stream<JsonObject> unapplied =
+        api.list("admin/payments?status=UNAPPLIED").stream()
+            .filter(payment -> ids.contains(payment.getString("claimedOrderId", "")));
+    long keptByProviderMinor =
+        cardPayments.stream()
+            .mapToLong(
+                id -> cards.chargedMinor(id) - sum(cards.refunds(id).stream(), "amountMinor"))
+            .sum();
+    return List.of(
+        Figure.count("orders", references.size(), orders.size()),
+        Figure.count("units taken from stock", soldUnits, availableBefore - available()),
+        Figure.euros("paid", byCardMinor + byTransferMinor, sum(orders.stream(), "paidMinor")),
+        Figure.euros("refunded", refundedMinor, sum(orders.stream(), "refundedMinor")),
+        Figure.euros("waiting for an operator", unappliedMinor, sum(unapplied, "amountMinor")),
+        Figure.euros(
+            "balance at the card provider", byCardMinor - refundedMinor, keptByProviderMinor));
+  }
+
+  private long available() {
+    return sum(Stream.of(Product.values()).map(product -> api.get(product.path())), "available");
+  }
+
+  private static long sum(Stream<JsonObject> items, String field) {
+    return items.mapToLong(item -> item.getJsonNumber(field).longValueExact()).sum();
+  }
+}
