@@ -39,7 +39,7 @@ final class SchemaUpgrade {
           "org.flywaydb.core.internal.command.DbMigrate");
 
   private static final String NO_PRIVILEGE = "42501";
-  private static final int LOCK_WAIT_MS = 200;
+  static final int LOCK_WAIT_MS = 200;
 
   /** As the library has it. */
   private static final int WITHOUT_END = -1;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -190,7 +191,9 @@ final class EndpointClient implements AutoCloseable {
       if (status == null) {
         return new Answer(
             null,
-            post.isCancelled() ? "No answer within " + timeout.toMillis() + " ms." : reason(e),
+            post.isCancelled() || isSilence(e)
+                ? "No answer within " + timeout.toMillis() + " ms."
+                : reason(e),
             Duration.ZERO);
       }
     } finally {
@@ -208,6 +211,12 @@ final class EndpointClient implements AutoCloseable {
           new HttpHost("https", judged.getHostAddress(), host.getPort()), post, null);
     }
     return (isTls ? secure : plain).executeOpen(host, post, null);
+  }
+
+  /** The socket's own timeout comes first when the thread of the deadlines is late. */
+  private static boolean isSilence(Exception failure) {
+    return failure instanceof SocketTimeoutException
+        && !(failure instanceof ConnectTimeoutException);
   }
 
   /** Names no address: the tenant reads it, and must not learn of the operator's network. */

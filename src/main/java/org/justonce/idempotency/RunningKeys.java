@@ -28,6 +28,15 @@ class RunningKeys {
 
   private final ConcurrentMap<RecordId, RunningCall> running = new ConcurrentHashMap<>();
   private final Semaphore places = new Semaphore(MAX_WAITING);
+  private final Duration longestClaim;
+
+  RunningKeys() {
+    this(LONGEST_CLAIM);
+  }
+
+  RunningKeys(Duration longestClaim) {
+    this.longestClaim = longestClaim;
+  }
 
   /** A request that runs on this node. */
   static final class RunningCall {
@@ -128,7 +137,7 @@ class RunningKeys {
       return false;
     }
     try {
-      return call.decided.await(LONGEST_CLAIM.toMillis(), TimeUnit.MILLISECONDS);
+      return call.decided.await(longestClaim.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;

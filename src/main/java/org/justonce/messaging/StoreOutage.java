@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoreProbe;
@@ -29,11 +30,16 @@ public class StoreOutage {
   @ConfigProperty(name = "justonce.messages.store-wait")
   private Optional<Duration> longestWait;
 
-  /** For the container. */
-  public StoreOutage() {}
+  private final LongSupplier nanos;
 
-  /** On the given database. */
-  StoreOutage(StoreProbe store, Optional<Duration> longestWait) {
+  /** For the container. */
+  public StoreOutage() {
+    this.nanos = System::nanoTime;
+  }
+
+  /** On the given database, by the given clock. */
+  StoreOutage(StoreProbe store, Optional<Duration> longestWait, LongSupplier nanos) {
+    this.nanos = nanos;
     this.store = store;
     this.longestWait = longestWait;
   }
@@ -46,7 +52,7 @@ public class StoreOutage {
   /** Of one delivery, however often it fails; the longest wait is for all of it. */
   final class Wait {
 
-    private final long begin = System.nanoTime();
+    private final long begin = nanos.getAsLong();
     private int failuresWithAnswer;
 
     private Wait() {}
@@ -77,7 +83,7 @@ public class StoreOutage {
 
     private boolean isOver() {
       return longestWait
-          .filter(longest -> System.nanoTime() - begin >= longest.toNanos())
+          .filter(longest -> nanos.getAsLong() - begin >= longest.toNanos())
           .isPresent();
     }
   }

@@ -2,6 +2,7 @@ package org.justonce.security;
 
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Ticker;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
@@ -28,18 +29,22 @@ class KnownKeys {
 
   @Inject private ApiKeys apiKeys;
 
-  private final AsyncCache<String, ApiClient> clients =
-      Caffeine.newBuilder()
-          .maximumSize(CACHE_SIZE)
-          .expireAfterWrite(Duration.ofSeconds(CACHE_SECONDS))
-          .buildAsync();
+  private final AsyncCache<String, ApiClient> clients;
 
   /** For the container. */
-  KnownKeys() {}
+  KnownKeys() {
+    this(null, Ticker.systemTicker());
+  }
 
-  /** Of the given keys. */
-  KnownKeys(ApiKeys apiKeys) {
+  /** Of the given keys, by the given clock. */
+  KnownKeys(ApiKeys apiKeys, Ticker clock) {
     this.apiKeys = apiKeys;
+    this.clients =
+        Caffeine.newBuilder()
+            .maximumSize(CACHE_SIZE)
+            .expireAfterWrite(Duration.ofSeconds(CACHE_SECONDS))
+            .ticker(clock)
+            .buildAsync();
   }
 
   /**

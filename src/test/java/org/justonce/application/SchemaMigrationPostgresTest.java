@@ -100,6 +100,9 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         .target("16")
         .load()
         .migrate();
+    // only the upgrade's own limit lets a writer through
+    ((PGSimpleDataSource) dataSource).setOptions("-c lock_timeout=0 -c timezone=UTC");
+    assertThat(SchemaUpgrade.LOCK_WAIT_MS).isLessThan(500);
     List<LogRecord> told = new CopyOnWriteArrayList<>();
     log.setFilter(told::add);
     try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
@@ -110,7 +113,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         Statement dump = backup.createStatement();
         Statement write = client.createStatement()) {
 
-      write.execute("SET lock_timeout = '500ms'");
+      write.execute("SET lock_timeout = '30s'");
       dump.execute("SET application_name = 'pg_dump'");
       backup.setAutoCommit(false);
       dump.execute("LOCK TABLE customer_order IN ACCESS SHARE MODE");

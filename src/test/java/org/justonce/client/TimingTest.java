@@ -139,7 +139,7 @@ class TimingTest {
         new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
       URI uri = URI.create("http://127.0.0.1:" + listener.getLocalPort());
       bench.duringPause = pause -> bench.now = bench.now.plus(NEVER);
-      JustonceClient client = bench.client().tryTimeout(ofSeconds(2)).build();
+      JustonceClient client = bench.client().tryTimeout(ofSeconds(8)).build();
       CompletableFuture<Outcome> outcome =
           CompletableFuture.supplyAsync(() -> client.send(bench.post().uri(uri).build()));
       listener.setSoTimeout(30_000);

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
@@ -141,6 +142,18 @@ class EndpointClientTest {
     assertThat(silence.answer()).isEqualTo("No answer within 300 ms.");
     receiver.die();
     assertThat(send(PATIENT).answer()).contains("refused").doesNotContain("127.0.0.1");
+  }
+
+  @Test
+  void silenceIsToldInTheSameWordsWhenTheThreadOfTheDeadlinesIsLate() {
+    deadlines.execute(
+        () -> {
+          while (!deadlines.isShutdown()) {
+            LockSupport.park();
+          }
+        });
+    receiver.behave(Receiver.silent());
+    assertThat(send(Duration.ofMillis(300)).answer()).isEqualTo("No answer within 300 ms.");
   }
 
   /** The receiver is at 127.0.0.1, which is forbidden here; nobody listens at 127.0.0.2. */

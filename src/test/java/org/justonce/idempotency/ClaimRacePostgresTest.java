@@ -39,11 +39,11 @@ class ClaimRacePostgresTest extends SharedClaimRaceContract {
             em -> {
               store(em).claim(inTransaction(key(), fingerprint("first")), CLAIM_WAIT);
               assertThat(em.createNativeQuery("SHOW lock_timeout").getSingleResult())
-                  .isEqualTo("5s");
+                  .isEqualTo("30s");
               assertThat(store(em).claim(inTransaction(key(), fingerprint("first")), CLAIM_WAIT))
                   .isInstanceOf(ClaimResult.Running.class);
               assertThat(em.createNativeQuery("SHOW lock_timeout").getSingleResult())
-                  .isEqualTo("5s");
+                  .isEqualTo("30s");
               return null;
             });
   }

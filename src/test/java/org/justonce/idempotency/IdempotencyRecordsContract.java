@@ -219,6 +219,12 @@ abstract class IdempotencyRecordsContract {
     database.execute(
         "DELETE FROM idempotency_record WHERE tenant = '%s' AND idempotency_key = 'k3'"
             .formatted(tenant));
+    // Derby's clock gives equal times to what happens within a millisecond
+    for (int i = 0; i < keys.size(); i++) {
+      database.execute(
+          "UPDATE idempotency_record SET created_at = '2026-01-01 00:00:0%d' WHERE tenant = '%s' AND idempotency_key = '%s'"
+              .formatted(i, tenant, keys.get(i)));
+    }
     claim(leased(new RecordId(tenant, "k3"), FIRST));
     set("expires_at = created_at");
     assertThat(walk(null)).hasSize(7).startsWith("k3").endsWith("k0");

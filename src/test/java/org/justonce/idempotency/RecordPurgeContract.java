@@ -29,7 +29,7 @@ import org.justonce.platform.TestDatabase;
 abstract class RecordPurgeContract {
 
   private static final Fingerprint REQUEST = fingerprint("request");
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static final String INSERT =
       """

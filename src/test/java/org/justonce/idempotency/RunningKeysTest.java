@@ -12,7 +12,7 @@ class RunningKeysTest {
   private static final Duration LEASE = Duration.ofSeconds(30);
   private static final Duration RETENTION = Duration.ofDays(1);
 
-  private final RunningKeys running = new RunningKeys();
+  private final RunningKeys running = new RunningKeys(Duration.ofMinutes(1));
   private final KeyClaim first = claim("acme", "first", null);
   private final KeyClaim twin = claim("acme", "first", null);
   private final KeyClaim other = claim("acme", "second", null);

@@ -91,6 +91,7 @@ public class ServerExtension implements LoadableExtension {
           justonce.db.kind=%s
           justonce.db.port=%d
           justonce.db.name=postgres
+          justonce.db.lock.timeout=15s
           justonce.db.user=postgres
           justonce.db.password=trusted
           justonce.broker.kind=embedded

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -184,21 +185,25 @@ abstract class InboxContract {
   void noEffectIsLostOrDoubledThoughItsMessageIsPurgedAndDeliveredAllTheTime() {
     AtomicInteger arrivals = new AtomicInteger();
     AtomicInteger running = new AtomicInteger(RIVALS);
+    AtomicLong purgedSoFar = new AtomicLong();
     Future<Long> purge =
         rivals.start(
             () -> {
-              long purged = 0;
               while (running.get() > 0 && !Thread.currentThread().isInterrupted()) {
-                purged += purge();
+                purgedSoFar.addAndGet(purge());
               }
-              return purged;
+              return purgedSoFar.get();
             });
     List<Long> effects =
         rivals.race(
             RIVALS,
             () -> {
               try {
-                return IntStream.range(0, DELIVERIES)
+                // however late the purge begins, it meets deliveries
+                return IntStream.iterate(
+                        0,
+                        i -> i < DELIVERIES || (purgedSoFar.get() <= 1 && !purge.isDone()),
+                        i -> i + 1)
                     .filter(i -> receiveAs(id + "-" + arrivals.incrementAndGet()).isPresent())
                     .count();
               } finally {

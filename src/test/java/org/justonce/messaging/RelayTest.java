@@ -215,7 +215,14 @@ class RelayTest {
     assertThat(hanging.reachesBroker()).isTrue();
     CompletableFuture<Void> room = broker.holdSenders();
     appendOrders(2);
-    CompletableFuture<Void> run = CompletableFuture.runAsync(hanging::run);
+    CompletableFuture<Void> run =
+        CompletableFuture.runAsync(
+            () -> {
+              // a run whose short claim has ended before its first send sends nothing
+              while (!room.isDone()) {
+                hanging.run();
+              }
+            });
     await().until(() -> !hanging.reachesBroker());
     room.complete(null);
     run.join();

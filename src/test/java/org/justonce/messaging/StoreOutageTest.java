@@ -7,10 +7,13 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.StoreProbe;
 
 class StoreOutageTest {
+
+  private final AtomicLong nanos = new AtomicLong();
 
   /** A database that is reachable as the answers say, one after the other. */
   private static StoreProbe database(Boolean... answers) {
@@ -25,13 +28,14 @@ class StoreOutageTest {
 
   @Test
   void aConsumerWaitsUntilTheDatabaseAnswers() {
-    StoreOutage outage = new StoreOutage(database(false, false, true), Optional.empty());
+    StoreOutage outage =
+        new StoreOutage(database(false, false, true), Optional.empty(), nanos::get);
     assertThat(outage.begin().awaitAnswer()).isTrue();
   }
 
   @Test
   void theLongestWaitEndsIt() {
-    StoreOutage outage = new StoreOutage(database(false), Optional.of(Duration.ZERO));
+    StoreOutage outage = new StoreOutage(database(false), Optional.of(Duration.ZERO), nanos::get);
     assertThat(outage.begin().awaitAnswer()).isFalse();
   }
 
@@ -39,15 +43,17 @@ class StoreOutageTest {
   @Test
   void theLongestWaitIsForAllFailuresOfADeliveryTogether() {
     StoreOutage outage =
-        new StoreOutage(database(true, true, true), Optional.of(Duration.ofMillis(500)));
+        new StoreOutage(
+            database(true, true, true), Optional.of(Duration.ofMillis(500)), nanos::get);
     StoreOutage.Wait wait = outage.begin();
     assertThat(wait.awaitAnswer()).isTrue();
+    nanos.addAndGet(Duration.ofMillis(500).toNanos());
     assertThat(wait.awaitAnswer()).isFalse();
   }
 
   @Test
   void anInterruptEndsItAndIsKept() {
-    StoreOutage outage = new StoreOutage(database(false), Optional.empty());
+    StoreOutage outage = new StoreOutage(database(false), Optional.empty(), nanos::get);
     Thread.currentThread().interrupt();
     assertThat(outage.begin().awaitAnswer()).isFalse();
     assertThat(Thread.interrupted()).isTrue();

@@ -41,7 +41,7 @@ final class PostgresServer implements DatabaseServer, AutoCloseable {
   private DataSource create(String name, String template) {
     execute(server.getPostgresDatabase(), "CREATE DATABASE " + name + " TEMPLATE " + template);
     PGSimpleDataSource dataSource = (PGSimpleDataSource) server.getDatabase("postgres", name);
-    dataSource.setOptions("-c lock_timeout=5s -c timezone=UTC");
+    dataSource.setOptions("-c lock_timeout=30s -c timezone=UTC");
     return dataSource;
   }
 

@@ -16,31 +16,31 @@ class StoredInstantTest {
 
   @AfterEach
   void correct() {
-    correct(Instant.now());
+    correct(Duration.ZERO);
   }
 
   /** As from a database that answers at once. */
-  private static Optional<Duration> correct(Instant databaseTime) {
+  private static Optional<Duration> correct(Duration databaseAhead) {
     Instant now = Instant.now();
-    return StoredInstant.correct(now, databaseTime, now);
+    return StoredInstant.correct(now, now.plus(databaseAhead), now);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PT40M", "PT-40M", "P365D"})
   void aWrongClockIsCorrectedUntilItIsRightAgain(Duration behind) {
-    assertThat(correct(Instant.now().plus(behind))).isPresent();
+    assertThat(correct(behind)).isPresent();
     assertThat(StoredInstant.now())
         .isCloseTo(Instant.now().plus(behind), within(10, ChronoUnit.SECONDS));
-    assertThat(correct(Instant.now())).contains(Duration.ZERO);
+    assertThat(correct(Duration.ZERO)).contains(Duration.ZERO);
     assertThat(StoredInstant.now()).isCloseTo(Instant.now(), within(10, ChronoUnit.SECONDS));
   }
 
   /** Else two events in a row could change places. */
   @Test
   void whatClocksDifferByAnywayChangesNothing() {
-    assertThat(correct(Instant.now().plusMillis(900))).isEmpty();
-    correct(Instant.now().plusSeconds(100));
-    assertThat(correct(Instant.now().plusMillis(100_400))).isEmpty();
+    assertThat(correct(Duration.ofMillis(900))).isEmpty();
+    correct(Duration.ofSeconds(100));
+    assertThat(correct(Duration.ofMillis(100_400))).isEmpty();
   }
 
   @Test

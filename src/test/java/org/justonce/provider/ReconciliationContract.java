@@ -61,9 +61,9 @@ abstract class ReconciliationContract extends StripeShopContract {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"PT20S", "P40D"})
+  @ValueSource(strings = {"PT70S", "P40D"})
   void aPageIsLookedUpBeforeItsOrderExpiresHoweverLongNoNodeRan(Duration later) {
-    shop.pass(1, Duration.ofSeconds(1790));
+    shop.pass(1, Duration.ofSeconds(1740));
     stripe.pay(session);
     shop.pass(1, later);
 

@@ -49,7 +49,8 @@ class KnownKeysTest {
             }
             return found;
           }
-        });
+        },
+        () -> 0);
   }
 
   private void awaitAnswer() {

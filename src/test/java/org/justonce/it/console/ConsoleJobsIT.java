@@ -3,6 +3,8 @@ package org.justonce.it.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -281,6 +283,12 @@ class ConsoleJobsIT {
 
   @Test
   void theAccountantIsThreeClicksFromTheMonthAsAFile() {
+    await("a month that does not end during the test")
+        .atMost(Duration.ofMinutes(3))
+        .until(
+            () ->
+                YearMonth.now(ZoneOffset.UTC)
+                    .equals(YearMonth.from(OffsetDateTime.now(ZoneOffset.UTC).plusMinutes(2))));
     YearMonth last = YearMonth.now(ZoneOffset.UTC).minusMonths(1);
     fromTheOverview();
 

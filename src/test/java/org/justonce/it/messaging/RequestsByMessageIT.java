@@ -70,14 +70,15 @@ class RequestsByMessageIT {
     assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
         .isOne();
     assertThat(site.rows().pieces(sku)).isEqualTo(pieces);
+    await("no reply is to be sent again")
+        .until(
+            () ->
+                site.rows()
+                        .count(
+                            "SELECT COUNT(*) FROM reply WHERE message_id LIKE ? AND due_at IS NOT NULL",
+                            "%-" + id)
+                    == 0);
     partner.assertThatNothingMoreCame();
-    assertThat(
-            site.rows()
-                .count(
-                    "SELECT COUNT(*) FROM reply WHERE message_id LIKE ? AND due_at IS NOT NULL",
-                    "%-" + id))
-        .as("answers that are sent again")
-        .isZero();
   }
 
   /** Reads and health checks need a connection at any time. */
@@ -103,6 +104,10 @@ class RequestsByMessageIT {
             () ->
                 site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id LIKE ?", "%-_" + id)
                     == 2 * messages);
+    // or they would find their queue gone, and be logged during another test
+    for (int i = 0; i < 2 * messages; i++) {
+      partner.receive();
+    }
   }
 
   /** The answer of a message is what it was, though the order could be placed now. */
@@ -202,6 +207,11 @@ class RequestsByMessageIT {
     try (MessagePartner gone = MessagePartner.of(site)) {
       gone.send(ORDERS, "0-" + id, order(1));
     }
+    await("its message is the first")
+        .until(
+            () ->
+                site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", "0-" + id)
+                    == 1);
     assertThat(partner.ask(ORDERS, "1-" + id, order(1)).status()).isIn(200, 201);
     assertThat(partner.ask(ORDERS, "0-" + id, order(1)).status()).isIn(200, 201);
   }

@@ -454,9 +454,9 @@ class AdminApiIT {
       String payment = kept.lost();
       List<String> orders = Stream.generate(site.acme()::newOrder).limit(2).toList();
       CompletableFuture<Answer> one =
-          operator.resolve(payment, Api.applyTo(orders.get(0))).sendAsync();
+          operator.resolve(payment, Api.applyTo(orders.get(0))).sendWhileBusyAsync();
       CompletableFuture<Answer> two =
-          elsewhere.resolve(payment, Api.applyTo(orders.get(1))).sendAsync();
+          elsewhere.resolve(payment, Api.applyTo(orders.get(1))).sendWhileBusyAsync();
       assertThat(List.of(one.join().summary(), two.join().summary()))
           .containsExactlyInAnyOrder("200", "409 payment-state-conflict");
       assertThat(orders.stream().mapToLong(site.rows()::payments).sum()).isOne();
@@ -470,8 +470,8 @@ class AdminApiIT {
       String order = site.acme().newOrder();
       String payment = kept.lost();
       Call rival = round % 2 == 0 ? elsewhere.cancel(order) : elsewhere.pay(Settlement.of(order));
-      CompletableFuture<Answer> late = rival.sendAsync();
-      Answer decision = operator.resolve(payment, Api.applyTo(order)).send();
+      CompletableFuture<Answer> late = rival.sendWhileBusyAsync();
+      Answer decision = operator.resolve(payment, Api.applyTo(order)).sendWhileBusyAsync().join();
       List<String> ends = List.of(decision.summary(), late.join().summary());
       assertThat(ends).containsOnlyOnce("409 order-state-conflict");
       assertThat(site.rows().payments(order)).isLessThanOrEqualTo(1);

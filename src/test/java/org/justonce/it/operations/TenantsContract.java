@@ -101,13 +101,9 @@ abstract class TenantsContract {
   @Test
   void listsAndExportsHaveTheOwnTenantAlone() {
     String day =
-        finance
-            .get(Api.ADMIN + "/money")
-            .send()
-            .json()
-            .getJsonArray("items")
-            .getJsonObject(0)
-            .getString("day");
+        site.rows()
+            .run("SELECT CAST(recorded_at AS DATE) FROM payment WHERE order_id = ?", own.order())
+            .get(0);
     for (String list : List.of("orders", "payments", "refunds", "money/" + day)) {
       assertThat(finance.get(Api.ADMIN + "/" + list).send().text())
           .as(list)
@@ -219,6 +215,7 @@ abstract class TenantsContract {
                               "SELECT COUNT(*) FROM reply WHERE message_id = ? AND body LIKE '%ann@%'",
                               order)
                       == 1);
+      partner.receive();
     }
 
     assertThat(

@@ -144,7 +144,7 @@ class KeysAndStockIT {
       lock.execute("LOCK TABLE product IN SHARE MODE");
       assertThat(other.order(first, 2).key(id).send().isReplay()).isTrue();
 
-      waiting = other.order(first, 3).key(id + "-2").sendAsync();
+      waiting = other.order(first, 3).key(id + "-2").sendWhileBusyAsync();
       await().until(() -> operationsThatWait() == 1);
       holder.rollback();
     }
@@ -187,7 +187,8 @@ class KeysAndStockIT {
         .count(
             """
             SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'
-            AND query ~ '(FROM|UPDATE) product'""");
+            AND datname = current_database()
+            AND query ~ '(FROM|UPDATE) product' AND query !~ 'SET opening'""");
   }
 
   @ParameterizedTest

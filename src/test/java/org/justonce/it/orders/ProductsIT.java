@@ -165,7 +165,8 @@ class ProductsIT {
   @Test
   void oneOfManyEqualMovementsAtOnceCounts() throws Exception {
     filled(1);
-    List<Answer> answers = atOnce(12, i -> move(10, "delivery").key(i + "-" + sku).send());
+    List<Answer> answers =
+        atOnce(12, i -> move(10, "delivery").key(i + "-" + sku).sendWhileBusyAsync().join());
     assertThat(answers).extracting(Answer::status).containsOnly(200, 201);
     assertThat(answers).filteredOn(answer -> answer.status() == 201).hasSize(1);
     assertThat(stock()).startsWith("11 available");
@@ -173,7 +174,7 @@ class ProductsIT {
 
   @Test
   void oneOfManyWhoMakeAProductMakesIt() throws Exception {
-    List<Answer> answers = atOnce(12, i -> put(sku, TEA).send());
+    List<Answer> answers = atOnce(12, i -> put(sku, TEA).sendWhileBusyAsync().join());
     assertThat(answers).extracting(Answer::status).containsOnly(200, 201);
     assertThat(answers).filteredOn(answer -> answer.status() == 201).hasSize(1);
   }

@@ -284,7 +284,12 @@ abstract class MoneyByDayContract {
   void aReferenceThatLooksLikeAFormulaStaysText() {
     Settlement money = Settlement.of("nothing").withReference("=1+1-" + id);
     tell(money);
-    String day = site.rows().run("SELECT CAST(CURRENT_TIMESTAMP AS DATE) FROM product").get(0);
+    String day =
+        site.rows()
+            .run(
+                "SELECT CAST(recorded_at AS DATE) FROM payment WHERE provider_ref = ?",
+                "=1+1-" + id)
+            .get(0);
     assertThat(operator.get(MONEY + "/" + day).header("Accept", "text/csv").send().text())
         .contains(",'=1+1-" + id + ",");
   }

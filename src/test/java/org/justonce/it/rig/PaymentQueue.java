@@ -1,10 +1,13 @@
 package org.justonce.it.rig;
 
+import static org.awaitility.Awaitility.await;
+
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
 import jakarta.jms.QueueBrowser;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -131,6 +134,13 @@ public final class PaymentQueue implements AutoCloseable {
                   .setProperty(MESSAGE_ID, messageId)
                   .send(together.createQueue(name), together.createTextMessage(body)));
       together.commit();
+    }
+  }
+
+  /** Waits until every message is acknowledged or dead, also those that consumers hold. */
+  void awaitEmpty() {
+    try (BrokerWatch broker = BrokerWatch.at(url)) {
+      await("an empty " + name).pollDelay(Duration.ZERO).until(() -> broker.messages(name) == 0);
     }
   }
 

@@ -57,6 +57,8 @@ public record Site(AppServer server, Rows rows) {
             () ->
                 count("SELECT COUNT(*) FROM inbox WHERE message_id LIKE ?", "marker-%" + id)
                     == MARKERS);
+    // markers overtake a message whose session is slow
+    queue.awaitEmpty();
     assertThat(queue.deadMessages()).noneMatch(message -> message.contains(id));
     assertThat(
             count("SELECT COUNT(*) FROM message_failure WHERE message_id LIKE ?", "%" + id + "%"))
