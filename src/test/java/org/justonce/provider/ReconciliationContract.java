@@ -63,7 +63,7 @@ abstract class ReconciliationContract extends StripeShopContract {
   @ParameterizedTest
   @ValueSource(strings = {"PT70S", "P40D"})
   void aPageIsLookedUpBeforeItsOrderExpiresHoweverLongNoNodeRan(Duration later) {
-    shop.pass(1, Duration.ofSeconds(1740));
+    shop.pass(1, Duration.ofMinutes(29));
     stripe.pay(session);
     shop.pass(1, later);
 
