@@ -312,8 +312,8 @@ class MessagesIT {
         });
     awaitDead(id);
     assertThat(failure("reason")).containsExactly("The message is not a text message.");
-    assertThat(site.as(Api.OPERATOR).get(Api.DEAD_LETTERS + "?limit=200").send().text())
-        .contains(id);
+    assertThat(site.as(Api.OPERATOR).get(Api.DEAD_LETTERS + "?messageId=" + id).send().text())
+        .contains("\"messageId\":\"" + id);
   }
 
   @Test
