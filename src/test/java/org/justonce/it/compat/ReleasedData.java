@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.PostgresDatabase;
@@ -132,16 +133,20 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
 
   /**
    * Lays the data down for a server, as if the release had been stopped just now: all times in the
-   * database are later by the same, and nothing else is changed.
+   * database are later by the same, and nothing else is changed but by the given change.
    *
    * @return by how much they are later
    */
-  Duration layDown() {
+  Duration layDown(Consumer<Rows> change) {
     database.load(files);
     packedBroker().unpack(broker());
     Instant stoppedAt = Instant.parse(memory().getString(STOPPED_AT));
     Duration age = Duration.ofSeconds(stoppedAt.until(Instant.now(), ChronoUnit.SECONDS));
-    database.change(dataSource -> moveTimes(dataSource, age));
+    database.change(
+        dataSource -> {
+          moveTimes(dataSource, age);
+          change.accept(new JdbcRows(dataSource));
+        });
     return age;
   }
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.EventSubscription;
 import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestArchive;
@@ -48,8 +50,17 @@ abstract class ReleasedDataContract {
   private final Api operator;
 
   ReleasedDataContract(TestBed bed, ReleasedData data, String name) {
+    this(bed, data, name, rows -> {});
+  }
+
+  /**
+   * With a change of the data.
+   *
+   * @param beforeStart points stored addresses to the peers of this run
+   */
+  ReleasedDataContract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
     this.memory = data.memory();
-    this.age = data.layDown();
+    this.age = data.layDown(beforeStart);
     this.peers = new ReleasedPeers(bed);
     ServerSetup setup = peers.knownTo(data.server(name, TestArchive.product()));
     this.server = bed.start(ReleasedData.with(memory.getJsonObject(ReleasedData.SETTINGS), setup));

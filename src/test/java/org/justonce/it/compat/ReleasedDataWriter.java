@@ -104,7 +104,12 @@ class ReleasedDataWriter {
                         orders.get("expired")));
     data.database().change(rows -> Schema39Writer.addAccountant(new JdbcRows(rows)));
 
-    server = bed.start(usual.named(name + "-2").with("justonce.outbox.topic", "nowhere"));
+    // Artemis rejects a message with such a property, so events wait from now on
+    server =
+        bed.start(
+            usual
+                .named(name + "-2")
+                .with("justonce.outbox.duplicate-id-property", "JMS_ACTIVEMQ_RESERVED"));
     await("the expiry")
         .until(() -> new Api(server, shop).statusOf(order("expired")).equals("EXPIRED"));
     provider.speakAgain();
@@ -291,6 +296,7 @@ class ReleasedDataWriter {
     String parked = Api.ADMIN + "/outbox-events/" + items(stream).get(0).getString("id") + "/park";
     await("it rests")
         .until(() -> operator().post(parked, "{\"reason\":\"not yet\"}").send().status() == 200);
+    assertThat(items(stream).get(0).getString("state")).isEqualTo("PARKED");
     looks.add(Api.ADMIN + stream);
     try (PaymentQueue queue = PaymentQueue.at(server.setup().brokerUrl())) {
       queue.send(

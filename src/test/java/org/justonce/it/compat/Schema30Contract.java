@@ -7,11 +7,13 @@ import static org.awaitility.Awaitility.await;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.WebhookSignature;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
 
@@ -21,7 +23,11 @@ abstract class Schema30Contract extends ReleasedDataContract {
   private final Api shop;
 
   Schema30Contract(TestBed bed, ReleasedData data, String name) {
-    super(bed, data, name);
+    this(bed, data, name, rows -> {});
+  }
+
+  Schema30Contract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
+    super(bed, data, name, beforeStart);
     this.shop = new Api(server, Api.ACME);
   }
 

@@ -9,7 +9,6 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.Settlement;
-import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
 
 /**
@@ -19,9 +18,24 @@ import org.justonce.it.rig.TestBed;
 abstract class Schema39Contract extends Schema30Contract {
 
   private final Api shop;
+  private final Receiver receiver;
 
   Schema39Contract(TestBed bed, ReleasedData data, String name) {
-    super(bed, data, name);
+    this(bed, data, name, bed.keep(new Receiver()));
+  }
+
+  /** By the API, a new URL would need the header anew. */
+  private Schema39Contract(TestBed bed, ReleasedData data, String name, Receiver receiver) {
+    super(
+        bed,
+        data,
+        name,
+        rows ->
+            rows.run(
+                "UPDATE webhook_endpoint SET url = ? WHERE url = ?",
+                receiver.url(),
+                Schema39Writer.NOWHERE));
+    this.receiver = receiver;
     this.shop = new Api(server, Api.ACME);
   }
 
@@ -68,17 +82,12 @@ abstract class Schema39Contract extends Schema30Contract {
 
   @Test
   void anEndpointGetsItsEncryptedHeader() {
-    Api globex = new Api(server, Api.GLOBEX);
-    String endpoint = memory.getString("endpointWithHeader");
-    try (Receiver receiver = new Receiver()) {
-      Subscriber.patch(globex, endpoint, "{\"url\":\"" + receiver.url() + "\"}").send();
-      globex.post(endpoint + "/test").send();
+    new Api(server, Api.GLOBEX).post(memory.getString("endpointWithHeader") + "/test").send();
 
-      assertThat(await().until(receiver::requests, requests -> !requests.isEmpty()))
-          .allSatisfy(
-              request ->
-                  assertThat(request.header("Authorization"))
-                      .isEqualTo(Schema39Writer.ENDPOINT_TOKEN));
-    }
+    assertThat(await().until(receiver::requests, requests -> !requests.isEmpty()))
+        .allSatisfy(
+            request ->
+                assertThat(request.header("Authorization"))
+                    .isEqualTo(Schema39Writer.ENDPOINT_TOKEN));
   }
 }

@@ -31,6 +31,9 @@ final class Schema39Writer {
   static final String APPROVALS = Api.ADMIN + "/approvals/";
   static final String ENDPOINT_TOKEN = "Bearer token-of-the-receiver";
 
+  /** The address of the endpoint with a header. */
+  static final String NOWHERE = "http://127.0.0.1:1/";
+
   private final AppServer server;
   private final Api shop;
   private final Schema30Writer.Commands commands;
@@ -165,8 +168,8 @@ final class Schema39Writer {
             .post(
                 Subscriber.ENDPOINTS,
                 """
-                {"url":"http://127.0.0.1:1/","events":["order.disputed"],"headers":{"Authorization":"%s"}}"""
-                    .formatted(ENDPOINT_TOKEN))
+                {"url":"%s","events":["order.disputed"],"headers":{"Authorization":"%s"}}"""
+                    .formatted(NOWHERE, ENDPOINT_TOKEN))
             .send()
             .json();
     memory.add("endpointWithHeader", Subscriber.ENDPOINTS + "/" + endpoint.getString("id"));
