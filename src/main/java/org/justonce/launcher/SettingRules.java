@@ -122,7 +122,8 @@ final class SettingRules {
         "oidc.audience",
         "oidc.scopes",
         "oidc.groups",
-        "oidc.groups-claim");
+        "oidc.groups-claim",
+        "oidc.person-claim");
     add(duration("PT1M", "P1D"), "oidc.session");
     add(TEXT, "approval.thresholds", "secrets.keys");
   }

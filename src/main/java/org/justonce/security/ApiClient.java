@@ -1,7 +1,11 @@
 package org.justonce.security;
 
 import java.io.Serializable;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.justonce.platform.Sha256;
 
 /**
  * An authenticated caller.
@@ -9,7 +13,9 @@ import java.util.Set;
  * @param name 1 to 64 characters
  * @param tenant whose orders it works on; null for none
  * @param roles see {@link Roles}
- * @param person equal for somebody and all keys that they have made, also through other keys
+ * @param person who is behind it, passed on to all keys that they make, also through other keys; at
+ *     most 300 characters. Compare it by {@link #isSamePersonAs}: one person may have several
+ *     values
  * @param credential how it has proved itself, for the audit log
  */
 public record ApiClient(
@@ -18,9 +24,32 @@ public record ApiClient(
   /** The client of the key that comes from a setting. */
   public static final String BOOTSTRAP = "bootstrap";
 
+  private static final String ACCOUNT = "oidc:";
+
   /** The person behind a key that nobody else is known to have seen. */
   static String personOfClient(String client) {
     return "key:" + client;
+  }
+
+  /**
+   * The person behind a token: the hashes of all its ids, separated by spaces. That of the subject
+   * is always among them, since stored keys and requests may have no other.
+   *
+   * @param otherIds at most three
+   */
+  static String personOfAccount(String subject, List<String> otherIds) {
+    return ACCOUNT
+        + Sha256.hex(subject)
+        + otherIds.stream().map(id -> " id:" + Sha256.hex(id)).collect(Collectors.joining());
+  }
+
+  /** Whether that {@link #person} has an id in common with this one. */
+  public boolean isSamePersonAs(String other) {
+    return !Collections.disjoint(idsOf(person), idsOf(other));
+  }
+
+  private static List<String> idsOf(String person) {
+    return person.startsWith(ACCOUNT) ? List.of(person.split(" ", -1)) : List.of(person);
   }
 
   /** Whether it has this one of {@link Roles#OF_OPERATORS}, or a higher one. */

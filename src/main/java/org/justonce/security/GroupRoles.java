@@ -1,8 +1,11 @@
 package org.justonce.security;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,8 +18,9 @@ import org.justonce.platform.StoredText;
  * Makes a caller of the claims of a token.
  *
  * @param claim that has the groups; dots lead into objects
+ * @param personClaim that tells who the person is, likewise; if it is set, each token must have it
  */
-record GroupRoles(String claim, List<Grant> grants) {
+record GroupRoles(String claim, Optional<String> personClaim, List<Grant> grants) {
   private static final Pattern GRANT = Pattern.compile("(.+)=([a-z-]+)(?:@(.{1,64}))?");
   private static final int LONGEST_NAME = 64;
 
@@ -24,8 +28,9 @@ record GroupRoles(String claim, List<Grant> grants) {
   record Grant(String group, String role, String tenant) {}
 
   /** Reads a list such as {@code helpdesk=support@acme,accounting=finance}. */
-  static GroupRoles of(String claim, String setting) {
-    return new GroupRoles(claim, Stream.of(setting.split(",", -1)).map(GroupRoles::grant).toList());
+  static GroupRoles of(String claim, Optional<String> personClaim, String setting) {
+    return new GroupRoles(
+        claim, personClaim, Stream.of(setting.split(",", -1)).map(GroupRoles::grant).toList());
   }
 
   private static Grant grant(String text) {
@@ -63,17 +68,42 @@ record GroupRoles(String claim, List<Grant> grants) {
         name,
         tenants.isEmpty() ? null : tenants.get(0),
         own.stream().map(Grant::role).collect(Collectors.toUnmodifiableSet()),
-        "oidc:" + Sha256.hex(subject),
+        ApiClient.personOfAccount(subject, otherIdsIn(claims)),
         "single sign-on " + subject);
   }
 
+  /**
+   * What tells the person where {@code sub} differs from client to client, as in Microsoft Entra
+   * ID. The issuer is no part of it: a tenant's v1 and v2 tokens have different ones.
+   */
+  private List<String> otherIdsIn(Map<String, Object> claims) throws SignOnException {
+    List<String> ids = new ArrayList<>();
+    if (claims.get("tid") instanceof String tenant && claims.get("oid") instanceof String object) {
+      ids.add("entra " + tenant + " " + object);
+    }
+    if (personClaim.isPresent()) {
+      Object value = valueOf(personClaim.get(), claims);
+      if (!(value instanceof String || value instanceof Number) || value.toString().isBlank()) {
+        throw new SignOnException(
+            "The token needs the claim %s, with a string or number that identifies the person."
+                .formatted(personClaim.get()));
+      }
+      ids.add("claim " + value);
+    }
+    return ids.stream().map(id -> id.toLowerCase(Locale.ROOT)).toList();
+  }
+
   List<?> groupsIn(Map<String, Object> claims) {
+    Object value = valueOf(claim, claims);
+    return value instanceof List<?> list ? list : Stream.ofNullable(value).toList();
+  }
+
+  private static Object valueOf(String path, Map<String, Object> claims) {
     Object value = claims;
-    for (String step :
-        claims.containsKey(claim) ? List.of(claim) : List.of(claim.split("\\.", -1))) {
+    for (String step : claims.containsKey(path) ? List.of(path) : List.of(path.split("\\.", -1))) {
       value = value instanceof Map<?, ?> object ? object.get(step) : null;
     }
-    return value instanceof List<?> list ? list : Stream.ofNullable(value).toList();
+    return value;
   }
 
   private static String nameIn(Map<String, Object> claims) {

@@ -59,7 +59,9 @@ record OidcSettings(
             optional.apply("audience").orElse("justonce-api"),
             Scope.parse("openid " + optional.apply("scopes").orElse("profile email")),
             GroupRoles.of(
-                optional.apply("groups-claim").orElse("groups"), required.apply("groups")),
+                optional.apply("groups-claim").orElse("groups"),
+                optional.apply("person-claim"),
+                required.apply("groups")),
             optional.apply("public-url").map(url -> url.replaceFirst("/+$", "")),
             session(optional.apply("session").orElse("PT1H"))));
   }

@@ -175,7 +175,7 @@ class AccessTokensTest {
   @ParameterizedTest
   @ValueSource(strings = {"desk", "desk=boss", "desk=ops@acme", "shop=orders"})
   void aMappingThatCannotHoldStopsTheStart(String groups) {
-    assertThatThrownBy(() -> GroupRoles.of("groups", groups))
+    assertThatThrownBy(() -> GroupRoles.of("groups", Optional.empty(), groups))
         .hasMessageContaining("justonce.oidc.groups");
   }
 }

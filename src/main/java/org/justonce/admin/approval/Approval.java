@@ -42,7 +42,7 @@ public record Approval(
   /** Whether the caller may be who has made the request. */
   public boolean isOwnTo(ApiClient caller) {
     return caller.isBootstrap()
-        || caller.person().equals(requester)
+        || caller.isSamePersonAs(requester)
         || caller.name().equalsIgnoreCase(requestedBy);
   }
 

@@ -1,0 +1,128 @@
+package org.justonce.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.justonce.admin.approval.Approval;
+import org.justonce.platform.Sha256;
+
+/** Who counts as one person for an approval. */
+class PersonTest {
+  private static final Map<String, Object> ANN_IN_CONSOLE = entra("console-ann", "t", "ann");
+  private static final Map<String, Object> ANN_BY_API = entra("api-ann", "t", "ann");
+
+  private final Map<String, String> settings =
+      new HashMap<>(
+          Map.of(
+              "issuer", "https://id.example.com",
+              "client-id", "console",
+              "client-secret", "secret",
+              "groups", "accounting=finance"));
+
+  private static Map<String, Object> entra(String sub, String tid, String oid) {
+    return Map.of("sub", sub, "tid", tid, "oid", oid, "iss", "https://id.example.com/" + sub);
+  }
+
+  private ApiClient account(Map<String, Object> claims) throws SignOnException {
+    return OidcSettings.read(
+            name -> Optional.ofNullable(settings.get(name.replace("justonce.oidc.", ""))))
+        .orElseThrow()
+        .groups()
+        .callerOf(claims);
+  }
+
+  private static ApiClient key(String holder) {
+    return new ApiClient("script", null, Set.of(Roles.FINANCE), holder, "API key 1");
+  }
+
+  private static boolean isOwn(String requester, ApiClient caller) {
+    return new Approval(
+            "1",
+            null,
+            null,
+            "another name",
+            requester,
+            Instant.EPOCH,
+            Approval.Status.WAITING,
+            null,
+            null,
+            null)
+        .isOwnTo(caller);
+  }
+
+  @Test
+  void anEntraAccountIsOnePersonWhateverItsSubjectAndIssuer() throws SignOnException {
+    String requester = account(ANN_IN_CONSOLE).person();
+
+    assertThat(isOwn(requester, account(ANN_BY_API))).isTrue();
+    assertThat(isOwn(requester, key(account(ANN_BY_API).person()))).isTrue();
+  }
+
+  @Test
+  void otherAccountsAndKeysAreOtherPeople() throws SignOnException {
+    String requester = account(ANN_IN_CONSOLE).person();
+
+    assertThat(isOwn(requester, account(entra("console-ben", "t", "ben")))).isFalse();
+    assertThat(isOwn(requester, account(entra("guest", "other", "ann")))).isFalse();
+    assertThat(
+            isOwn(
+                account(Map.of("sub", "1", "tid", "t")).person(),
+                account(Map.of("sub", "2", "tid", "t"))))
+        .isFalse();
+    assertThat(isOwn("key:Ann Smith", key("key:Ben Smith"))).isFalse();
+  }
+
+  @Test
+  void theNamedClaimTellsThePerson() throws SignOnException {
+    settings.put("person-claim", "staff.login");
+    String requester = account(Map.of("sub", "1", "staff", Map.of("login", "Ann"))).person();
+
+    assertThat(isOwn(requester, account(Map.of("sub", "2", "staff.login", "ann")))).isTrue();
+    assertThat(isOwn(requester, account(Map.of("sub", "3", "staff.login", 17L)))).isFalse();
+  }
+
+  @Test
+  void aTokenWithoutOneValueInTheNamedClaimIsRejected() {
+    settings.put("person-claim", "upn");
+
+    assertThat(
+            List.<Map<String, Object>>of(
+                ANN_BY_API,
+                Map.of("sub", "1", "upn", " "),
+                Map.of("sub", "1", "upn", true),
+                Map.of("sub", "1", "upn", List.of("ann", "ben"))))
+        .allSatisfy(
+            claims ->
+                assertThatThrownBy(() -> account(claims))
+                    .isInstanceOf(SignOnException.class)
+                    .hasMessageContaining("upn"));
+  }
+
+  @Test
+  void requestsAndKeysOfRelease100StayThoseOfTheirPerson() throws SignOnException {
+    String stored = "oidc:" + Sha256.hex("console-ann");
+    ApiClient ann = account(ANN_IN_CONSOLE);
+
+    assertThat(isOwn(stored, ann)).as("old request, account").isTrue();
+    assertThat(isOwn(stored, key(ann.person()))).as("old request, new key").isTrue();
+    assertThat(isOwn(ann.person(), key(stored))).as("new request, old key").isTrue();
+    assertThat(isOwn(stored, account(entra("console-ben", "t", "ben")))).isFalse();
+  }
+
+  @Test
+  void namingAClaimLaterMakesNobodyANewPerson() throws SignOnException {
+    String requester = account(ANN_IN_CONSOLE).person();
+    settings.put("person-claim", "upn");
+    ApiClient ann = account(Map.of("sub", "api-ann", "tid", "t", "oid", "ann", "upn", "ann@t"));
+
+    assertThat(isOwn(requester, ann)).isTrue();
+    assertThat(ann.person()).as("fits holder and requester").hasSizeLessThanOrEqualTo(300);
+  }
+}
