@@ -30,7 +30,7 @@ import org.justonce.platform.TraceContext;
  * committed, or it was a duplicate. When it throws, nothing is committed but the reason of the
  * failure, as a row; the listener lets the exception pass, so that the broker delivers again after
  * its delay, and moves the message to the dead letters after its last attempt. While the database
- * is down, the call waits with the message in hand.
+ * is down or takes no writes, the call waits with the message in hand.
  *
  * <p>Sources: [1] Hohpe, Woolf: Enterprise Integration Patterns, "Idempotent Receiver".
  */
@@ -56,6 +56,17 @@ public class IdempotentReceiver {
   @Inject private Database database;
   @Inject private Outcomes outcomes;
   @Inject private PostponedChanges postponed;
+
+  /** For the container. */
+  public IdempotentReceiver() {}
+
+  /** With what {@link #take} needs. */
+  IdempotentReceiver(Inbox inbox, MessagesAtWork atWork, StoreOutage outage, Database database) {
+    this.inbox = inbox;
+    this.atWork = atWork;
+    this.outage = outage;
+    this.database = database;
+  }
 
   @PostConstruct
   void begin() {
@@ -182,42 +193,50 @@ public class IdempotentReceiver {
 
   /**
    * A database that is down is no fault of the message: it is tried again when the database is
-   * back, until it can write again, and when it has ended the work at a time limit. A message whose
-   * own effect breaks the connection, or waits for a lock in vain, again and again may be to blame
-   * itself.
+   * back, until it can write again or has granted a missing privilege, and when it has ended the
+   * work at a time limit. A message whose own effect breaks the connection, or waits for a lock in
+   * vain, again and again may be to blame itself.
    *
    * @param known the delivery as the inbox knows it: it may have come before the broker named its
    *     sender
    */
-  private void take(
-      Supplier<Delivery> known, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
+  void take(Supplier<Delivery> known, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
     AtomicInteger begun = new AtomicInteger();
     StoreOutage.Wait wait = null;
-    while (true) {
-      int before = begun.get();
-      try {
-        atWork.run(
-            () -> {
-              Delivery delivery = known.get();
-              inbox.once(
-                  delivery,
-                  counted(begun, () -> effect.accept(delivery)),
-                  counted(begun, () -> onDuplicate.accept(delivery)));
-            });
-        return;
-      } catch (RuntimeException e) {
-        boolean waits =
-            begun.get() == before
-                ? isTheStoresFault(e)
-                : database.isNoFaultOfTheWork(e)
-                    || database.classify(e) != StoreFailure.OTHER
-                        && begun.get() < TRIES_OF_AN_EFFECT;
-        wait = wait == null ? outage.begin() : wait;
-        if (!waits || !wait.awaitAnswer()) {
-          throw e;
+    try {
+      while (true) {
+        int before = begun.get();
+        try {
+          atWork.run(
+              () -> {
+                Delivery delivery = known.get();
+                inbox.once(
+                    delivery,
+                    counted(begun, () -> effect.accept(delivery)),
+                    counted(begun, () -> onDuplicate.accept(delivery)));
+              });
+          break;
+        } catch (RuntimeException e) {
+          FailureCause cause = FailureCause.of(e);
+          boolean waits =
+              begun.get() == before
+                  ? isTheStoresFault(e)
+                  : database.isNoFaultOfTheWork(e)
+                      || cause.isMissingPrivilege()
+                      || database.classify(e) != StoreFailure.OTHER
+                          && begun.get() < TRIES_OF_AN_EFFECT;
+          wait = wait == null ? outage.begin() : wait;
+          if (!waits || !wait.awaitAnswer(cause)) {
+            throw e;
+          }
         }
       }
+    } finally {
+      if (wait != null) {
+        wait.end();
+      }
     }
+    outage.delivered();
   }
 
   /**

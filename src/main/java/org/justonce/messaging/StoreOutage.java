@@ -3,7 +3,11 @@ package org.justonce.messaging;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -32,6 +36,9 @@ public class StoreOutage {
 
   private final LongSupplier nanos;
 
+  /** The kinds of cause that are in the log, each with how many deliveries wait because of it. */
+  private final Map<String, Integer> logged = new HashMap<>();
+
   /** For the container. */
   public StoreOutage() {
     this.nanos = System::nanoTime;
@@ -49,11 +56,26 @@ public class StoreOutage {
     return new Wait();
   }
 
+  /**
+   * A delivery has succeeded: a cause for which none waits is over, and is logged if it returns.
+   */
+  synchronized void delivered() {
+    logged.values().removeIf(waiting -> waiting == 0);
+  }
+
+  /** Returns whether the cause is new. */
+  private synchronized boolean count(String kind, int waiting) {
+    boolean isNew = !logged.containsKey(kind);
+    logged.merge(kind, waiting, Integer::sum);
+    return isNew;
+  }
+
   /** Of one delivery, however often it fails; the longest wait is for all of it. */
   final class Wait {
 
     private final long begin = nanos.getAsLong();
-    private int failuresWithAnswer;
+    private final Set<String> causes = new HashSet<>();
+    private int failures;
 
     private Wait() {}
 
@@ -65,13 +87,10 @@ public class StoreOutage {
      *
      * @return whether the delivery may be tried again
      */
-    boolean awaitAnswer() {
-      if (!store.isReachable()) {
-        LOG.warn("The database is unreachable; a message waits and is retried");
-      } else if (++failuresWithAnswer == 2) {
-        LOG.warn(
-            "The database answers but accepts no writes; a message waits and is retried. Check for"
-                + " a full disk, read-only mode, a locked table or a time limit that is too short");
+    boolean awaitAnswer(FailureCause cause) {
+      // a single deadlock or stale connection is worth no warning
+      if (!store.isReachable() || ++failures > 1 || isOver()) {
+        logOnce(cause);
       }
       do {
         if (isOver() || isInterruptedInPause()) {
@@ -79,6 +98,19 @@ public class StoreOutage {
         }
       } while (!store.isReachable());
       return true;
+    }
+
+    /** The delivery waits no more, whatever has become of it. */
+    void end() {
+      causes.forEach(kind -> count(kind, -1));
+    }
+
+    private void logOnce(FailureCause cause) {
+      if (causes.add(cause.kind()) && count(cause.kind(), 1)) {
+        LOG.warn(
+            "Cannot process messages%s. Cause: %s"
+                .formatted(isOver() ? "" : "; a message waits and is retried", cause.text()));
+      }
     }
 
     private boolean isOver() {

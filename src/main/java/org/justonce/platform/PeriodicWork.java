@@ -11,6 +11,8 @@ import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -57,8 +59,9 @@ public class PeriodicWork {
    * the end of the run before. Runs of one work never overlap on a node.
    *
    * <p>A run that throws is tried again after the period; only the first of several failures in a
-   * row is logged, and the end of the row. When the application stops, the thread is interrupted:
-   * work that lasts looks at that, and is waited for for up to 10 seconds.
+   * row is logged, each new reason for which the database rejects a statement, and the end of the
+   * row. When the application stops, the thread is interrupted: work that lasts looks at that, and
+   * is waited for for up to 10 seconds.
    *
    * <p>Transaction: none; the work begins its own.
    *
@@ -92,7 +95,7 @@ public class PeriodicWork {
   private void runWheneverWoken(Duration period, Attempts attempts, WakeUp wakeUp) {
     try {
       while (!threads.isShutdown()) {
-        if (attempts.failing) {
+        if (!attempts.failures.isEmpty()) {
           TimeUnit.NANOSECONDS.sleep(period.toNanos());
         } else {
           wakeUp.await(period);
@@ -121,7 +124,7 @@ public class PeriodicWork {
 
     private final String name;
     private final Runnable work;
-    private boolean failing;
+    private final Set<String> failures = new HashSet<>();
 
     Attempts(String name, Runnable work) {
       this.name = name;
@@ -136,20 +139,19 @@ public class PeriodicWork {
     private void attempt() {
       try {
         work.run();
-        if (failing) {
+        if (!failures.isEmpty()) {
           LOG.info(name + " works again");
         }
-        failing = false;
+        failures.clear();
       } catch (Exception | Error e) {
         if (threads.isShutdown()) {
           return;
         }
-        if (failing) {
-          LOG.trace(name + " failed again", e);
-        } else {
+        if (SqlFailures.isNews(e, failures)) {
           LOG.warn(name + " failed; retrying", e);
+        } else {
+          LOG.trace(name + " failed again", e);
         }
-        failing = true;
       }
     }
   }

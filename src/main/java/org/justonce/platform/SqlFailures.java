@@ -43,6 +43,22 @@ final class SqlFailures {
     return false;
   }
 
+  /**
+   * Adds a failure to those of a series of attempts, and says whether the log needs it: it is the
+   * first, or the database rejects the statement for a new reason, such as a missing privilege or
+   * read-only mode. The many SQLStates of one lost connection are no news.
+   *
+   * @param series empty at its start; only this method adds to it
+   */
+  static boolean isNews(Throwable thrown, Set<String> series) {
+    boolean first = series.add("");
+    return hasState(
+            thrown,
+            state ->
+                (state.startsWith("42") || SqlDialect.takesNoWrites(state)) && series.add(state))
+        || first;
+  }
+
   private static StoreFailure ofChain(SQLException thrown) {
     for (SQLException e = thrown; e != null; e = e.getNextException()) {
       if (e instanceof SQLTransientConnectionException

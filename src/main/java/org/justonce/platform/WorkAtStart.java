@@ -4,7 +4,9 @@ import jakarta.ejb.EJBException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -46,12 +48,15 @@ public class WorkAtStart {
   public void complete(String name, LongConsumer work) {
     long deadline = System.nanoTime() + longest.toNanos();
     Optional<RuntimeException> failure = attempt(() -> work.accept(deadline));
+    Set<String> failures = new HashSet<>();
     while (failure.isPresent()) {
       RuntimeException e = failure.get();
       if (!isOutage(e) || System.nanoTime() >= deadline) {
         throw e;
       }
-      LOG.warn(name + ": the database is unavailable or busy; retrying: " + e.getMessage());
+      if (SqlFailures.isNews(e, failures)) {
+        LOG.warn(name + " failed; retrying. Cause: " + innermostCause(e));
+      }
       pause();
       failure = attempt(() -> work.accept(deadline));
     }
@@ -63,6 +68,10 @@ public class WorkAtStart {
     } catch (EJBException e) {
       return Optional.of(e);
     }
+  }
+
+  private static Throwable innermostCause(Throwable failure) {
+    return failure.getCause() == null ? failure : innermostCause(failure.getCause());
   }
 
   private boolean isOutage(RuntimeException e) {

@@ -13,6 +13,8 @@ import org.justonce.platform.StoreProbe;
 
 class StoreOutageTest {
 
+  private static final FailureCause CAUSE = FailureCause.of(new IllegalStateException("down"));
+
   private final AtomicLong nanos = new AtomicLong();
 
   /** A database that is reachable as the answers say, one after the other. */
@@ -30,13 +32,13 @@ class StoreOutageTest {
   void aConsumerWaitsUntilTheDatabaseAnswers() {
     StoreOutage outage =
         new StoreOutage(database(false, false, true), Optional.empty(), nanos::get);
-    assertThat(outage.begin().awaitAnswer()).isTrue();
+    assertThat(outage.begin().awaitAnswer(CAUSE)).isTrue();
   }
 
   @Test
   void theLongestWaitEndsIt() {
     StoreOutage outage = new StoreOutage(database(false), Optional.of(Duration.ZERO), nanos::get);
-    assertThat(outage.begin().awaitAnswer()).isFalse();
+    assertThat(outage.begin().awaitAnswer(CAUSE)).isFalse();
   }
 
   /** One that takes no writes answers, and each try fails. */
@@ -46,16 +48,16 @@ class StoreOutageTest {
         new StoreOutage(
             database(true, true, true), Optional.of(Duration.ofMillis(500)), nanos::get);
     StoreOutage.Wait wait = outage.begin();
-    assertThat(wait.awaitAnswer()).isTrue();
+    assertThat(wait.awaitAnswer(CAUSE)).isTrue();
     nanos.addAndGet(Duration.ofMillis(500).toNanos());
-    assertThat(wait.awaitAnswer()).isFalse();
+    assertThat(wait.awaitAnswer(CAUSE)).isFalse();
   }
 
   @Test
   void anInterruptEndsItAndIsKept() {
     StoreOutage outage = new StoreOutage(database(false), Optional.empty(), nanos::get);
     Thread.currentThread().interrupt();
-    assertThat(outage.begin().awaitAnswer()).isFalse();
+    assertThat(outage.begin().awaitAnswer(CAUSE)).isFalse();
     assertThat(Thread.interrupted()).isTrue();
   }
 }

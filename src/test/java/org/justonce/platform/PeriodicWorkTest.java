@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -121,6 +122,27 @@ class PeriodicWorkTest {
     broken.set(true);
     await().until(() -> log.lines(Level.WARNING).size() == 2);
     assertThat(log.lines(Level.INFO)).containsExactly("fragile works again");
+  }
+
+  /**
+   * A lost connection has many SQLStates; the database comes back read-only, then without a grant.
+   */
+  @Test
+  void aRejectionByTheDatabaseIsLoggedOnceAlsoAfterOtherFailures() {
+    List<String> states = List.of("57P01", "08006", "25006", "25006", "42501", "08001", "42501");
+    AtomicInteger runs = new AtomicInteger();
+    work.every(
+        SHORT,
+        "relay",
+        () -> {
+          String state = states.get(runs.getAndIncrement() % states.size());
+          throw new IllegalStateException(state, new SQLException(state, state));
+        });
+    await().until(() -> runs.get() > states.size());
+
+    assertThat(log.records)
+        .extracting(line -> line.getThrown().getMessage())
+        .containsExactly("57P01", "25006", "42501");
   }
 
   @Test

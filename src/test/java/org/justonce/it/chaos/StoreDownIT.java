@@ -239,8 +239,7 @@ class StoreDownIT {
   /** In the middle of a transaction; the container keeps that in mind until the call has ended. */
   @Test
   void aConnectionThatIsLostDuringAStartIsNoReasonNotToStart() {
-    assertThat(site.server().log())
-        .contains("Preparing the database schema: the database is unavailable or busy; retrying");
+    assertThat(site.server().log()).contains("Preparing the database schema failed; retrying");
   }
 
   /** Liberty says the same of each one. */

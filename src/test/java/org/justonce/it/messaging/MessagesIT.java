@@ -156,9 +156,9 @@ class MessagesIT {
     assertThat(reasonOf(event)).isEmpty();
   }
 
-  /** A full disk, and a time limit for statements. */
+  /** A full disk, a time limit for statements, and a missing privilege. */
   @ParameterizedTest
-  @ValueSource(strings = {"53100", "57014"})
+  @ValueSource(strings = {"53100", "57014", "42501"})
   void aMessageWaitsUntilTheDatabaseCanWriteItAgain(String sqlState) {
     Settlement payment = Settlement.of(site.acme().newOrder()).withReference(id);
     try (FullDisk disk = FullDisk.forPayment(rows, id, sqlState)) {
@@ -173,7 +173,7 @@ class MessagesIT {
         .filteredOn(line -> line.contains("message=" + id))
         .singleElement()
         .asString()
-        .contains("The database answers but accepts no writes");
+        .contains("could not extend file (SQLState " + sqlState + ")");
   }
 
   /** The row of a rival that does not end stands for a lock on the whole table. */

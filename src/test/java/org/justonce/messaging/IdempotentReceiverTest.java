@@ -1,0 +1,158 @@
+package org.justonce.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import jakarta.persistence.PersistenceException;
+import java.sql.BatchUpdateException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.platform.Database;
+import org.justonce.platform.LoggedLines;
+import org.justonce.platform.StoreProbe;
+
+/** On a database that responds, and rejects statements. */
+class IdempotentReceiverTest {
+  private static final Delivery DELIVERY = new Delivery("payments", "1", "{}");
+  private static final RuntimeException NO_INBOX = denied("inbox");
+
+  private final LoggedLines log = new LoggedLines(StoreOutage.class);
+
+  /** What happens in the next attempts, before the effect. */
+  private final Queue<Runnable> attempts = new ArrayDeque<>();
+
+  private IdempotentReceiver receiver = receiver(Optional.empty());
+  private int effects;
+
+  @AfterEach
+  void stop() {
+    log.close();
+  }
+
+  private IdempotentReceiver receiver(Optional<Duration> longestWait) {
+    return new IdempotentReceiver(
+        new Inbox() {
+          @Override
+          public void once(Delivery delivery, Runnable effect, Runnable onDuplicate) {
+            Optional.ofNullable(attempts.poll()).ifPresent(Runnable::run);
+            effect.run();
+          }
+        },
+        new MessagesAtWork() {
+          @Override
+          void run(Runnable work) {
+            work.run();
+          }
+        },
+        new StoreOutage(
+            new StoreProbe() {
+              @Override
+              public boolean isReachable() {
+                return true;
+              }
+            },
+            longestWait,
+            System::nanoTime),
+        new Database());
+  }
+
+  private static RuntimeException denied(String table) {
+    return new PersistenceException(
+        new SQLException("ERROR: permission denied for table " + table, "42501"));
+  }
+
+  private void inboxFails(RuntimeException... failures) {
+    for (RuntimeException failure : failures) {
+      attempts.add(
+          () -> {
+            throw failure;
+          });
+    }
+  }
+
+  private void deliver(RuntimeException... failuresOfTheEffect) {
+    Queue<RuntimeException> left = new ArrayDeque<>(List.of(failuresOfTheEffect));
+    receiver.take(
+        () -> DELIVERY,
+        delivery -> {
+          if (!left.isEmpty()) {
+            throw left.remove();
+          }
+          effects++;
+        },
+        duplicate -> {});
+  }
+
+  @Test
+  void theCauseIsLoggedOnceForAllMessagesThatWaitAndAgainInTheNextOutage() {
+    inboxFails(NO_INBOX, NO_INBOX);
+    attempts.add(this::deliver);
+    inboxFails(NO_INBOX, NO_INBOX);
+    deliver();
+
+    assertThat(effects).isEqualTo(2);
+    assertThat(log.all())
+        .singleElement()
+        .asString()
+        .contains("permission denied for table inbox", "42501")
+        .doesNotContain("disk");
+
+    inboxFails(NO_INBOX, NO_INBOX);
+    deliver();
+    assertThat(log.all()).hasSize(2);
+  }
+
+  @Test
+  void eachNewCauseIsLogged() {
+    inboxFails(NO_INBOX, NO_INBOX, denied("payment"), new IllegalStateException("not set up"));
+    deliver();
+
+    assertThat(log.all())
+        .satisfiesExactly(
+            line -> assertThat(line).contains("table inbox"),
+            line -> assertThat(line).contains("table payment"),
+            line -> assertThat(line).contains("not set up"));
+  }
+
+  @Test
+  void theCauseIsLoggedOnceAndWithoutValuesWhenMessagesMayNotWait() {
+    receiver = receiver(Optional.of(Duration.ZERO));
+    SQLException batch = new BatchUpdateException("INSERT … ('secret')", "53100", new int[0]);
+    batch.setNextException(new SQLException("No space left\n  Detail: secret", "53100"));
+
+    for (int i = 0; i < 2; i++) {
+      assertThatThrownBy(() -> deliver(new PersistenceException(batch))).hasCause(batch);
+    }
+    assertThat(log.all())
+        .singleElement()
+        .asString()
+        .contains("No space left")
+        .doesNotContain("secret", "waits");
+  }
+
+  /** PostgreSQL, Derby, H2, and MariaDB or MySQL. */
+  @ParameterizedTest
+  @CsvSource({"42501,0", "42500,30000", "90096,90096", "42000,1142"})
+  void aPrivilegeThatTheEffectLacksCostsNoDelivery(String sqlState, int code) {
+    deliver(new PersistenceException(new SQLException("denied", sqlState, code)));
+
+    assertThat(effects).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"42501,new row violates row-level security policy", "42000,syntax", "23514,check"})
+  void aFaultOfTheEffectFailsTheDelivery(String sqlState, String text) {
+    RuntimeException fault = new PersistenceException(new SQLException(text, sqlState));
+
+    assertThatThrownBy(() -> deliver(fault)).isSameAs(fault);
+    assertThat(log.all()).isEmpty();
+  }
+}

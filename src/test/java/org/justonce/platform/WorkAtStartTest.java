@@ -1,0 +1,39 @@
+package org.justonce.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.ejb.EJBException;
+import jakarta.persistence.PersistenceException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+class WorkAtStartTest {
+
+  @Test
+  void eachCauseIsLoggedOnceAndNoneIsGuessed() {
+    SQLException denied = new SQLException("permission denied for table api_key", "42501");
+    Queue<SQLException> failures =
+        new ArrayDeque<>(List.of(new SQLException("connection lost", "08006"), denied, denied));
+
+    try (LoggedLines log = new LoggedLines(WorkAtStart.class)) {
+      new WorkAtStart(new Database(), Duration.ofMinutes(1))
+          .complete(
+              "Adding a key",
+              deadline -> {
+                if (!failures.isEmpty()) {
+                  throw new EJBException(
+                      "rolled back", new PersistenceException(failures.remove()));
+                }
+              });
+
+      assertThat(log.all())
+          .satisfiesExactly(
+              line -> assertThat(line).contains("connection lost"),
+              line -> assertThat(line).contains("permission denied").doesNotContain("unavailable"));
+    }
+  }
+}
