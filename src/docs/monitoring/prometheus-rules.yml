@@ -139,6 +139,22 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.provider }} could not be asked for ten minutes. Its page in the console says why."
+      - alert: JustonceProviderWorkStuck
+        expr: max by (provider) (justonce_provider_work_stuck) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Lookups or refunds at {{ $labels.provider }} keep failing. Its page in the console says why."
+      - alert: JustonceProviderWorkLate
+        expr: max by (provider) (justonce_provider_work_oldest_due_seconds) > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "Lookups or refunds at {{ $labels.provider }} have waited for five minutes."
+      - alert: JustonceApprovalWaits
+        expr: max(justonce_approvals_oldest_waiting_seconds) > 14400
+        labels: {severity: warning}
+        annotations:
+          summary: "A request has waited for a second person for four hours. See Approvals in the console."
       - alert: JustoncePurgeStands
         expr: sum by (instance, table) (increase(justonce_purge_seconds_count[3h])) == 0
         for: 10m

@@ -1233,6 +1233,12 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/RefundOfAnyTenant"
+        "202":
+          description: The amount needs a second person. The refund has not ended.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
   /api/v1/admin/orders/{id}/history:
     parameters:
       - $ref: "#/components/parameters/orderId"
@@ -2406,12 +2412,12 @@ components:
         id: {type: string, format: uuid}
         status:
           $ref: "#/components/schemas/ApprovalStatus"
-        kind: {type: string, enum: [REFUND, MANUAL_PAYMENT, REFUND_OF_UNAPPLIED_PAYMENT, APPLY_PAYMENT]}
-        subjectId: {type: string, description: the order or payment that the request was sent to}
+        kind: {type: string, enum: [REFUND, MANUAL_PAYMENT, REFUND_OF_UNAPPLIED_PAYMENT, APPLY_PAYMENT, MARK_PAYMENT_REFUNDED, DISMISS_PAYMENT, MARK_REFUND_DONE, MARK_REFUND_FAILED]}
+        subjectId: {type: string, description: "the order, payment or refund that the request was sent to"}
         orderId: {type: [string, "null"]}
         tenant: {type: [string, "null"]}
-        amountMinor: {type: integer, format: int64}
-        currency: {type: string}
+        amountMinor: {type: integer, format: int64, description: what is at stake}
+        currency: {type: string, description: "`XXX` if the payment is unreadable, and the amount is not known"}
         details:
           $ref: "#/components/schemas/ApprovalDetails"
         reason: {type: string}
@@ -2446,6 +2452,13 @@ components:
             APPROVAL_REQUESTED, APPROVAL_GRANTED, APPROVAL_REJECTED, PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED, PRODUCTS_IMPORTED]
         target: {type: [string, "null"], description: "what was changed, for example a payment's id"}
         reason: {type: [string, "null"]}
+        amountMinor: {type: [integer, "null"], format: int64, description: "of an action about money; of a request for approval, what is at stake"}
+        currency: {type: [string, "null"]}
+        outcome:
+          type: [string, "null"]
+          description: "of an action about money: `DONE`, `REQUESTED`, `WAITING`, `REJECTED`, `FAILED`, `REFUND_MADE` or `REFUND_NOT_MADE`"
+        orderId: {type: [string, "null"]}
+        orderReference: {type: [string, "null"], description: the shop's number of that order}
     Endpoint:
       type: object
       properties:
@@ -2909,6 +2922,9 @@ components:
           $ref: "#/components/schemas/PaymentStatus"
         provider: {type: string}
         providerRef: {type: [string, "null"]}
+        bookedRef:
+          type: [string, "null"]
+          description: null unless an earlier payment has its `providerRef`; its order, refunds and reports then show this reference
         amountMinor:
           oneOf:
             - type: "null"
@@ -2969,7 +2985,7 @@ components:
       enum: [apply, refund, dismiss]
       description: >-
         `apply` pays an order with it. `refund` records that the money was sent back; send it back at the provider. `dismiss` closes a payment
-        with unreadable data that has no money of its own.
+        that has no money of its own; it must have unreadable data, or a `bookedRef`.
     ResolvePayment:
       type: object
       additionalProperties: false
@@ -3300,6 +3316,7 @@ components:
       properties:
         orderId: {type: string, minLength: 1, maxLength: 255}
         providerRef: {type: string, minLength: 1, maxLength: 255, description: the payment's}
+        paymentId: {type: string, description: "with `payment.settled`: the `id` of the page on which it was paid, which then needs no lookup"}
         refundRef: {type: string, minLength: 1, maxLength: 255, description: required with `payment.refunded` and `payment.refund-failed`}
         refundId: {type: string, format: uuid, description: "our id of the refund, if the provider was asked for it"}
         disputeRef: {type: string, minLength: 1, maxLength: 255, description: required if the payment is disputed}

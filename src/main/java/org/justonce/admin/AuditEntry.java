@@ -3,6 +3,7 @@ package org.justonce.admin;
 import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -14,6 +15,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.ApiClient;
 import org.justonce.security.AuditAction;
+import org.justonce.security.AuditedMoney;
 
 /** One deed of an operator. */
 @Entity
@@ -39,6 +41,20 @@ public class AuditEntry {
 
   private String reason;
 
+  /** Null unless it is about money, as the other fields of an {@link AuditedMoney}. */
+  private String outcome;
+
+  @Column(name = "amount_minor")
+  private Long amountMinor;
+
+  private String currency;
+
+  @Column(name = "order_id")
+  private String orderId;
+
+  @Column(name = "order_reference")
+  private String orderReference;
+
   /** For JPA. */
   protected AuditEntry() {}
 
@@ -55,6 +71,14 @@ public class AuditEntry {
     this.action = action.name();
     this.target = target == null ? null : storable(target);
     this.reason = reason;
+  }
+
+  void isAbout(AuditedMoney money, String referenceOfOrder) {
+    outcome = money.outcome().name();
+    amountMinor = money.amountMinor();
+    currency = money.currency();
+    orderId = money.orderId();
+    orderReference = referenceOfOrder;
   }
 
   /** Ids that callers send may name nothing that there is, and hold what no column takes. */
@@ -96,6 +120,11 @@ public class AuditEntry {
         .add("action", action())
         .add("target", NullableText.of(target))
         .add("reason", NullableText.of(reason))
+        .add("amountMinor", amountMinor == null ? JsonValue.NULL : JSON.createValue(amountMinor))
+        .add("currency", NullableText.of(currency))
+        .add("outcome", NullableText.of(outcome))
+        .add("orderId", NullableText.of(orderId))
+        .add("orderReference", NullableText.of(orderReference))
         .build();
   }
 }

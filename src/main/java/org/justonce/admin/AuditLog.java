@@ -7,12 +7,15 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
 import org.justonce.security.ApiClient;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
+import org.justonce.security.AuditedMoney;
 import org.justonce.security.CurrentCaller;
 
 /** What operators have done: who, when, what, to what, and why. Rows are only ever added. */
@@ -105,8 +108,26 @@ public class AuditLog implements AuditTrail {
   @Transactional
   public void note(AuditAction action, String target, String reason) {
     CurrentCaller.find()
-        .filter(caller -> caller.isOperator() || action == AuditAction.ORDER_REFUNDED)
+        .filter(ApiClient::isOperator)
         .ifPresent(caller -> record(caller.name(), action, target, reason));
+  }
+
+  @Override
+  @Transactional
+  public void noteMoney(
+      String actor, AuditAction action, String target, String reason, AuditedMoney money) {
+    SqlQuery<Optional<String>> reference =
+        new SqlQuery<>(
+            "SELECT reference FROM customer_order WHERE id = ?" + database.withoutWaiting(),
+            row -> Optional.ofNullable(row.getString(1)));
+    AuditEntry entry =
+        new AuditEntry(actor, CurrentCaller.find().orElse(null), action, target, reason);
+    entry.isAbout(
+        money,
+        Optional.ofNullable(money.orderId())
+            .flatMap(order -> database.read(reference, order).get(0))
+            .orElse(null));
+    entityManager.persist(entry);
   }
 
   @Override

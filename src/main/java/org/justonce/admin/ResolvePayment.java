@@ -6,14 +6,11 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.justonce.application.RequestDocument;
-import org.justonce.order.PaymentResolutionService;
-import org.justonce.order.ResolutionResult;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
-import org.justonce.security.AuditAction;
 
 /**
  * The command to resolve an unapplied payment.
@@ -76,21 +73,5 @@ public record ResolvePayment(
         found,
         acceptDifference,
         new Decision(operator, head.note()));
-  }
-
-  AuditAction auditAction() {
-    return switch (action) {
-      case APPLY -> AuditAction.PAYMENT_APPLIED;
-      case REFUND -> AuditAction.PAYMENT_REFUNDED;
-      case DISMISS -> AuditAction.PAYMENT_DISMISSED;
-    };
-  }
-
-  ResolutionResult resolve(String paymentId, PaymentResolutionService resolutions) {
-    return switch (action) {
-      case APPLY -> resolutions.apply(paymentId, orderId, found, acceptDifference, decision);
-      case REFUND -> resolutions.refund(paymentId, decision);
-      case DISMISS -> resolutions.dismiss(paymentId, decision);
-    };
   }
 }

@@ -64,7 +64,7 @@ public class ReadOnlyWatch {
   private void reopen() {
     if (isReadOnly() && new File(dataFolder).getUsableSpace() >= LEAST_ROOM) {
       close();
-      LOG.warn("The database was read-only, since its disk was full. It is opened again");
+      LOG.warn("The database was read-only, and its disk has room. It is opened again");
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Address;
+import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
@@ -46,7 +47,13 @@ public class AuditPage extends ListPage<AuditList.Row> {
         new FileColumn<>("Action", row -> new Labels().of(row.action())),
         new FileColumn<>("Target", AuditList.Row::target),
         new FileColumn<>("Reason", AuditList.Row::reason),
-        new FileColumn<>("Credential", AuditList.Row::credential));
+        new FileColumn<>("Credential", AuditList.Row::credential),
+        new FileColumn<>("Currency", AuditList.Row::currency),
+        new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())),
+        new FileColumn<>(
+            "Outcome", row -> row.outcome() == null ? null : new Labels().of(row.outcome())),
+        new FileColumn<>("Order", AuditList.Row::orderId),
+        new FileColumn<>("Shop's number", AuditList.Row::orderReference));
   }
 
   /** All who have done something. */

@@ -9,6 +9,7 @@ import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.console.page.Concern;
 import org.justonce.inquiry.DisputeList;
+import org.justonce.inquiry.OrderList;
 import org.justonce.inquiry.Paging;
 import org.justonce.inquiry.PaymentList;
 import org.justonce.inquiry.Sort;
@@ -27,6 +28,7 @@ class BusinessConcerns {
   @Inject private ApprovalStore approvals;
   @Inject private PaymentList payments;
   @Inject private DisputeList disputes;
+  @Inject private OrderList orders;
   @Inject private RefundService refunds;
 
   List<Concern> find() {
@@ -35,6 +37,7 @@ class BusinessConcerns {
             Payment.Status.UNAPPLIED, null, null, null, null, Span.ALWAYS, false);
     return Stream.of(
             approvals(),
+            overdrawn(),
             concern(
                 payments.page(unapplied, OLDEST).stream().map(PaymentList.Row::at),
                 "unapplied payment",
@@ -68,6 +71,14 @@ class BusinessConcerns {
         "approval request",
         "A second person with the role finance approves or rejects it.",
         "approvals.xhtml");
+  }
+
+  Concern overdrawn() {
+    return concern(
+        orders.overdrawn(OLDEST).stream().map(OrderList.Row::at),
+        "overdrawn order",
+        "More went back or is disputed than was paid. Finance compares with the provider's pages.",
+        "orders.xhtml?overdrawn=true");
   }
 
   private static Concern concern(

@@ -29,12 +29,15 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Figures;
 import org.justonce.platform.StoreFailure;
 import org.justonce.platform.StoredInstant;
+import org.justonce.provider.PaymentProvider;
+import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.WorkItems;
 
 /** Finds what needs an operator, the most urgent first. */
 @ApplicationScoped
 class Concerns {
 
-  /** Events that wait for longer are held up. */
+  /** Events and items that wait for longer are held up. */
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
   @EJB private OutboxRelay relay;
@@ -45,6 +48,8 @@ class Concerns {
   @Inject private Figures figures;
   @Inject private OpenMoney money;
   @Inject private Backlogs backlogs;
+  @Inject private PaymentProviders providers;
+  @Inject private WorkItems work;
   @Inject private QueuesPage queues;
   @Inject private Database database;
 
@@ -59,7 +64,12 @@ class Concerns {
     deadLetters.queues().stream().map(Concerns::dead).forEach(found::add);
     slowRequests().ifPresent(found::add);
     try {
-      Stream.of(ofMoney(), Stream.of(business.approvals()), ofProviders(), ofTheRest())
+      Stream.of(
+              ofMoney(),
+              Stream.of(business.approvals(), business.overdrawn()),
+              ofProviders(),
+              ofLanes(),
+              ofTheRest())
           .flatMap(some -> some)
           .filter(concern -> concern.count() > 0)
           .forEach(found::add);
@@ -193,6 +203,31 @@ class Concerns {
             "provider-events.xhtml?reason=WEBHOOK_MISSED"));
   }
 
+  private Stream<Concern> ofLanes() {
+    return providers.all().stream().map(PaymentProvider::name).flatMap(this::ofLane);
+  }
+
+  private Stream<Concern> ofLane(String provider) {
+    WorkItems.Backlog lane = work.backlog(provider);
+    String page = Address.of("provider", "id", provider);
+    long late = lane.oldestWait().compareTo(LONGEST_WAIT) < 0 ? 0 : lane.due();
+    return Stream.of(
+        new Concern(
+            Concern.some(lane.stuck(), "stuck item") + " at " + provider,
+            lane.stuck(),
+            lane.stuckSince(),
+            "Lookups or refunds keep failing, and are retried. The provider's page says why.",
+            page,
+            false),
+        new Concern(
+            Concern.some(late, "late item") + " at " + provider,
+            late,
+            StoredInstant.now().minus(lane.oldestWait()),
+            "Lookups and refunds wait, because the provider is slow or limits our requests.",
+            page,
+            false));
+  }
+
   private static String sums(List<OpenMoney.Unapplied> unapplied) {
     return unapplied.stream()
         .map(
@@ -228,7 +263,7 @@ class Concerns {
         note(
             backlogs.providerEvents(StoredInstant.now().minus(Duration.ofDays(1))),
             "unusable provider event",
-            "They came in the last 24 hours and took no effect. Each says what to do.",
+            "They came in the last 24 hours. Each says whether it took effect, and what to do.",
             "provider-events.xhtml"));
   }
 

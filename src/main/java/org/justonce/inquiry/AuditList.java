@@ -15,11 +15,11 @@ import org.justonce.platform.SqlQuery;
 public class AuditList {
 
   private static final String SELECT =
-      "SELECT id, done_at, actor, action, target, reason, credential FROM audit_entry";
+      "SELECT id, done_at, actor, action, target, reason, credential, amount_minor, currency, outcome, order_id, order_reference FROM audit_entry";
 
   @Inject private Database database;
 
-  /** An action; its target, reason and credential may be null. */
+  /** An action; what follows its name may be null. */
   public record Row(
       String id,
       Instant at,
@@ -27,14 +27,13 @@ public class AuditList {
       String action,
       String target,
       String reason,
-      String credential)
-      implements Sort.Row {
-
-    @Override
-    public Long amountMinor() {
-      return null;
-    }
-  }
+      String credential,
+      Long amountMinor,
+      String currency,
+      String outcome,
+      String orderId,
+      String orderReference)
+      implements Sort.Row {}
 
   /** Which actions are wanted: those that meet all that is not null. */
   public record Filter(String actor, String action, String target, Span span) {}
@@ -45,7 +44,7 @@ public class AuditList {
    * @throws ProblemException 400 {@code invalid-parameter} for a cursor that is none
    */
   public List<Row> page(Filter filter, Paging page) {
-    return new Selection(SELECT, "done_at", "CAST(-1 AS BIGINT)")
+    return new Selection(SELECT, "done_at", "COALESCE(amount_minor, -1)")
         .and("actor = ?", filter.actor())
         .and("action = ?", filter.action())
         .and("target = ?", filter.target())
@@ -61,7 +60,12 @@ public class AuditList {
                     row.getString(4),
                     row.getString(5),
                     row.getString(6),
-                    row.getString(7)));
+                    row.getString(7),
+                    row.getObject(8, Long.class),
+                    row.getString(9),
+                    row.getString(10),
+                    row.getString(11),
+                    row.getString(12)));
   }
 
   /** All who have done something, in the order of the alphabet. Transaction: required. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.justonce.order.Payment;
+import org.justonce.order.report.Movements;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
@@ -38,9 +39,14 @@ public class Backlogs {
         Payment.OTHER_APPLICATION);
   }
 
+  /** Requests that wait for a second person. */
+  public Backlog approvals() {
+    return count("requested_at", "approval WHERE status = 'WAITING'");
+  }
+
   /** Disputes that are not decided. */
   public Backlog openDisputes() {
-    return count("told_at", "money_back WHERE state = 'OPEN'");
+    return count("told_at", "money_back b WHERE state = 'OPEN' AND " + Movements.isOurs("b"));
   }
 
   /** Providers whose reconciliation has failed since then at least, and is still tried. */

@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import org.justonce.order.report.Movements;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
@@ -54,7 +55,9 @@ public class DisputeList {
 
   /** A page of those that stand so. Transaction: required. */
   public List<Row> page(State state, Paging page) {
-    return all().and("state = ?", state).read(database, page, DisputeList::row);
+    return all()
+        .and("state = ? AND " + Movements.isOurs("money_back"), state)
+        .read(database, page, DisputeList::row);
   }
 
   /** Those of an order, the first ones first. Transaction: required. */

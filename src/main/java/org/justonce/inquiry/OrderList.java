@@ -6,6 +6,8 @@ import jakarta.transaction.Transactional;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +15,7 @@ import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredInstant;
 
 /** The orders that the caller may see as rows of a list. */
 @ApplicationScoped
@@ -23,6 +26,8 @@ public class OrderList {
       """
       SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
         refunded_minor, disputed_minor, partial_payments FROM customer_order""";
+
+  private static final Duration RECENT = Duration.ofDays(30);
 
   @Inject private Database database;
 
@@ -91,6 +96,20 @@ public class OrderList {
         .and("currency = ?", currency)
         .and("total_minor - COALESCE(paid_minor, 0) = ?", amountMinor)
         .read(database, new Paging(Sort.NEWEST, null, limit), OrderList::row);
+  }
+
+  /**
+   * Those of which more has gone back or is disputed than was paid, with a refund or dispute in the
+   * last 30 days. Transaction: required.
+   */
+  public List<Row> overdrawn(Paging page) {
+    return all()
+        .and(
+            """
+            id IN (SELECT b.order_id FROM money_back b WHERE b.told_at > ?) AND refunded_minor + disputed_minor
+              > COALESCE(paid_minor, CASE WHEN status = 'PAID' THEN total_minor ELSE 0 END)""",
+            Timestamp.from(StoredInstant.now().minus(RECENT)))
+        .read(database, page, OrderList::row);
   }
 
   /** The orders with this id, or else with this number of a shop. Transaction: required. */

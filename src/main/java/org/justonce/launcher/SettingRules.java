@@ -125,7 +125,7 @@ final class SettingRules {
         "oidc.groups-claim",
         "oidc.person-claim");
     add(duration("PT1M", "P1D"), "oidc.session");
-    add(TEXT, "approval.thresholds", "secrets.keys");
+    add(TEXT, "approval.thresholds", "approval.daily-limits", "secrets.keys");
   }
 
   private static void database() {

@@ -146,6 +146,17 @@ public record MoneyBackFact(
     return fact;
   }
 
+  /** The same about the payment that has this provider and reference in the books. */
+  public MoneyBackFact at(String provider, String providerRef) {
+    return new MoneyBackFact(
+        change,
+        new PaymentFact(
+            provider, providerRef, payment.orderId(), payment.amountMinor(), payment.currency()),
+        reference,
+        refundId,
+        details);
+  }
+
   /** The same about the refund that has this id here. */
   MoneyBackFact withRefundId(String id) {
     return new MoneyBackFact(change, payment, reference, id, details);

@@ -6,7 +6,10 @@ import jakarta.persistence.PessimisticLockException;
 import jakarta.transaction.Transactional;
 import java.sql.SQLTransactionRollbackException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.justonce.application.ComposedText;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.MoneyBackResult;
 import org.justonce.order.value.MoneyNote;
@@ -63,9 +66,10 @@ public class MoneyBackService {
    *     this moment
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  public MoneyBackResult take(MoneyBackFact fact, Arrival arrival) {
+  public MoneyBackResult take(MoneyBackFact reported, Arrival arrival) {
     database.connect();
-    PaymentFact told = fact.payment();
+    MoneyBackFact routed = atItsShare(reported);
+    PaymentFact told = routed.payment();
     Optional<String> settled = payments.settledOrderId(told);
     Optional<Order> named = orders.lock(null, settled.orElse(told.orderId()));
     Optional<Payment> payment = payments.find(told).flatMap(found -> payments.lock(found.id()));
@@ -73,6 +77,8 @@ public class MoneyBackService {
       String why = "The payment has found or lost an order meanwhile.";
       throw new PessimisticLockException(why, new SQLTransactionRollbackException(why, "40001"));
     }
+    MoneyBackFact fact =
+        payment.isPresent() && namesRefundOfAnother(routed) ? routed.withRefundId(null) : routed;
     if (!fact.change().isOfDispute()
         && payment.filter(found -> !told.currency().equals(found.currency())).isPresent()) {
       return MoneyBackResult.UNKNOWN_SUBJECT;
@@ -90,6 +96,35 @@ public class MoneyBackService {
     return payment.filter(Payment::isOfOtherApplication).isPresent()
         ? MoneyBackResult.TAKEN
         : result;
+  }
+
+  /**
+   * Of payments with one reference, a fact is about the one where it is booked or was requested,
+   * else about that of the order which it names, else about the first.
+   */
+  private MoneyBackFact atItsShare(MoneyBackFact fact) {
+    PaymentFact told = fact.payment();
+    List<Payment> shares = payments.shared().sharesOf(told.provider(), told.providerRef());
+    if (shares.isEmpty()) {
+      return fact;
+    }
+    Optional<String> known = refunds.paymentOf(fact);
+    return Stream.concat(payments.find(told).stream(), shares.stream())
+        .filter(
+            one -> known.map(one.providerRef()::equals).orElseGet(() -> one.isFor(told.orderId())))
+        .findFirst()
+        .filter(Payment::isShare)
+        .map(share -> fact.at(share.provider(), share.providerRef()))
+        .orElse(fact);
+  }
+
+  /** After a restore, a repeated request has its old id, and may take another payment's money. */
+  private boolean namesRefundOfAnother(MoneyBackFact fact) {
+    return Optional.ofNullable(fact.refundId())
+        .flatMap(refunds::find)
+        .filter(
+            refund -> !ComposedText.of(refund.providerRef()).equals(fact.payment().providerRef()))
+        .isPresent();
   }
 
   /** Of a pending refund or an inquiry, by which no money has moved. */

@@ -10,7 +10,6 @@ import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.ProblemType;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
@@ -110,20 +109,26 @@ class OrderSettlement {
         arrival.door().showsOrder() ? Optional.of(view(order, payment)) : Optional.empty());
   }
 
-  /** A fact that is recorded already is not recorded again, and that is why it is refused. */
+  /**
+   * Keeps what a provider has reported and no order has taken. Under a known reference that is a
+   * share if it names another order or amount: an operator decides whether it is money of its own.
+   */
   private PaymentResult keep(
       PaymentResult result, PaymentFact fact, Order order, Arrival arrival, Instant now) {
-    boolean isToBeKept = result instanceof PaymentResult.Refused && arrival.door().keepsRefused();
-    if (!isToBeKept) {
+    boolean isUntaken =
+        result.map(applied -> false, paid -> paid.difference().isPresent(), refused -> true);
+    if (!isUntaken || !arrival.door().keepsRefused()) {
       return result;
     }
-    ProblemType reason = ((PaymentResult.Refused) result).refusal().problem();
-    boolean isForeign = order != null && isForeign(fact.provider(), order);
-    if (!payments.recordUnapplied(isForeign ? fact.withoutOrder() : fact, arrival, now, reason)) {
-      return referenceUsed();
+    Order named = order == null || isForeign(fact.provider(), order) ? null : order;
+    PaymentFact kept = order != null && named == null ? fact.withoutOrder() : fact;
+    if (result instanceof PaymentResult.Refused refused
+        && payments.recordUnapplied(kept, arrival, now, refused.refusal().problem())) {
+      moneyBack.leave(named, payments.find(fact).orElseThrow(), now);
+      return result;
     }
-    moneyBack.leave(isForeign ? null : order, payments.find(fact).orElseThrow(), now);
-    return result;
+    payments.shared().recordShare(fact, kept, arrival, now);
+    return result instanceof PaymentResult.Refused ? referenceUsed() : result;
   }
 
   private OrderView view(Order order, Payment payment) {

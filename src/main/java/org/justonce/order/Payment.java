@@ -54,6 +54,10 @@ public class Payment {
   @Column(name = "provider_ref")
   private String providerRef;
 
+  /** Null unless it came under the reference of another payment; its own is then made up. */
+  @Column(name = "shared_ref")
+  private String sharedRef;
+
   @Enumerated(EnumType.STRING)
   private Status status;
 
@@ -129,6 +133,33 @@ public class Payment {
     return Long.valueOf(fact.amountMinor()).equals(amountMinor) && fact.currency().equals(currency);
   }
 
+  /** Whether a fact with its reference says nothing else, and so tells of this very money. */
+  boolean isRepeatedBy(PaymentFact fact) {
+    Payment booked = settledAs == null ? this : settledAs;
+    return hasAmountOf(fact)
+        && (fact.orderId() == null
+            || claimedOrderId == null
+            || fact.orderId().equalsIgnoreCase(claimedOrderId)
+            || fact.orderId().equals(booked.orderId()));
+  }
+
+  /** Whether it came under the reference of another payment, of which it may be a duplicate. */
+  boolean isShare() {
+    return sharedRef != null;
+  }
+
+  /** Whether it pays this order, or waits in its name; false for null. */
+  boolean isFor(String order) {
+    return order != null
+        && status != Status.DISMISSED
+        && order.equals(orderId == null ? claimedOrderId : orderId);
+  }
+
+  /** What its provider calls it. */
+  String reportedRef() {
+    return isShare() ? sharedRef : providerRef;
+  }
+
   boolean isOfOtherApplication() {
     return status != Status.APPLIED && OTHER_APPLICATION.equals(reason);
   }
@@ -154,7 +185,7 @@ public class Payment {
     if (status != Status.UNAPPLIED) {
       return Optional.of(conflict("The payment is " + status + "."));
     }
-    if (action == ResolutionAction.DISMISS && isReadable()) {
+    if (action == ResolutionAction.DISMISS && isReadable() && !isShare()) {
       return Optional.of(conflict("The payment's data is readable, so it cannot be dismissed."));
     }
     return Optional.empty();

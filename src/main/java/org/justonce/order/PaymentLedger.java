@@ -275,6 +275,10 @@ class PaymentLedger {
         && database.insertIfAbsent(insert.sql(), insert.values().toArray());
   }
 
+  SharedReferences shared() {
+    return new SharedReferences(this, database);
+  }
+
   /** The unique index takes other forms of Unicode, which earlier releases stored, for others. */
   private boolean isKnownInAnotherForm(PaymentFact fact) {
     return ComposedText.stored(fact.providerRef()).size() > 1 && find(fact).isPresent();

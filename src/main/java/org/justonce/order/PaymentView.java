@@ -36,7 +36,8 @@ public record PaymentView(JsonObject json, ListCursor cursor) {
         .add("id", payment.id())
         .add("status", payment.status().name())
         .add("provider", payment.provider())
-        .add("providerRef", NullableText.of(payment.providerRef()))
+        .add("providerRef", NullableText.of(payment.reportedRef()))
+        .add("bookedRef", NullableText.of(payment.isShare() ? payment.providerRef() : null))
         .add(
             "amountMinor",
             payment.amountMinor() == null

@@ -47,6 +47,9 @@ public class Refund {
   /** The failure of a refund whose provider gives no reason. */
   private static final String BY_PROVIDER = "provider";
 
+  /** The failure of a refund that an operator has marked as failed. */
+  static final String BY_OPERATOR = "operator";
+
   @Id private String id;
 
   /** Null for the refund of an unapplied payment. */
@@ -262,19 +265,30 @@ public class Refund {
         && lost.status() != RefundStatus.FAILED;
   }
 
-  /** What the provider is asked. */
-  RefundRequest request() {
+  /** What the provider is asked, about the payment that it calls so. */
+  RefundRequest request(String paymentRef) {
     return new RefundRequest(
         id,
         orderId,
         provider,
-        providerRef,
+        paymentRef,
         amountMinor,
         currency,
         reason,
         keyNumber,
+        askedAt,
         firstTriedAt,
+        isToBeTried(),
         backRef);
+  }
+
+  /** Notes that it is about to be sent. */
+  void beginSending(Instant now) {
+    firstTriedAt = wasSent() ? firstTriedAt : now;
+  }
+
+  boolean wasSent() {
+    return firstTriedAt != null;
   }
 
   /** What is said of it once it has ended, with the code of a failure or null. */

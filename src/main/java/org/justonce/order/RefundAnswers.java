@@ -3,9 +3,7 @@ package org.justonce.order;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.justonce.application.ComposedText;
 import org.justonce.order.value.Arrival;
@@ -18,9 +16,9 @@ import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Hands out the refunds for which providers are to be asked, and takes the answers. A refund is
- * asked for again until there is one, or until an operator must look, since the provider may have
- * forgotten that it was asked before.
+ * Decides whether a refund may be sent, and takes the provider's response. A refund is sent again
+ * until there is one, or until an operator must look, since the provider may have forgotten its
+ * key.
  */
 @ApplicationScoped
 public class RefundAnswers {
@@ -32,6 +30,7 @@ public class RefundAnswers {
   private MoneyBackLedger ledger;
   private MoneyBackService moneyBack;
   private RefundStore refunds;
+  private Refundables refundables;
   private OrderHistory history;
   private Database database;
 
@@ -45,6 +44,7 @@ public class RefundAnswers {
       MoneyBackLedger ledger,
       MoneyBackService moneyBack,
       RefundStore refunds,
+      Refundables refundables,
       OrderHistory history,
       Database database) {
     this.orders = orders;
@@ -52,41 +52,55 @@ public class RefundAnswers {
     this.ledger = ledger;
     this.moneyBack = moneyBack;
     this.refunds = refunds;
+    this.refundables = refundables;
     this.history = history;
     this.database = database;
   }
 
   /**
-   * Claims refunds for which a provider is to be asked now. Of nodes that want one, one gets it.
-   *
-   * <p>Transaction: a new one.
-   *
-   * @param duration after which another node may ask; whole seconds
-   */
-  public List<RefundRequest> claim(Duration duration, int limit) {
-    return refunds.claim(duration, limit);
-  }
-
-  /** Has the provider asked again after the backoff, under the same key. Transaction: a new one. */
-  public void postpone(RefundRequest request, Duration backoff) {
-    refunds.postpone(request, backoff);
-  }
-
-  /**
-   * A refund that is pending or unknown, is not sent any more, and was not looked up within the
-   * interval. It counts as looked up now.
+   * Decides under the lock whether the refund is sent now. If less is left of its payment by now,
+   * it fails; one that the provider may have made is left to an operator instead.
    *
    * <p>Transaction: a new one.
    */
-  public Optional<RefundRequest> nextToFollow(String provider, Duration interval) {
-    return refunds.nextToFollow(provider, interval);
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public boolean beginSending(String id) {
+    Refund refund = lock(id);
+    if (!refund.isToBeTried()) {
+      return false;
+    }
+    Optional<Order> order = orders.lock(null, refund.orderId());
+    if (refund.amountMinor() <= refundables.leftFor(refund, order)) {
+      refund.beginSending(StoredInstant.now());
+      return true;
+    }
+    if (refund.wasSent() || ledger.findUnclaimed(refund).isPresent()) {
+      LOG.warn("Refund " + id + " needs an operator: less is left of its payment");
+      refund.needsDecision();
+    } else {
+      fail(refund, OrderProblem.REFUND_TOO_HIGH.code(), Arrival.byNobody());
+    }
+    return false;
+  }
+
+  /** Notes that its provider was asked how it stands. Transaction: a new one. */
+  public void noteChecked(String id) {
+    refunds.noteChecked(id);
   }
 
   /** The refund with this id, unless it has ended. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public Optional<RefundRequest> pending(String id) {
     database.connect();
-    return refunds.find(id).filter(Refund::isPending).map(Refund::request);
+    return refunds.find(id).filter(Refund::isPending).map(this::request);
+  }
+
+  private RefundRequest request(Refund refund) {
+    return refund.request(
+        payments
+            .find(refund.provider(), refund.providerRef())
+            .map(Payment::reportedRef)
+            .orElse(refund.providerRef()));
   }
 
   /**
@@ -105,8 +119,8 @@ public class RefundAnswers {
   }
 
   /** Leaves the refund to an operator, who asks the provider. Transaction: a new one. */
-  public void leaveToOperator(RefundRequest request) {
-    refunds.leaveToOperator(request.id());
+  public void leaveToOperator(String id) {
+    refunds.leaveToOperator(id);
   }
 
   /**
@@ -196,7 +210,7 @@ public class RefundAnswers {
     }
     if (!isMade) {
       refund.decide(decision);
-      fail(refund, "operator", Arrival.byOperator(decision));
+      fail(refund, Refund.BY_OPERATOR, Arrival.byOperator(decision));
       return new RefundResult.Asked(refund);
     }
     return isMadeAs(refund, ComposedText.of(reference), decision)
@@ -245,15 +259,15 @@ public class RefundAnswers {
         .isPresent();
   }
 
-  /** Locks its order or else its payment, and reads it as whoever was first has left it. */
-  private Refund lock(String id) {
+  /** Locks its order, or its payment and the order that this names, and reads it anew. */
+  Refund lock(String id) {
     database.connect();
     Refund refund = refunds.find(id).orElseThrow();
     orders.lock(null, refund.orderId());
     if (refund.orderId() == null) {
-      payments
-          .find(refund.provider(), refund.providerRef())
-          .ifPresent(payment -> payments.lock(payment.id()));
+      Optional<Payment> payment = payments.find(refund.provider(), refund.providerRef());
+      orders.lock(null, payment.map(Payment::claimedOrderId).orElse(null));
+      payment.ifPresent(found -> payments.lock(found.id()));
     }
     refunds.refresh(refund);
     return refund;

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Identifiers;
 
 /**
@@ -28,14 +30,24 @@ final class RefundIds {
     return command.key() == null
         ? Identifiers.next()
         : unused(
-            derived(orderId, "key", command.key(), String.valueOf(command.amountMinor())), before);
+            derived(orderId, "key", command.key(), String.valueOf(command.amountMinor())),
+            before.stream().map(Refund::id).toList());
   }
 
-  /** Of the next refund of an unapplied payment. */
-  static String of(Refundable payment, List<Refund> before) {
+  /**
+   * Of the next refund of an unapplied payment.
+   *
+   * @param reported by its provider, who remembers the failed refunds that a restore has lost
+   */
+  static String of(Refundable payment, List<Refund> before, List<ReportedRefund> reported) {
     return unused(
         derived(payment.provider(), payment.providerRef(), String.valueOf(payment.leftMinor())),
-        before);
+        Stream.concat(
+                before.stream().map(Refund::id),
+                reported.stream()
+                    .filter(one -> one.status() == RefundStatus.FAILED)
+                    .map(ReportedRefund::refundId))
+            .toList());
   }
 
   /** Of a part of a request, from 0. */
@@ -43,10 +55,8 @@ final class RefundIds {
     return part == 0 ? requestId : derived(requestId, String.valueOf(part));
   }
 
-  private static String unused(String id, List<Refund> before) {
-    return before.stream().anyMatch(one -> one.id().equals(id))
-        ? unused(derived(id, "again"), before)
-        : id;
+  private static String unused(String id, List<String> used) {
+    return used.contains(id) ? unused(derived(id, "again"), used) : id;
   }
 
   private static String derived(String... names) {

@@ -1,6 +1,7 @@
 package org.justonce.order;
 
 import java.time.Instant;
+import org.justonce.platform.StoredInstant;
 
 /**
  * What a payment provider is asked: to give money of one payment back.
@@ -12,7 +13,9 @@ import java.time.Instant;
  * @param amountMinor in minor units of the currency
  * @param reason for people; null for none
  * @param keyNumber above 0 when an earlier release has sent it under several keys
- * @param firstTriedAt when the provider was asked first
+ * @param askedAt when it was requested here
+ * @param firstTriedAt when it was first sent; null until then
+ * @param isToBeSent false when the provider has it, or an operator must look
  * @param refundRef the provider's id of it; null until that is known
  */
 public record RefundRequest(
@@ -24,8 +27,19 @@ public record RefundRequest(
     String currency,
     String reason,
     int keyNumber,
+    Instant askedAt,
     Instant firstTriedAt,
+    boolean isToBeSent,
     String refundRef) {
+
+  /**
+   * Since when the provider may know its key. A restore may have lost that it was sent, so only the
+   * provider's list of refunds shows that it was not.
+   */
+  public Instant keyUsedSince(boolean isKnownToBeUnlisted) {
+    Instant first = firstTriedAt == null ? StoredInstant.now() : firstTriedAt;
+    return isKnownToBeUnlisted || first.isBefore(askedAt) ? first : askedAt;
+  }
 
   /** Whether the provider means this refund. */
   public boolean isReportedBy(MoneyBackFact fact) {

@@ -195,7 +195,7 @@ public class RefundService {
             ? new MoneyNote("returned", null, null, null, arrival)
             : refund.note("refund-requested", arrival);
     history.noted(refund.orderId(), note, refund.askedAt());
-    asked.fire(new RefundAsked());
+    asked.fire(new RefundAsked(refund.provider()));
   }
 
   private static Refusal referenceUsed(String refundId) {

@@ -6,10 +6,9 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.justonce.application.ComposedText;
 import org.justonce.application.ListCursor;
@@ -135,56 +134,6 @@ class RefundStore {
     return page.getResultList();
   }
 
-  /**
-   * Claims refunds that are due, those that wait longest first.
-   *
-   * <p>Transaction: a new one.
-   *
-   * @param duration after which another node may ask for them; whole seconds
-   */
-  @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<RefundRequest> claim(Duration duration, int limit) {
-    database.connect();
-    List<Refund> due =
-        entityManager
-            .createQuery(
-                "SELECT r FROM Refund r WHERE r.dueAt <= CURRENT_TIMESTAMP ORDER BY r.dueAt",
-                Refund.class)
-            .setMaxResults(limit)
-            .getResultList();
-    List<RefundRequest> claimed = new ArrayList<>();
-    for (Refund refund : due) {
-      int own =
-          database.execute(
-              """
-              UPDATE refund SET due_at = %s, first_tried_at = COALESCE(first_tried_at, %s)
-              WHERE %s"""
-                  .formatted(
-                      database.nowPlus(duration),
-                      database.now(),
-                      database.unlocked("refund", "id", "id = ? AND due_at <= " + database.now())),
-              refund.id());
-      if (own == 1) {
-        entityManager.refresh(refund);
-        claimed.add(refund.request());
-      }
-    }
-    return claimed;
-  }
-
-  /**
-   * Has a refund asked for again after the pause, if it is still to be asked for.
-   *
-   * <p>Transaction: a new one.
-   */
-  @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void postpone(RefundRequest refund, Duration pause) {
-    database.execute(
-        "UPDATE refund SET due_at = %s WHERE id = ? AND due_at IS NOT NULL"
-            .formatted(database.nowPlus(pause)),
-        refund.id());
-  }
-
   /** Leaves a refund to an operator. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void leaveToOperator(String id) {
@@ -214,6 +163,28 @@ class RefundStore {
         payment);
   }
 
+  /**
+   * The reference of the payment at which a fact is booked, or its refund was requested. It loads
+   * no entity, which would be stale once the order is locked.
+   */
+  Optional<String> paymentOf(MoneyBackFact fact) {
+    String query =
+        """
+        SELECT provider_ref FROM money_back WHERE provider = ? AND back_ref = ?
+        UNION ALL SELECT provider_ref FROM refund WHERE provider = ? AND (id = ? OR back_ref = ?)""";
+    String provider = fact.payment().provider();
+    return database
+        .read(
+            new SqlQuery<>(query + database.withoutWaiting(), row -> row.getString(1)),
+            provider,
+            fact.reference(),
+            provider,
+            Objects.toString(fact.refundId(), ""),
+            fact.reference())
+        .stream()
+        .findFirst();
+  }
+
   /** Records that a provider is working on a refund; false when that was known. */
   boolean addPending(MoneyBackFact fact) {
     return database.insertIfAbsent(
@@ -225,22 +196,9 @@ class RefundStore {
         fact.refundId());
   }
 
-  /** See {@link RefundAnswers#nextToFollow}. Transaction: a new one. */
+  /** Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  Optional<RefundRequest> nextToFollow(String provider, Duration interval) {
-    String query =
-        """
-        SELECT id FROM refund WHERE status = 'PENDING' AND provider = ? AND due_at IS NULL
-        AND COALESCE(checked_at, asked_at) <= %s
-        ORDER BY COALESCE(checked_at, asked_at) FETCH FIRST 1 ROWS ONLY%s"""
-            .formatted(database.nowPlus(interval.negated()), database.withoutWaiting());
-    Optional<String> next =
-        database.read(new SqlQuery<>(query, row -> row.getString(1)), provider).stream()
-            .findFirst();
-    next.ifPresent(
-        id ->
-            database.execute(
-                "UPDATE refund SET checked_at = " + database.now() + " WHERE id = ?", id));
-    return next.flatMap(this::find).map(Refund::request);
+  void noteChecked(String id) {
+    database.execute("UPDATE refund SET checked_at = " + database.now() + " WHERE id = ?", id);
   }
 }

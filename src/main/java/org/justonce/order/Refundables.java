@@ -4,8 +4,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.ResolutionAction;
 
 /** What can still be given back of an order's money. */
 @ApplicationScoped
@@ -60,6 +63,33 @@ class Refundables {
         refunds.ofPayment(payment.provider(), reference));
   }
 
+  /** What is left of its payment beside this refund; the caller has locked its order or payment. */
+  long leftFor(Refund refund, Optional<Order> order) {
+    List<Refund> others =
+        refunds.ofPayment(refund.provider(), refund.providerRef()).stream()
+            .filter(one -> !one.id().equals(refund.id()))
+            .toList();
+    List<Refundable> left =
+        order.isPresent()
+            ? of(order.get(), others)
+            : payments
+                .find(refund.provider(), refund.providerRef())
+                .filter(payment -> !payment.isResolvedBy(ResolutionAction.DISMISS))
+                .stream()
+                .map(
+                    payment ->
+                        left(
+                            payment,
+                            refund.providerRef(),
+                            ledger.ofPayment(refund.provider(), refund.providerRef()),
+                            others))
+                .toList();
+    return left.stream()
+        .filter(one -> refund.isPendingOf(one.provider(), one.providerRef()))
+        .mapToLong(Refundable::leftMinor)
+        .sum();
+  }
+
   /** Whether a refund of it was asked for, here or at its provider, and has not ended. */
   boolean isBeingRefunded(Payment payment) {
     String reference = payments.providersName(payment);
@@ -69,11 +99,36 @@ class Refundables {
 
   private Refundable left(
       Payment payment, String reference, List<MoneyBack> told, List<Refund> asked) {
-    boolean isHeld = told.stream().anyMatch(one -> one.holdsRefunds(payment.currency()));
+    long rest = rest(payment, reference, told, asked) - overdraftBeside(payment);
+    return new Refundable(payment.id(), payment.provider(), reference, Math.max(0, rest));
+  }
+
+  /** Below 0 when more is gone than it had; at most 0 while a dispute holds it. */
+  private long rest(Payment payment, String reference, List<MoneyBack> told, List<Refund> asked) {
     long rest =
         payment.amountMinor() - missing(told) - pending(payment.provider(), reference, asked);
-    return new Refundable(
-        payment.id(), payment.provider(), reference, isHeld ? 0 : Math.max(0, rest));
+    boolean isHeld = told.stream().anyMatch(one -> one.holdsRefunds(payment.currency()));
+    return isHeld ? Math.min(0, rest) : rest;
+  }
+
+  /** Payments with one reference are one at the provider, so what overdraws one is gone of all. */
+  private long overdraftBeside(Payment payment) {
+    String provider = payment.provider();
+    return Stream.concat(
+            payment.isShare()
+                ? payments.find(provider, payment.reportedRef()).stream()
+                : Stream.empty(),
+            payments.shared().sharesOf(provider, payment.reportedRef()).stream())
+        .filter(other -> !other.id().equals(payment.id()))
+        .mapToLong(
+            other ->
+                rest(
+                    other,
+                    other.providerRef(),
+                    ledger.ofPayment(provider, other.providerRef()),
+                    refunds.ofPayment(provider, other.providerRef())))
+        .map(rest -> Math.max(0, -rest))
+        .sum();
   }
 
   private long pending(String provider, String reference, List<Refund> asked) {

@@ -72,6 +72,11 @@ public class UnappliedPayments {
     return payments.find(fact).orElseThrow().isOfOtherApplication();
   }
 
+  /** Whether this very money is in the books, applied or not. Transaction: required. */
+  public boolean isRecorded(PaymentFact fact) {
+    return payments.shared().has(fact);
+  }
+
   /**
    * Has its provider refund what is left of an unapplied payment. Whoever asks again gets that
    * refund, unless it has failed.
@@ -97,6 +102,9 @@ public class UnappliedPayments {
               ? "The payment belongs to another application."
               : "The payment's data is unreadable.");
     }
+    if (payments.shared().isCopy(payment)) {
+      return conflict("Another provider on the same account has this payment.");
+    }
     Refundable left = refundables.of(payment);
     List<Refund> before = refunds.ofPayment(left.provider(), left.providerRef());
     Optional<Refund> known =
@@ -117,7 +125,7 @@ public class UnappliedPayments {
     if (left.leftMinor() == 0) {
       return conflict("All of the payment is disputed, refunded or being refunded.");
     }
-    String id = RefundIds.of(left, before);
+    String id = RefundIds.of(left, before, refunds.reported(left.provider(), left.providerRef()));
     Refund refund =
         new Refund(
             id,
@@ -127,7 +135,7 @@ public class UnappliedPayments {
             new AskRefund(left.leftMinor(), decision.note(), null, List.of()),
             decision.operator());
     refunds.add(refund);
-    asked.fire(new RefundAsked());
+    asked.fire(new RefundAsked(refund.provider()));
     return new RefundResult.Asked(refund);
   }
 

@@ -9,16 +9,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.justonce.order.MoneyBackFact;
-import org.justonce.order.OrderQueries;
+import org.justonce.order.PaymentQueries;
+import org.justonce.order.PaymentView;
 import org.justonce.order.RefundAnswers;
 import org.justonce.order.RefundRequest;
-import org.justonce.order.RefundResult;
-import org.justonce.order.Refusal;
-import org.justonce.order.value.Decision;
-import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.RefundStatus;
-import org.justonce.security.AuditAction;
-import org.justonce.security.AuditTrail;
 
 /**
  * What operators have a provider asked at once.
@@ -28,12 +23,14 @@ import org.justonce.security.AuditTrail;
 @ApplicationScoped
 public class OperatorInquiries {
 
+  private static final int MOST_PAYMENTS = 100;
+
   private PaymentProviders providers;
   private ProviderChecks checks;
   private PaymentPages pages;
-  private OrderQueries orders;
+  private PaymentQueries payments;
   private RefundAnswers answers;
-  private AuditTrail audit;
+  private Reconciliation reconciliation;
 
   /** For the container. */
   public OperatorInquiries() {}
@@ -43,15 +40,15 @@ public class OperatorInquiries {
       PaymentProviders providers,
       ProviderChecks checks,
       PaymentPages pages,
-      OrderQueries orders,
+      PaymentQueries payments,
       RefundAnswers answers,
-      AuditTrail audit) {
+      Reconciliation reconciliation) {
     this.providers = providers;
     this.checks = checks;
     this.pages = pages;
-    this.orders = orders;
+    this.payments = payments;
     this.answers = answers;
-    this.audit = audit;
+    this.reconciliation = reconciliation;
   }
 
   /**
@@ -65,10 +62,10 @@ public class OperatorInquiries {
       ask(page.provider(), provider -> checks.page(provider, page)).ifPresent(faults::add);
     }
     for (JsonObject payment :
-        orders
-            .find(null, orderId)
-            .map(order -> order.json().getJsonArray("payments").getValuesAs(JsonObject.class))
-            .orElse(List.of())) {
+        payments.ofOrder(orderId, MOST_PAYMENTS).stream()
+            .map(PaymentView::json)
+            .filter(one -> orderId.equals(one.getString("orderId", null)))
+            .toList()) {
       ask(
               payment.getString("provider"),
               provider -> checks.refunds(provider, payment.getString("providerRef")))
@@ -78,35 +75,25 @@ public class OperatorInquiries {
   }
 
   private Optional<String> ask(String name, Function<PaymentProvider, ProviderOutcome<?>> lookup) {
-    ProviderOutcome<?> outcome =
-        providers.find(name).filter(PaymentProvider::canBeAsked).map(lookup).orElse(null);
-    if (outcome instanceof ProviderOutcome.Unknown<?> unknown) {
-      return Optional.of("The provider " + name + " " + unknown.detail());
-    }
-    return outcome instanceof ProviderOutcome.NotDone<?> rejected
-        ? Optional.of(rejected.detail())
-        : Optional.empty();
+    return providers
+        .find(name)
+        .filter(PaymentProvider::canBeAsked)
+        .flatMap(provider -> lookup.apply(provider).failure(name));
+  }
+
+  /** Has a provider polled, and its failed items retried, within seconds. */
+  public void checkNow(String provider) {
+    providers.find(provider).ifPresent(reconciliation::hurry);
   }
 
   /**
-   * As {@link RefundAnswers#decide}, but a refund is marked as failed only after its provider was
-   * asked, where that is possible: the next one would go out beside it.
+   * Whether its provider says that it is working on the refund. Then it must not be marked as
+   * failed: the next one would go out beside it.
    *
-   * @throws ProblemException 502 or 504 when the provider does not say
+   * @throws ProblemException 502 or 504 when the provider can be asked and does not say
    */
-  public RefundResult decide(String refundId, boolean isMade, String refundRef, Decision decision) {
-    if (!isMade && answers.pending(refundId).filter(this::isPendingAtProvider).isPresent()) {
-      return new RefundResult.Refused(
-          new Refusal(
-              OrderProblem.REFUND_STATE_CONFLICT,
-              "The provider is still working on this refund. Cancel it there, or wait."));
-    }
-    return audit.noting(
-        AuditAction.REFUND_RESOLVED,
-        refundId,
-        decision.note(),
-        () -> answers.decide(refundId, isMade, refundRef, decision),
-        RefundResult.Asked.class::isInstance);
+  public boolean isPendingAtProvider(String refundId) {
+    return answers.pending(refundId).filter(this::isPendingAtProvider).isPresent();
   }
 
   private boolean isPendingAtProvider(RefundRequest refund) {

@@ -3,16 +3,19 @@ package org.justonce.provider;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
 import org.justonce.order.MoneyBackFact;
 import org.justonce.order.MoneyBackService;
 import org.justonce.order.OrderService;
+import org.justonce.order.PaymentResult;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.PaymentFact;
 
 /** What the delivery of a payment provider's event does, once, whichever way it comes. */
 @ApplicationScoped
@@ -25,7 +28,8 @@ class PaymentDeliveries {
   private OrderService orders;
   private UnappliedPayments unapplied;
   private PaymentPages pages;
-  private ProviderAccounts accounts;
+  private SharedAccounts accounts;
+  private PaymentProviders providers;
   private MoneyBackService moneyBack;
   private PaymentRequests requests;
   private ProviderEvents events;
@@ -39,7 +43,8 @@ class PaymentDeliveries {
       OrderService orders,
       UnappliedPayments unapplied,
       PaymentPages pages,
-      ProviderAccounts accounts,
+      SharedAccounts accounts,
+      PaymentProviders providers,
       MoneyBackService moneyBack,
       PaymentRequests requests,
       ProviderEvents events) {
@@ -48,6 +53,7 @@ class PaymentDeliveries {
     this.unapplied = unapplied;
     this.pages = pages;
     this.accounts = accounts;
+    this.providers = providers;
     this.moneyBack = moneyBack;
     this.requests = requests;
     this.events = events;
@@ -84,7 +90,13 @@ class PaymentDeliveries {
   DeliveryOutcome receiveCallback(String provider, Delivery delivery) {
     Supplier<PaymentEvent> event = () -> PaymentEventReader.ofCallback(provider, delivery.body());
     return inbox
-        .once(delivery, () -> apply(provider, event.get(), delivery, Door.CALLBACK))
+        .once(
+            delivery,
+            () ->
+                accounts
+                    .assign(provider, event.get(), delivery.body())
+                    .map(own -> apply(provider, own, delivery, Door.CALLBACK))
+                    .orElse(DeliveryOutcome.NOTHING_NEW))
         .orElseGet(() -> stop(event.get(), arrival(delivery, Door.CALLBACK)));
   }
 
@@ -100,24 +112,35 @@ class PaymentDeliveries {
   void receiveFound(String provider, Callback.Genuine found, boolean wasDue) {
     Delivery delivery = found.from(provider);
     PaymentEvent event = PaymentEventReader.ofCallback(provider, found.event());
-    if (events.isKnown(delivery, event)) {
-      return;
-    }
-    boolean isNew =
-        inbox.once(delivery, () -> apply(provider, event, delivery, Door.CALLBACK)).isPresent();
-    if (isNew && wasDue) {
-      event
-          .typeOfMoney()
-          .ifPresent(
-              type -> events.keep(provider, delivery, ProviderEvents.Reason.WEBHOOK_MISSED, type));
+    if (!events.isKnown(delivery) && !isRecorded(event)) {
+      inbox.once(
+          delivery,
+          () ->
+              accounts
+                  .assign(provider, event, found.event())
+                  .filter(own -> own.equals(event) || !isRecorded(own))
+                  .map(own -> applyFound(provider, own, delivery, wasDue && own.equals(event)))
+                  .orElse(DeliveryOutcome.NOTHING_NEW));
     }
   }
 
+  private boolean isRecorded(PaymentEvent event) {
+    return event instanceof PaymentEvent.Settled settled && unapplied.isRecorded(settled.fact());
+  }
+
+  private DeliveryOutcome applyFound(
+      String provider, PaymentEvent event, Delivery delivery, boolean wasMissed) {
+    DeliveryOutcome outcome = apply(provider, event, delivery, Door.CALLBACK);
+    event
+        .typeOfMoney()
+        .filter(type -> wasMissed)
+        .ifPresent(
+            type -> events.keep(provider, delivery, ProviderEvents.Reason.WEBHOOK_MISSED, type));
+    return outcome;
+  }
+
   private boolean isOfOtherApplication(String provider, Delivery delivery, Door door) {
-    return door == Door.CALLBACK
-        && PaymentEventReader.installation(delivery.body())
-            .filter(mark -> !mark.equals(accounts.installation(provider)))
-            .isPresent();
+    return door == Door.CALLBACK && accounts.lacksOurMark(provider, delivery.body());
   }
 
   private static Arrival arrival(Delivery delivery, Door door) {
@@ -127,10 +150,7 @@ class PaymentDeliveries {
   private DeliveryOutcome apply(String provider, PaymentEvent event, Delivery delivery, Door door) {
     Arrival arrival = arrival(delivery, door);
     if (event instanceof PaymentEvent.Settled settled) {
-      return isOfOtherApplication(provider, delivery, door)
-              && unapplied.keepApart(settled.fact(), arrival)
-          ? DeliveryOutcome.OTHER_APPLICATION
-          : DeliveryOutcome.of(orders.markPaid(null, settled.fact(), arrival));
+      return settle(settled.fact(), isOfOtherApplication(provider, delivery, door), arrival);
     }
     if (event instanceof PaymentEvent.Incomplete incomplete) {
       orders.keepUnreadable(incomplete.provider(), incomplete.claimedOrderId(), arrival);
@@ -156,6 +176,29 @@ class PaymentDeliveries {
             : ProviderEvents.Reason.UNKNOWN_TYPE,
         unknown.type());
     return DeliveryOutcome.IGNORED.because(unknown.fault());
+  }
+
+  private DeliveryOutcome settle(PaymentFact fact, boolean lacksOurMark, Arrival arrival) {
+    if (lacksOurMark && unapplied.keepApart(fact, arrival)) {
+      return DeliveryOutcome.OTHER_APPLICATION;
+    }
+    PaymentResult result = orders.markPaid(null, fact, arrival);
+    if (result instanceof PaymentResult.Applied
+        && arrival.door() == Door.CALLBACK
+        && !lacksOurMark) {
+      providers
+          .find(fact.provider())
+          .filter(PaymentProvider::canBeAsked)
+          .ifPresent(
+              provider ->
+                  pages.notePaid(
+                      fact,
+                      provider.marksPayments()
+                          ? Optional.empty()
+                          : PaymentEventReader.page(arrival.rawEvent())
+                              .or(() -> Optional.of(fact.providerRef()))));
+    }
+    return DeliveryOutcome.of(result);
   }
 
   private DeliveryOutcome end(PaymentEvent.Ended ended, Delivery delivery, Arrival arrival) {

@@ -139,6 +139,11 @@ final class PaymentEventReader {
     return Optional.ofNullable(data(object(text)).getString(StripeProtocol.INSTALLATION, null));
   }
 
+  /** The id of the payment page that a readable event names. */
+  static Optional<String> page(String text) {
+    return Optional.ofNullable(data(object(text)).getString("paymentId", null));
+  }
+
   private static JsonObject data(JsonObject event) {
     return event.get(DATA) instanceof JsonObject data ? data : JsonValue.EMPTY_JSON_OBJECT;
   }

@@ -12,6 +12,7 @@ import org.justonce.order.OrderService;
 import org.justonce.order.ProviderWait;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
@@ -23,13 +24,11 @@ import org.justonce.platform.StoredInstant;
 @ApplicationScoped
 class PaymentPages {
 
-  /** A page that is unwanted and still open is tried again after this. */
-  private static final Duration RETRY = Duration.ofSeconds(4);
-
   /** No page is watched for longer. */
-  private static final Duration LONGEST = Duration.ofDays(90);
+  static final Duration LONGEST = Duration.ofDays(90);
 
-  private static final String UNWANTED =
+  /** SQL for an attempt {@code a} whose order {@code o} would not take its money. */
+  static final String UNWANTED =
       """
       (a.ended_at IS NOT NULL OR o.status <> 'INVENTORY_RESERVED' OR o.expires_at <= CURRENT_TIMESTAMP
         OR a.amount_minor <> o.total_minor - COALESCE(o.paid_minor, 0))""";
@@ -64,24 +63,11 @@ class PaymentPages {
    */
   record Page(String orderId, String provider, String paymentId, boolean isWanted) {}
 
-  /**
-   * Those that are to be ended, or were not looked up within the interval; the longest ago first.
-   *
-   * <p>Transaction: a new one.
-   */
+  /** Those of an order at a provider that may still bring money. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<Page> due(String provider, Duration interval, int limit) {
+  List<Page> watched(String orderId, String provider) {
     return read(
-        """
-        a.provider = ? AND a.checked_at <= %s
-        AND (a.checked_at <= %s OR a.processing = 0 AND %s)
-        ORDER BY a.checked_at FETCH FIRST %d ROWS ONLY"""
-            .formatted(
-                database.nowPlus(RETRY.negated()),
-                database.nowPlus(interval.negated()),
-                UNWANTED,
-                limit),
-        provider);
+        "a.order_id = ? AND a.provider = ? AND a.checked_at IS NOT NULL", orderId, provider);
   }
 
   /** All of an order, watched or not. Transaction: a new one. */
@@ -90,7 +76,7 @@ class PaymentPages {
     return read("a.order_id = ?", orderId);
   }
 
-  private List<Page> read(String condition, String value) {
+  private List<Page> read(String condition, Object... values) {
     return database.read(
         new SqlQuery<>(
             PAGES + condition + database.withoutWaiting(),
@@ -100,7 +86,7 @@ class PaymentPages {
                     row.getString(2),
                     ComposedText.of(row.getString(3)),
                     row.getInt(4) == 1)),
-        value);
+        values);
   }
 
   /** Notes how a page stands, after its event was taken. Transaction: a new one. */
@@ -120,15 +106,47 @@ class PaymentPages {
   }
 
   /**
-   * Notes a lookup without a result. Transaction: a new one.
+   * Leaves a page to webhooks; a payment that is processing is still waited for.
    *
-   * @param isRetried false when the provider will never tell; a payment that is processing is still
-   *     waited for
+   * <p>Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void unanswered(Page page, boolean isRetried) {
+  void giveUp(Page page) {
     lock(page.orderId(), page.provider(), page.paymentId())
-        .ifPresent(attempt -> watch(attempt, isRetried || attempt.isProcessing()));
+        .ifPresent(attempt -> watch(attempt, attempt.isProcessing()));
+  }
+
+  /**
+   * Ends the open page if it has surely brought this money, so that it needs no lookup.
+   *
+   * <p>Transaction: mandatory, in which the payment has settled its order.
+   *
+   * @param named the id of the page as the webhook gives it; empty when the money has our mark, and
+   *     so comes from one of the order's pages
+   */
+  @Transactional(Transactional.TxType.MANDATORY)
+  void notePaid(PaymentFact money, Optional<String> named) {
+    String orderId = money.orderId();
+    List<PaymentAttempt> fitting =
+        store.attempts(orderId, money.provider()).stream()
+            .filter(
+                attempt ->
+                    named.isPresent() ? !attempt.isEnded() : attempt.asksFor(money.amountMinor()))
+            .toList();
+    if (fitting.size() == 1
+        && fitting.get(0).isWatched()
+        && !fitting.get(0).isEnded()
+        && fitting.get(0).asksFor(money.amountMinor())) {
+      store
+          .open(orderId, money.provider())
+          .map(ProviderPayment::id)
+          .filter(page -> named.orElse(page).equals(page))
+          .ifPresent(
+              page -> {
+                fitting.get(0).stopWatching();
+                store.end(fitting.get(0), page, "paid");
+              });
+    }
   }
 
   private void watch(PaymentAttempt attempt, boolean goesOn) {

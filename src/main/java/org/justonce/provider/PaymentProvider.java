@@ -26,6 +26,11 @@ import org.justonce.provider.ProviderOutcome.Cause;
 public final class PaymentProvider {
 
   private static final Log LOG = Log.of(PaymentProvider.class);
+
+  /** The reason of a lookup that the API key may not make. */
+  static final String DENIED = "denied";
+
+  private static final String REFUNDS = "read refunds";
   private static final String EVENTS = "read events";
 
   private final ProviderSettings settings;
@@ -72,8 +77,18 @@ public final class PaymentProvider {
     return listsEvents() && !denied.contains(EVENTS);
   }
 
+  /** Whether it can be asked, and the API key is not known to lack the right to read refunds. */
+  boolean listsRefunds() {
+    return canBeAsked() && !denied.contains(REFUNDS);
+  }
+
   boolean listsEvents() {
     return lookups.filter(ProviderLookups::listsEvents).isPresent();
+  }
+
+  /** As {@link ProviderProtocol#marksPayments}. */
+  boolean marksPayments() {
+    return protocol.marksPayments();
   }
 
   Duration pollInterval() {
@@ -98,10 +113,10 @@ public final class PaymentProvider {
     return settings.keys().of(orderId, settings.name(), attempt);
   }
 
-  /** Whether it may have forgotten the refund's key by the time a request arrives. */
-  boolean mayHaveForgotten(RefundRequest refund) {
+  /** Whether it may have forgotten a key of that time when a request arrives. */
+  boolean mayHaveForgotten(Instant firstSent) {
     Duration safe = settings.keyLifetime().multipliedBy(99).dividedBy(100);
-    return refund.firstTriedAt().plus(safe).isBefore(StoredInstant.now());
+    return firstSent.plus(safe).isBefore(StoredInstant.now());
   }
 
   /** Reads a webhook. */
@@ -143,7 +158,7 @@ public final class PaymentProvider {
   }
 
   ProviderOutcome<List<Callback.Genuine>> refunds(String providerRef) {
-    return lookUp("read refunds", provider -> provider.refunds(providerRef));
+    return lookUp(REFUNDS, provider -> provider.refunds(providerRef));
   }
 
   ProviderOutcome<ProviderLookups.Events> events(String cursor, Instant until) {
@@ -176,7 +191,7 @@ public final class PaymentProvider {
     if (denied.add(right) && isFirst) {
       LOG.warn(fault + " What its webhooks miss may stay unnoticed until the key gets this right.");
     }
-    return new RefusedByProviderException("denied", fault);
+    return new RefusedByProviderException(DENIED, fault);
   }
 
   private <T> ProviderOutcome<T> outcome(Call<T> call) {

@@ -51,6 +51,7 @@ public class PaymentProviders {
       Iterable<ProviderProtocol> spoken,
       Iterable<String> names,
       Function<String, Optional<String>> settings) {
+    providers.clear();
     spoken.forEach(protocol -> protocols.put(protocol.type(), protocol));
     Map<String, List<ProviderSettings>> byType = new TreeMap<>();
     protocols.keySet().forEach(type -> byType.put(type, new ArrayList<>()));

@@ -7,22 +7,20 @@ import org.justonce.platform.StoredInstant;
 /**
  * How reconciliation stands with a provider, on all nodes. What has not happened is null.
  *
- * @param isPollDue whether it is time to read its events
- * @param reconciledAt the end of the last poll in which nothing failed
- * @param failure why the last run failed
+ * @param reconciledAt the end of the last poll
+ * @param failure why it counts as failing
  * @param denied what its API key may not do
  */
 public record ProviderAccount(
     String installation,
     String eventCursor,
-    boolean isPollDue,
     Instant reconciledAt,
     Instant failingSince,
     String failure,
     String denied,
     Instant lastWebhookAt) {
 
-  /** For how long runs have failed; zero when the last one did not. */
+  /** Zero while it works. */
   public Duration failingFor() {
     return failingSince == null
         ? Duration.ZERO

@@ -7,7 +7,6 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -16,8 +15,7 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
- * The row of each provider: its event cursor, and the lease by which one node at a time reconciles
- * it.
+ * The row of each provider: its mark, its event cursor, and whether it fails or is paused.
  *
  * <p>Transaction: a new one, unless a method says otherwise.
  */
@@ -25,25 +23,20 @@ import org.justonce.platform.StoredInstant;
 @Transactional(Transactional.TxType.REQUIRES_NEW)
 public class ProviderAccounts {
 
-  /** Longer than the three calls that may lie between two renewals. */
-  private static final Duration LEASE = ProviderSettings.LONGEST_TIMEOUT.multipliedBy(4);
-
   private static final SqlQuery<ProviderAccount> ACCOUNT =
       new SqlQuery<>(
           """
-          SELECT installation, event_cursor, CASE WHEN events_due_at <= CURRENT_TIMESTAMP THEN 1 ELSE 0 END,
-            reconciled_at, failing_since, failure, denied, last_webhook_at
+          SELECT installation, event_cursor, reconciled_at, failing_since, failure, denied, last_webhook_at
           FROM provider_account WHERE provider = ?""",
           row ->
               new ProviderAccount(
                   row.getString(1),
                   row.getString(2),
-                  row.getInt(3) == 1,
+                  StoredInstant.of(row.getTimestamp(3)),
                   StoredInstant.of(row.getTimestamp(4)),
-                  StoredInstant.of(row.getTimestamp(5)),
+                  row.getString(5),
                   row.getString(6),
-                  row.getString(7),
-                  StoredInstant.of(row.getTimestamp(8))));
+                  StoredInstant.of(row.getTimestamp(7))));
 
   private static final SqlQuery<Instant> FIRST_ATTEMPT =
       new SqlQuery<>(
@@ -60,13 +53,6 @@ public class ProviderAccounts {
     this.database = database;
   }
 
-  /**
-   * One node's turn.
-   *
-   * @param account as it was at the claim
-   */
-  record Lease(String provider, String owner, ProviderAccount account) {}
-
   /** The row of a configured provider; made now if there is none. */
   public ProviderAccount of(String provider) {
     return readOrAdd(provider);
@@ -78,6 +64,19 @@ public class ProviderAccounts {
     return readOrAdd(provider).installation();
   }
 
+  /** As {@link #of}. Transaction: mandatory. */
+  @Transactional(Transactional.TxType.MANDATORY)
+  ProviderAccount read(String provider) {
+    return readOrAdd(provider);
+  }
+
+  /** Locks the row until the transaction ends. Transaction: mandatory. */
+  @Transactional(Transactional.TxType.MANDATORY)
+  void lock(String provider) {
+    readOrAdd(provider);
+    set(provider, "installation = installation");
+  }
+
   /** Events are read from the first payment that was opened there. */
   private ProviderAccount readOrAdd(String provider) {
     List<ProviderAccount> found = database.read(ACCOUNT, provider);
@@ -85,91 +84,68 @@ public class ProviderAccounts {
       database.insertIfAbsent(
           """
           INSERT INTO provider_account (provider, installation, event_cursor, events_due_at, next_run_at)
-          VALUES (?, ?, ?, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)""",
+          VALUES (?, ?, ?, ?, CURRENT_TIMESTAMP)""",
           provider,
           Identifiers.next(),
-          String.valueOf(database.read(FIRST_ATTEMPT, provider).get(0).getEpochSecond()));
+          String.valueOf(database.read(FIRST_ATTEMPT, provider).get(0).getEpochSecond()),
+          Timestamp.from(Instant.EPOCH));
       found = database.read(ACCOUNT, provider);
     }
     return found.get(0);
   }
 
-  /** Empty while another node has the lease, and during a backoff. */
-  Optional<Lease> claim(String provider) {
-    readOrAdd(provider);
-    String owner = Identifiers.next();
-    int claimed =
-        database.execute(
-            "UPDATE provider_account SET owner = ?, next_run_at = %s WHERE %s"
-                .formatted(
-                    database.nowPlus(LEASE),
-                    database.unlocked(
-                        "provider_account",
-                        "provider",
-                        "provider = ? AND next_run_at <= " + database.now())),
-            owner,
-            provider);
-    return claimed == 1
-        ? Optional.of(new Lease(provider, owner, readOrAdd(provider)))
-        : Optional.empty();
-  }
-
-  /** False when another node has taken the lease over. */
-  boolean renew(Lease lease) {
-    return set(lease, "next_run_at = " + database.nowPlus(LEASE));
-  }
-
-  /** Moves the cursor past events that have been taken. */
-  void advance(Lease lease, String cursor) {
-    set(lease, "event_cursor = ?", cursor);
+  /** Moves the cursor past events that have been taken. Moving it back only repeats some. */
+  void advance(String provider, String cursor) {
+    set(provider, "event_cursor = ?", cursor);
   }
 
   /** Notes that a poll has read all events, and what the API key was denied. */
-  void polled(Lease lease, Duration interval, String denied) {
-    set(lease, "denied = ?, events_due_at = " + database.nowPlus(interval), denied);
+  void polled(String provider, Duration interval, String denied) {
+    set(
+        provider,
+        "denied = ?, reconciled_at = CURRENT_TIMESTAMP, events_due_at = "
+            + database.nowPlus(interval),
+        denied);
   }
 
-  /** Ends a turn in which nothing failed. */
-  void release(Lease lease, boolean hasPolled) {
-    set(
-        lease,
-        "owner = NULL, failure = NULL, failing_since = NULL, next_run_at = CURRENT_TIMESTAMP"
-            + (hasPolled ? ", reconciled_at = CURRENT_TIMESTAMP" : ""));
+  void noteWorking(String provider) {
+    database.execute(
+        "UPDATE provider_account SET failure = NULL, failing_since = NULL WHERE provider = ? AND failure IS NOT NULL",
+        provider);
   }
 
-  /** Ends a turn that failed; no node begins another before the backoff is over. */
-  void backOff(Lease lease, String failure, Duration backoff) {
+  /** After a rate limit no node claims an item of the provider before the backoff is over. */
+  void noteFailure(String provider, String failure, boolean isRateLimit) {
+    String resumesAt =
+        isRateLimit
+            ? database.nowPlus(Backoff.after(readOrAdd(provider).failingFor()))
+            : "CASE WHEN next_run_at > CURRENT_TIMESTAMP THEN next_run_at ELSE CURRENT_TIMESTAMP END";
     set(
-        lease,
-        "owner = NULL, failure = ?, failing_since = COALESCE(failing_since, CURRENT_TIMESTAMP), next_run_at = "
-            + database.nowPlus(backoff),
+        provider,
+        (isRateLimit ? "owner = NULL, " : "")
+            + "failure = ?, failing_since = COALESCE(failing_since, CURRENT_TIMESTAMP), next_run_at = "
+            + resumesAt,
         Log.line(failure));
   }
 
-  private boolean set(Lease lease, String columns, Object... values) {
-    return database.execute(
-            "UPDATE provider_account SET " + columns + " WHERE provider = ? AND owner = ?",
-            Stream.concat(Stream.of(values), Stream.of(lease.provider(), lease.owner())).toArray())
-        == 1;
+  /** Makes a poll due, and ends a pause. */
+  void pollNow(String provider) {
+    set(
+        provider,
+        "events_due_at = ?, next_run_at = CURRENT_TIMESTAMP",
+        Timestamp.from(Instant.EPOCH));
   }
 
-  /** Has a node poll the provider within seconds, also during a backoff. */
-  public void pollNow(String provider) {
+  private void set(String provider, String columns, Object... values) {
     database.execute(
-        """
-        UPDATE provider_account SET events_due_at = CURRENT_TIMESTAMP,
-          next_run_at = CASE WHEN owner IS NULL THEN CURRENT_TIMESTAMP ELSE next_run_at END
-        WHERE provider = ?""",
-        provider);
+        "UPDATE provider_account SET " + columns + " WHERE provider = ?",
+        Stream.concat(Stream.of(values), Stream.of(provider)).toArray());
   }
 
   void noteWebhook(String provider, Instant at) {
     Instant last = readOrAdd(provider).lastWebhookAt();
     if (last == null || last.isBefore(at)) {
-      database.execute(
-          "UPDATE provider_account SET last_webhook_at = ? WHERE provider = ?",
-          Timestamp.from(at),
-          provider);
+      set(provider, "last_webhook_at = ?", Timestamp.from(at));
     }
   }
 }

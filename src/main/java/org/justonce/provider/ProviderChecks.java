@@ -2,9 +2,11 @@ package org.justonce.provider;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.justonce.order.MoneyBackFact;
+import org.justonce.platform.Log;
 import org.justonce.provider.ProviderLookups.PageState;
 
 /**
@@ -14,6 +16,11 @@ import org.justonce.provider.ProviderLookups.PageState;
  */
 @ApplicationScoped
 class ProviderChecks {
+
+  private static final Log LOG = Log.of(ProviderChecks.class);
+
+  /** After this the page of an order that has ended is given up: its webhooks are over too. */
+  private static final Duration LONGEST_FAILURE = Duration.ofDays(3);
 
   private PaymentDeliveries deliveries;
   private PaymentPages pages;
@@ -27,32 +34,60 @@ class ProviderChecks {
     this.pages = pages;
   }
 
+  /**
+   * Looks up the watched pages of an order, and returns a failure if there is one.
+   *
+   * @param failsAlone whether the provider works otherwise
+   */
+  ProviderOutcome<?> pages(
+      PaymentProvider provider, String orderId, Duration failingFor, boolean failsAlone) {
+    ProviderOutcome<?> result = ProviderOutcome.finished();
+    for (PaymentPages.Page page : pages.watched(orderId, provider.name())) {
+      ProviderOutcome<?> outcome = page(provider, page);
+      if (outcome.done().isPresent()) {
+        continue;
+      }
+      boolean isDenied =
+          outcome instanceof ProviderOutcome.NotDone<?> rejected
+              && rejected.reason().equals(PaymentProvider.DENIED);
+      Duration longest = failsAlone && !isDenied ? LONGEST_FAILURE : PaymentPages.LONGEST;
+      if (page.isWanted() || failingFor.compareTo(longest) < 0) {
+        result = outcome;
+      } else {
+        LOG.warn(
+            "Payment page " + page.paymentId() + " cannot be looked up, and is left to webhooks");
+        pages.giveUp(page);
+      }
+    }
+    return result;
+  }
+
   /** Looks a page up, and ends it if it is open and no longer wanted. */
   ProviderOutcome<?> page(PaymentProvider provider, PaymentPages.Page page) {
     ProviderOutcome<ProviderLookups.Page> found = provider.page(page.orderId(), page.paymentId());
     if (!page.isWanted() && isOpen(found)) {
       ProviderOutcome<Boolean> cancelled = provider.cancel(page.paymentId());
       if (!cancelled.done().orElse(false)) {
-        return withoutFinding(page, cancelled);
+        cancelled.done().ifPresent(unsupported -> pages.giveUp(page));
+        return cancelled;
       }
       found = provider.page(page.orderId(), page.paymentId());
+      if (isOpen(found)) {
+        return new ProviderOutcome.Unknown<>(
+            ProviderOutcome.Cause.OF_ITEM, "has not ended a page that was cancelled");
+      }
     }
-    if (!(found instanceof ProviderOutcome.Done<ProviderLookups.Page> done)) {
-      return withoutFinding(page, found);
+    if (found instanceof ProviderOutcome.Done<ProviderLookups.Page> done) {
+      done.result()
+          .event()
+          .ifPresent(event -> deliveries.receiveFound(provider.name(), event, true));
+      pages.checked(page, done.result().state());
     }
-    done.result().event().ifPresent(event -> deliveries.receiveFound(provider.name(), event, true));
-    pages.checked(page, done.result().state());
     return found;
   }
 
   private static boolean isOpen(ProviderOutcome<ProviderLookups.Page> found) {
     return found.done().filter(page -> page.state() == PageState.OPEN).isPresent();
-  }
-
-  /** In doubt the page stays watched; where the provider will not help, it is left to webhooks. */
-  private ProviderOutcome<?> withoutFinding(PaymentPages.Page page, ProviderOutcome<?> outcome) {
-    pages.unanswered(page, outcome instanceof ProviderOutcome.Unknown);
-    return outcome;
   }
 
   /** Books all refunds that a payment has at its provider, and returns them. */
@@ -76,6 +111,6 @@ class ProviderChecks {
     return refunds.size() == events.size()
         ? new ProviderOutcome.Done<>(refunds)
         : new ProviderOutcome.Unknown<>(
-            ProviderOutcome.Cause.FAILURE, "lists a refund that cannot be read");
+            ProviderOutcome.Cause.OF_ITEM, "lists a refund that cannot be read");
   }
 }

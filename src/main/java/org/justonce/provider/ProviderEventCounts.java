@@ -51,7 +51,7 @@ class ProviderEventCounts {
                   provider,
                   WITH_EFFECT.contains(reason)
                       ? "needs attention"
-                      : "sent something that took no effect",
+                      : "sent something that does not fit",
                   reason.code(),
                   type == null ? "" : ", type " + type));
     }

@@ -140,21 +140,15 @@ public class ProviderEvents {
     }
   }
 
-  /** Whether the inbox has this delivery, or the books its payment. Transaction: mandatory. */
-  boolean isKnown(Delivery delivery, PaymentEvent event) {
-    return exists(
-            "inbox WHERE consumer = ? AND message_id = ?",
+  /** Whether the inbox has this delivery. Transaction: mandatory. */
+  boolean isKnown(Delivery delivery) {
+    return !database
+        .read(
+            new SqlQuery<>(
+                "SELECT 1 FROM inbox WHERE consumer = ? AND message_id = ?", row -> true),
             delivery.consumer(),
             delivery.messageId())
-        || (event instanceof PaymentEvent.Settled settled
-            && exists(
-                "payment WHERE provider = ? AND provider_ref = ?",
-                settled.fact().provider(),
-                settled.fact().providerRef()));
-  }
-
-  private boolean exists(String rows, Object... values) {
-    return !database.read(new SqlQuery<>("SELECT 1 FROM " + rows, row -> true), values).isEmpty();
+        .isEmpty();
   }
 
   /** Which field of a kept event cannot be read, in a sentence; empty for none. */

@@ -42,7 +42,22 @@ sealed interface ProviderOutcome<T> {
     RATE_LIMITED,
     /** The provider will give this failure to each retry with the same key. */
     STORED_FAILURE,
+    /** It is about one page or payment, such as 404, and says nothing about the provider. */
+    OF_ITEM,
     FAILURE
+  }
+
+  /** Of work without a result. */
+  static ProviderOutcome<Boolean> finished() {
+    return new Done<>(true);
+  }
+
+  /** A sentence for operators, unless it was done. */
+  default Optional<String> failure(String provider) {
+    if (this instanceof Unknown<T> unknown) {
+      return Optional.of("The provider " + provider + " " + unknown.detail());
+    }
+    return this instanceof NotDone<T> rejected ? Optional.of(rejected.detail()) : Optional.empty();
   }
 
   /** The result, if it was done. */

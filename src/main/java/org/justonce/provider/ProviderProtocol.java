@@ -49,6 +49,14 @@ interface ProviderProtocol {
       ProviderSettings provider, PaymentAttempt attempt, DueResult.Due due, String installation)
       throws IOException, TimeoutException, InterruptedException;
 
+  /**
+   * Whether others may use the same account, so that our payments carry a mark. Its references are
+   * then unique across accounts.
+   */
+  default boolean marksPayments() {
+    return false;
+  }
+
   /** What the provider can be asked; empty for nothing. */
   Optional<ProviderLookups> lookups(ProviderSettings provider);
 

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  *     back
  * @param hasLookups whether a generic provider has the optional calls
  * @param pollInterval how often it is asked for what its webhooks may have missed
- * @param account the connected account at Stripe whose events are ours
+ * @param account the connected account at Stripe that is called, and whose events are ours
  */
 record ProviderSettings(
     String name,
@@ -111,7 +111,9 @@ record ProviderSettings(
             .orElse(List.of()),
         truth(prefix + ".lookups", settings),
         duration(prefix + ".poll-interval", settings, "PT2M", Duration.ofDays(1)),
-        settings.apply(prefix + ".account").map(String::strip));
+        settings
+            .apply(prefix + ".account")
+            .map(id -> requireToken(prefix + ".account", id.strip())));
   }
 
   private static boolean truth(String setting, Function<String, Optional<String>> settings) {

@@ -29,6 +29,9 @@ final class ProviderStatusException extends IOException {
     if (status == 429) {
       return ProviderOutcome.Cause.RATE_LIMITED;
     }
+    if (status == 404) {
+      return ProviderOutcome.Cause.OF_ITEM;
+    }
     return isStored ? ProviderOutcome.Cause.STORED_FAILURE : ProviderOutcome.Cause.FAILURE;
   }
 }

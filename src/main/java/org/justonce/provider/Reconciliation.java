@@ -2,175 +2,173 @@ package org.justonce.provider;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import org.justonce.order.RefundAnswers;
-import org.justonce.order.RefundRequest;
+import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
+import org.justonce.provider.ProviderOutcome.Cause;
 
 /**
- * Asks a provider for what its webhooks may not have brought: about payment pages, for its events,
- * and about refunds that have not ended. One node at a time does so, and holds no lock meanwhile.
+ * Does the work of a lane: sends refunds, and asks the provider for what its webhooks may not have
+ * brought. A failure delays only its item; a rate limit pauses the lane.
+ *
+ * <p>Transaction: none.
  */
 @ApplicationScoped
-class Reconciliation {
+class Reconciliation implements Lane.Work {
 
   private static final Log LOG = Log.of(Reconciliation.class);
 
-  /** Where events are read, looking up single pages and refunds is only a safety net. */
-  private static final Duration BESIDE_EVENTS = Duration.ofHours(1);
-
-  /** Of each kind in a turn, so that a backlog of one kind does not hold up the others. */
-  private static final int MOST_LOOKUPS = 100;
-
   private static final int MOST_PAGES_OF_EVENTS = 10;
 
+  private PaymentProviders providers;
   private ProviderAccounts accounts;
-  private PaymentPages pages;
+  private DueWork due;
+  private WorkItems items;
   private ProviderChecks checks;
   private PaymentDeliveries deliveries;
-  private RefundAnswers refunds;
+  private RefundSender refunds;
 
   /** For the container. */
   Reconciliation() {}
 
   @Inject
   Reconciliation(
+      PaymentProviders providers,
       ProviderAccounts accounts,
-      PaymentPages pages,
+      DueWork due,
+      WorkItems items,
       ProviderChecks checks,
       PaymentDeliveries deliveries,
-      RefundAnswers refunds) {
+      RefundSender refunds) {
+    this.providers = providers;
     this.accounts = accounts;
-    this.pages = pages;
+    this.due = due;
+    this.items = items;
     this.checks = checks;
     this.deliveries = deliveries;
     this.refunds = refunds;
   }
 
-  /** Does what is due, unless another node does or a backoff lasts. Transaction: none. */
-  void run(PaymentProvider provider) {
-    accounts.claim(provider.name()).ifPresent(lease -> new Turn(provider, lease).run());
+  @Override
+  public WorkItems.Backlog findDue(String lane) {
+    providers
+        .find(lane)
+        .ifPresentOrElse(
+            provider -> due.find(provider, false),
+            () ->
+                due.findManual(
+                    providers.all().stream()
+                        .filter(PaymentProvider::opensPayments)
+                        .map(PaymentProvider::name)
+                        .toList()));
+    return items.backlog(lane);
   }
 
-  /** A failure ends its step; a rate limit or a lost lease ends the turn. */
-  private final class Turn {
+  /** Has everything looked up and retried within seconds. */
+  void hurry(PaymentProvider provider) {
+    accounts.pollNow(provider.name());
+    items.retryNow(provider.name());
+    due.find(provider, true);
+  }
 
-    private final PaymentProvider provider;
-    private final ProviderAccounts.Lease lease;
-    private final ProviderAccount account;
-    private String failure;
-    private boolean isOver;
-    private boolean hasPolled;
+  @Override
+  public Optional<WorkItem> claim(String lane, boolean mayRetry) {
+    return items.claim(lane, mayRetry);
+  }
 
-    Turn(PaymentProvider provider, ProviderAccounts.Lease lease) {
-      this.provider = provider;
-      this.lease = lease;
-      this.account = lease.account();
+  @Override
+  public void attempt(WorkItem item) {
+    Optional<PaymentProvider> provider = providers.find(item.lane());
+    if (item.kind() == WorkItem.Kind.PAGE) {
+      CallContext.current().order(item.subject());
     }
+    ProviderOutcome<?> outcome;
+    try {
+      outcome =
+          provider.isEmpty() ? refunds.leaveToOperator(item.subject()) : work(provider.get(), item);
+    } catch (RuntimeException e) {
+      LOG.trace("An attempt has failed", e);
+      outcome =
+          new ProviderOutcome.Unknown<>(Cause.OF_ITEM, "reported what could not be stored: " + e);
+    }
+    if (Thread.currentThread().isInterrupted()) {
+      // the application stops, and the claim runs out
+      return;
+    }
+    Optional<String> failure = outcome.failure(item.lane());
+    if (failure.isPresent() && item.failure() == null) {
+      LOG.warn("%s %s will be retried. %s".formatted(nounOf(item), item.subject(), failure.get()));
+    }
+    failure.ifPresentOrElse(why -> items.fail(item, why), () -> items.complete(item));
+    if (provider.isPresent()) {
+      noteHealth(provider.get(), item, outcome);
+    }
+  }
 
-    void run() {
-      for (Runnable step :
-          List.<Runnable>of(this::readEvents, this::checkPages, this::followRefunds)) {
-        try {
-          step.run();
-        } catch (RuntimeException e) {
-          LOG.trace("A step of reconciliation failed", e);
-          failure = "reported something that could not be stored: " + e;
+  private static String nounOf(WorkItem item) {
+    return switch (item.kind()) {
+      case EVENTS -> "Reconciliation with payment provider";
+      case PAGE -> "The lookup of the payment page of order";
+      case REFUND -> "Refund";
+    };
+  }
+
+  private ProviderOutcome<?> work(PaymentProvider provider, WorkItem item) {
+    return switch (item.kind()) {
+      case EVENTS -> poll(provider);
+      case PAGE ->
+          checks.pages(
+              provider,
+              item.subject(),
+              item.failingFor(),
+              item.failure() != null && accounts.of(provider.name()).failure() == null);
+      case REFUND -> refunds.attempt(provider, item.subject());
+    };
+  }
+
+  /** Where events are read, the poll tells whether the provider works; elsewhere each lookup. */
+  private void noteHealth(PaymentProvider provider, WorkItem item, ProviderOutcome<?> outcome) {
+    boolean isPoll = item.kind() == WorkItem.Kind.EVENTS;
+    boolean tells = provider.canBeAsked() && isPoll == provider.showsEvents();
+    if (outcome instanceof ProviderOutcome.Unknown<?> unknown) {
+      boolean isLimited = unknown.cause() == Cause.RATE_LIMITED;
+      if (isLimited || isPoll || (tells && unknown.cause() != Cause.OF_ITEM)) {
+        accounts.noteFailure(provider.name(), unknown.detail(), isLimited);
+      }
+    } else if (outcome.done().isPresent()
+        && (tells || ((isPoll || !provider.canBeAsked()) && !items.hasFailures(item.lane())))) {
+      accounts.noteWorking(provider.name());
+    }
+  }
+
+  /** The cursor moves after a page is taken, so a crash repeats events and loses none. */
+  private ProviderOutcome<?> poll(PaymentProvider provider) {
+    Instant until = StoredInstant.now().minus(provider.pollInterval().dividedBy(2));
+    String cursor = accounts.of(provider.name()).eventCursor();
+    boolean hasMore = provider.listsEvents();
+    for (int i = 0; i < MOST_PAGES_OF_EVENTS && hasMore; i++) {
+      ProviderOutcome<ProviderLookups.Events> read = provider.events(cursor, until);
+      if (read instanceof ProviderOutcome.Done<ProviderLookups.Events> done) {
+        done.result().events().forEach(one -> deliveries.receiveFound(provider.name(), one, true));
+        cursor = done.result().cursor();
+        accounts.advance(provider.name(), cursor);
+        hasMore = done.result().hasMore();
+      } else if (read instanceof ProviderOutcome.NotDone<?> rejected) {
+        if (provider.showsEvents()) {
+          return new ProviderOutcome.Unknown<>(
+              Cause.FAILURE, "does not list its events: " + rejected.detail());
         }
-      }
-      if (failure == null) {
-        accounts.release(lease, hasPolled);
-        return;
-      }
-      if (account.failure() == null) {
-        LOG.warn(
-            "Reconciliation will be retried: payment provider " + provider.name() + " " + failure);
-      }
-      accounts.backOff(lease, failure, Backoff.after(account.failingFor()));
-    }
-
-    private void readEvents() {
-      if (account.isPollDue() && (!provider.listsEvents() || readAllEvents())) {
-        accounts.polled(lease, provider.pollInterval(), provider.denied());
-        hasPolled = true;
+        // the key may not read them, so pages and refunds are looked up instead
+        hasMore = false;
+      } else {
+        return read;
       }
     }
-
-    /** The cursor moves after a page is taken, so a crash repeats events and loses none. */
-    private boolean readAllEvents() {
-      Instant until = StoredInstant.now().minus(provider.pollInterval().dividedBy(2));
-      String cursor = account.eventCursor();
-      for (int i = 0; i < MOST_PAGES_OF_EVENTS && mayCall(); i++) {
-        ProviderOutcome<ProviderLookups.Events> read = provider.events(cursor, until);
-        if (read instanceof ProviderOutcome.NotDone<?> rejected && provider.showsEvents()) {
-          failure = "does not list its events: " + rejected.detail();
-        }
-        if (read.done().isEmpty()) {
-          return isAnswered(read) && !provider.showsEvents();
-        }
-        ProviderLookups.Events page = read.done().orElseThrow();
-        page.events().forEach(event -> deliveries.receiveFound(provider.name(), event, true));
-        cursor = page.cursor();
-        accounts.advance(lease, cursor);
-        if (!page.hasMore()) {
-          return true;
-        }
-      }
-      return false;
+    if (!hasMore) {
+      accounts.polled(provider.name(), provider.pollInterval(), provider.denied());
     }
-
-    private void checkPages() {
-      List<PaymentPages.Page> due = pages.due(provider.name(), lookupInterval(), MOST_LOOKUPS);
-      if (due.isEmpty() && account.failure() != null) {
-        // only a call can show that a failure is over
-        due = pages.due(provider.name(), Duration.ZERO, 1);
-      }
-      for (PaymentPages.Page page : due) {
-        if (!mayCall() || !isAnswered(checks.page(provider, page))) {
-          return;
-        }
-      }
-    }
-
-    private void followRefunds() {
-      Set<String> followed = new HashSet<>();
-      while (!isOver && followed.size() < MOST_LOOKUPS) {
-        Optional<RefundRequest> next = refunds.nextToFollow(provider.name(), lookupInterval());
-        if (next.isEmpty()
-            || !followed.add(next.get().id())
-            || !mayCall()
-            || !isAnswered(checks.refunds(provider, next.get().providerRef()))) {
-          return;
-        }
-      }
-    }
-
-    /** Without events, each poll looks everything up. */
-    private Duration lookupInterval() {
-      if (provider.showsEvents()) {
-        return failure == null ? BESIDE_EVENTS : provider.pollInterval();
-      }
-      return hasPolled ? Duration.ZERO : provider.pollInterval();
-    }
-
-    private boolean mayCall() {
-      isOver = isOver || Thread.currentThread().isInterrupted() || !accounts.renew(lease);
-      return !isOver;
-    }
-
-    private boolean isAnswered(ProviderOutcome<?> outcome) {
-      if (outcome instanceof ProviderOutcome.Unknown<?> unknown) {
-        failure = unknown.detail();
-        isOver |= unknown.cause() == ProviderOutcome.Cause.RATE_LIMITED;
-        return false;
-      }
-      return true;
-    }
+    return ProviderOutcome.finished();
   }
 }

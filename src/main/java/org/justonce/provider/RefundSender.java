@@ -2,14 +2,13 @@ package org.justonce.provider;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.MoneyBackFact;
 import org.justonce.order.RefundAnswers;
 import org.justonce.order.RefundRequest;
+import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
-import org.justonce.platform.StoredInstant;
 
 /**
  * Makes one attempt to have a refund made. A refund keeps its key for ever: a provider that has
@@ -23,7 +22,6 @@ class RefundSender {
 
   private static final Log LOG = Log.of(RefundSender.class);
 
-  private PaymentProviders providers;
   private ProviderChecks checks;
   private RefundAnswers answers;
 
@@ -31,56 +29,74 @@ class RefundSender {
   RefundSender() {}
 
   @Inject
-  RefundSender(PaymentProviders providers, ProviderChecks checks, RefundAnswers answers) {
-    this.providers = providers;
+  RefundSender(ProviderChecks checks, RefundAnswers answers) {
     this.checks = checks;
     this.answers = answers;
   }
 
-  /** Of a refund that this node has claimed. Transaction: none. */
-  void send(RefundRequest refund) {
-    providers
-        .find(refund.provider())
-        .ifPresentOrElse(provider -> lookThenSend(provider, refund), () -> leaveToOperator(refund));
-  }
-
-  private void lookThenSend(PaymentProvider provider, RefundRequest refund) {
+  /**
+   * Sends a refund, or asks how one stands that is not to be sent. Transaction: none.
+   *
+   * @return done unless it is to be retried
+   */
+  ProviderOutcome<?> attempt(PaymentProvider provider, String refundId) {
+    RefundRequest refund = answers.pending(refundId).orElse(null);
+    if (refund == null) {
+      return ProviderOutcome.finished();
+    }
+    if (refund.orderId() != null) {
+      CallContext.current().order(refund.orderId());
+    }
+    boolean wasListing = provider.listsRefunds();
     ProviderOutcome<List<MoneyBackFact>> listed = checks.refunds(provider, refund.providerRef());
-    if (takeIfListed(refund, listed)) {
-      return;
+    if (wasListing && !provider.listsRefunds()) {
+      // only a second 403 shows that the key lacks the right, and that we must do without the list
+      return listed;
     }
-    if (provider.mayHaveForgotten(refund) || answers.mayRepeatALostOne(refund)) {
-      leaveToOperator(refund);
-    } else if (listed instanceof ProviderOutcome.Unknown<?> unknown) {
-      LOG.warn("Refund " + refund.id() + " waits: the list of refunds " + unknown.detail());
-      postpone(refund);
-    } else if (refund.keyNumber() > 0) {
-      // its current key does not protect from what its earlier ones may make
-      postpone(refund);
-    } else {
-      take(provider, refund, provider.refund(refund));
+    if (refund.isToBeSent()) {
+      return takeIfListed(refund, listed) ? listed : send(provider, refund, listed);
     }
+    listed.done().ifPresent(all -> answers.noteChecked(refundId));
+    return provider.canBeAsked() ? listed : ProviderOutcome.finished();
   }
 
-  private void take(
-      PaymentProvider provider, RefundRequest refund, ProviderOutcome<ProviderRefund> outcome) {
-    if (outcome instanceof ProviderOutcome.Done<ProviderRefund> made) {
-      answers.take(refund, made.result().id(), made.result().status(), made.result().failure());
-    } else if (outcome instanceof ProviderOutcome.NotDone<?> rejected) {
-      failUnlessMade(provider, refund, rejected.reason());
-    } else {
-      postpone(refund);
+  private ProviderOutcome<?> send(
+      PaymentProvider provider, RefundRequest refund, ProviderOutcome<?> listed) {
+    if (provider.mayHaveForgotten(refund.keyUsedSince(listed.done().isPresent()))
+        || answers.mayRepeatALostOne(refund)) {
+      return leaveToOperator(refund.id());
     }
+    if (listed instanceof ProviderOutcome.Unknown) {
+      return listed;
+    }
+    if (refund.keyNumber() > 0) {
+      // its current key does not protect from what its earlier ones may make
+      return new ProviderOutcome.Unknown<>(
+          ProviderOutcome.Cause.OF_ITEM, "may still make it under an earlier key");
+    }
+    if (!answers.beginSending(refund.id())) {
+      return ProviderOutcome.finished();
+    }
+    ProviderOutcome<ProviderRefund> outcome = provider.refund(refund);
+    outcome
+        .done()
+        .ifPresent(made -> answers.take(refund, made.id(), made.status(), made.failure()));
+    return outcome instanceof ProviderOutcome.NotDone<?> rejected
+        ? failUnlessMade(provider, refund, rejected.reason())
+        : outcome;
   }
 
   /** A rejection does not count when an earlier request has made the refund meanwhile. */
-  private void failUnlessMade(PaymentProvider provider, RefundRequest refund, String reason) {
+  private ProviderOutcome<?> failUnlessMade(
+      PaymentProvider provider, RefundRequest refund, String reason) {
     ProviderOutcome<List<MoneyBackFact>> listed = checks.refunds(provider, refund.providerRef());
     if (listed instanceof ProviderOutcome.Unknown) {
-      postpone(refund);
-    } else if (!takeIfListed(refund, listed)) {
+      return listed;
+    }
+    if (!takeIfListed(refund, listed)) {
       answers.refuse(refund, reason);
     }
+    return ProviderOutcome.finished();
   }
 
   private boolean takeIfListed(RefundRequest refund, ProviderOutcome<List<MoneyBackFact>> listed) {
@@ -92,19 +108,16 @@ class RefundSender {
             answers.take(
                 refund, made.reference(), made.change().refundStatus(), made.details().reason());
           } else {
-            leaveToOperator(refund);
+            leaveToOperator(refund.id());
           }
         });
     return own.isPresent();
   }
 
-  private void postpone(RefundRequest refund) {
-    answers.postpone(
-        refund, Backoff.after(Duration.between(refund.firstTriedAt(), StoredInstant.now())));
-  }
-
-  private void leaveToOperator(RefundRequest refund) {
-    LOG.warn("Refund " + refund.id() + " needs an operator");
-    answers.leaveToOperator(refund);
+  /** It is not sent any more. Transaction: a new one. */
+  ProviderOutcome<?> leaveToOperator(String refundId) {
+    LOG.warn("Refund " + refundId + " needs an operator");
+    answers.leaveToOperator(refundId);
+    return ProviderOutcome.finished();
   }
 }

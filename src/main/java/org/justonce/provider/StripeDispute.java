@@ -26,8 +26,12 @@ record StripeDispute(MoneyBackFact.Change change, long amount) {
               MoneyBackFact.Change.INQUIRY;
           case "needs_response", "under_review" -> MoneyBackFact.Change.DISPUTED;
           case "lost" -> MoneyBackFact.Change.DISPUTE_LOST;
-          // prevented: the customer got the money by a refund
-          case "won", "prevented" -> MoneyBackFact.Change.DISPUTE_WON;
+          case "won" -> MoneyBackFact.Change.DISPUTE_WON;
+          // it was blocked, or resolved by a refund, or by a withdrawal of its own
+          case "prevented" ->
+              movements(dispute).isEmpty()
+                  ? MoneyBackFact.Change.DISPUTE_WON
+                  : MoneyBackFact.Change.DISPUTE_LOST;
           default -> null;
         };
     return change != null && dispute.get("amount") instanceof JsonNumber amount
@@ -35,14 +39,25 @@ record StripeDispute(MoneyBackFact.Change change, long amount) {
         : Optional.empty();
   }
 
+  /**
+   * Orders the events of one second, in milliseconds. Without it the books would take the
+   * withdrawal of a prevented dispute for older than its verdict.
+   */
+  static int rank(JsonObject dispute) {
+    return dispute.getString("status", "").equals("prevented") ? movements(dispute).size() : 0;
+  }
+
+  private static JsonArray movements(JsonObject dispute) {
+    return dispute.get("balance_transactions") instanceof JsonArray all
+        ? all
+        : JsonValue.EMPTY_JSON_ARRAY;
+  }
+
   private StripeDispute asMoved(JsonObject dispute) {
     long withdrawn = 0;
     long reinstated = 0;
     boolean isConverted = false;
-    for (JsonValue item :
-        dispute.get("balance_transactions") instanceof JsonArray all
-            ? all
-            : JsonValue.EMPTY_JSON_ARRAY) {
+    for (JsonValue item : movements(dispute)) {
       if (item instanceof JsonObject moved && moved.get("amount") instanceof JsonNumber sum) {
         withdrawn += Math.max(0, -sum.longValue());
         reinstated += Math.max(0, sum.longValue());

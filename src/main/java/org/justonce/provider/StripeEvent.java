@@ -140,12 +140,8 @@ final class StripeEvent {
         : end("payment.processing");
   }
 
-  /** A payment without an order was opened by no installation. */
   private Callback settled(String intent, String amountName) {
-    JsonObjectBuilder data = money(intent, subject.get(amountName));
-    return tell(
-        "payment.settled",
-        orderId() == null ? data.add(StripeProtocol.INSTALLATION, "none") : data);
+    return tell("payment.settled", money(intent, subject.get(amountName)));
   }
 
   /** A session of somebody else has no order, and has brought no money. */
@@ -172,19 +168,19 @@ final class StripeEvent {
     JsonObjectBuilder data = money(payment(), JSON.createValue(dispute.amount()));
     add(data, "disputeRef", text(subject, "id"));
     add(data, "reason", text(subject, "reason"));
-    add(data, "dueBy", time(object(subject, "evidence_details"), "due_by"));
+    add(data, "dueBy", time(object(subject, "evidence_details"), "due_by", 0));
     add(data, StripeProtocol.ORDER_ID, orderId());
     JsonObjectBuilder told = JSON.createObjectBuilder().add("type", dispute.change().type());
-    add(told, "timestamp", time(event, "created"));
+    add(told, "timestamp", time(event, "created", StripeDispute.rank(subject)));
     return genuine(told.add("data", data).build());
   }
 
   /** Stripe writes 0 for a time that there is not. */
-  private static String time(JsonObject parent, String name) {
+  private static String time(JsonObject parent, String name, int moreMs) {
     return parent.get(name) instanceof JsonNumber second
             && second.longValue() > 0
             && second.longValue() < Instant.MAX.getEpochSecond()
-        ? Instant.ofEpochSecond(second.longValue()).toString()
+        ? Instant.ofEpochSecond(second.longValue()).plusMillis(moreMs).toString()
         : null;
   }
 

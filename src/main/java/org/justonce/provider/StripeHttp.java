@@ -51,16 +51,29 @@ final class StripeHttp extends HttpClient {
       body = request.content().stringContent();
     }
     headers.put("User-Agent", buildUserAgentString(request));
-    OutboundRequest sent =
-        new OutboundRequest(
-            request.method().name(), URI.create(request.url().toString()), headers, body);
+    URI uri = URI.create(request.url().toString());
+    OutboundRequest own =
+        new OutboundRequest(request.method().name(), uri, Map.copyOf(headers), body);
+    provider.account().ifPresent(account -> headers.put("Stripe-Account", account));
     try {
-      OutboundResponse answer = http.send(provider, sent, MAX_BODY_BYTES);
+      OutboundResponse answer =
+          http.send(
+              provider, new OutboundRequest(own.method(), uri, headers, body), MAX_BODY_BYTES);
+      if (provider.account().isPresent()
+          && isMissing(answer)
+          && !uri.getPath().endsWith("/events")) {
+        // a payment from before the account was named is the platform's own
+        answer = http.send(provider, own, MAX_BODY_BYTES);
+      }
       return new StripeResponse(
           answer.statusCode(), HttpHeaders.of(answer.headers()), body(answer));
     } catch (IOException | TimeoutException | InterruptedException e) {
       throw new ApiConnectionException("no answer", e);
     }
+  }
+
+  private static boolean isMissing(OutboundResponse response) {
+    return response.statusCode() / 100 == 4 && body(response).contains("\"resource_missing\"");
   }
 
   /** The library fails on an error that is not in Stripe's form, as when a proxy has answered. */

@@ -125,6 +125,11 @@ class StripeProtocol implements ProviderProtocol {
   }
 
   @Override
+  public boolean marksPayments() {
+    return true;
+  }
+
+  @Override
   public boolean needsReturnUrl() {
     return true;
   }
@@ -158,6 +163,8 @@ class StripeProtocol implements ProviderProtocol {
         .setExpiresAt(end(attempt.begunAt(), due.expiresAt()).getEpochSecond())
         // the order takes its own currency only
         .setAdaptivePricing(SessionCreateParams.AdaptivePricing.builder().setEnabled(false).build())
+        // else Stripe is the seller, and demands a tax code
+        .setManagedPayments(SessionCreateParams.ManagedPayments.builder().setEnabled(false).build())
         .setClientReferenceId(orderId)
         .putAllMetadata(metadata)
         .setPaymentIntentData(

@@ -48,6 +48,11 @@ public record ApiClient(
     return !Collections.disjoint(idsOf(person), idsOf(other));
   }
 
+  /** The ids in its {@link #person}. */
+  public List<String> personIds() {
+    return idsOf(person);
+  }
+
   private static List<String> idsOf(String person) {
     return person.startsWith(ACCOUNT) ? List.of(person.split(" ", -1)) : List.of(person);
   }

@@ -17,20 +17,28 @@ import org.justonce.platform.ProblemException;
 /** Above which amounts an operator needs a second person. */
 @ApplicationScoped
 public class ApprovalThresholds {
-  private final Map<String, Long> minorByCurrency = new HashMap<>();
+  private Map<String, Long> thresholds;
+  private Map<String, Long> dailyLimits;
 
   /** For the container. */
   ApprovalThresholds() {}
 
-  /** Reads a list such as {@code 500 EUR,80000 JPY}. */
+  /** Reads lists such as {@code 500 EUR,80000 JPY}. */
   @Inject
   public ApprovalThresholds(
-      @ConfigProperty(name = "justonce.approval.thresholds") Optional<String> setting) {
+      @ConfigProperty(name = "justonce.approval.thresholds") Optional<String> thresholds,
+      @ConfigProperty(name = "justonce.approval.daily-limits") Optional<String> dailyLimits) {
+    this.thresholds = minorByCurrency("justonce.approval.thresholds", thresholds);
+    this.dailyLimits = minorByCurrency("justonce.approval.daily-limits", dailyLimits);
+  }
+
+  private static Map<String, Long> minorByCurrency(String name, Optional<String> setting) {
+    Map<String, Long> amounts = new HashMap<>();
     for (String entry : setting.map(text -> List.of(text.split(",", -1))).orElse(List.of())) {
       String[] parts = entry.strip().split(" +", 2);
       try {
         Currency currency = Currency.getInstance(parts.length == 2 ? parts[1] : "");
-        minorByCurrency.merge(
+        amounts.merge(
             currency.getCurrencyCode(),
             new BigDecimal(parts[0])
                 .movePointRight(Math.max(0, currency.getDefaultFractionDigits()))
@@ -38,12 +46,14 @@ public class ApprovalThresholds {
             Math::min);
       } catch (IllegalArgumentException | ArithmeticException e) {
         throw new IllegalArgumentException(
-            "justonce.approval.thresholds has '"
+            name
+                + " has '"
                 + entry
                 + "', but must have amounts such as 500 EUR, separated by commas",
             e);
       }
     }
+    return amounts;
   }
 
   /** A wrong setting keeps the application from starting. */
@@ -52,12 +62,27 @@ public class ApprovalThresholds {
   }
 
   public boolean isOn() {
-    return !minorByCurrency.isEmpty();
+    return !thresholds.isEmpty() || hasDailyLimits();
   }
 
-  /** The threshold of a currency that was forgotten is 0. */
-  public boolean isExceeded(long amountMinor, String currency) {
-    return isOn() && amountMinor > minorByCurrency.getOrDefault(currency, 0L);
+  public boolean hasDailyLimits() {
+    return !dailyLimits.isEmpty();
+  }
+
+  /** With what operators have decided for the order before. */
+  public boolean isExceeded(long amountMinor, long earlierMinor, String currency) {
+    return isAbove(thresholds, amountMinor, earlierMinor, currency);
+  }
+
+  /** With what the person has decided in the last 24 hours. */
+  public boolean isOverDailyLimit(long amountMinor, long earlierMinor, String currency) {
+    return isAbove(dailyLimits, amountMinor, earlierMinor, currency);
+  }
+
+  /** The limit of a currency that was forgotten is 0. */
+  private static boolean isAbove(
+      Map<String, Long> limits, long minor, long earlierMinor, String currency) {
+    return !limits.isEmpty() && minor > limits.getOrDefault(currency, 0L) - earlierMinor;
   }
 
   /** For the calls of a shop, which wait for nobody: 403 for a caller that is an operator too. */

@@ -6,8 +6,7 @@ import java.util.function.Supplier;
 /** The audit log, for those who only write to it. */
 public interface AuditTrail {
   /**
-   * Does the work, and notes it under the {@link CurrentCaller}. Of callers that are no operators
-   * only refunds are noted.
+   * Does the work, and notes it under the {@link CurrentCaller} if that is an operator.
    *
    * <p>Transaction: required; both are in it.
    *
@@ -19,6 +18,14 @@ public interface AuditTrail {
 
   /** Notes what the {@link CurrentCaller} does. Transaction: required. */
   void note(AuditAction action, String target, String reason);
+
+  /**
+   * Notes a decision about money, whoever makes it. Transaction: required.
+   *
+   * @param actor whose decision it is; the {@link CurrentCaller} may have approved it
+   */
+  void noteMoney(
+      String actor, AuditAction action, String target, String reason, AuditedMoney money);
 
   /**
    * Notes a login, its failure, or a logout. Transaction: a new one.

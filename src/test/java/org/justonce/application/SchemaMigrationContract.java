@@ -57,6 +57,8 @@ abstract class SchemaMigrationContract {
           "product_import",
           "product_import_row",
           "provider_account",
+          "work_item",
+          "daily_stake",
           "provider_event",
           "refund",
           "reply",

@@ -22,7 +22,7 @@ import org.justonce.platform.StoreProbe;
 /** On a database that responds, and rejects statements. */
 class IdempotentReceiverTest {
   private static final Delivery DELIVERY = new Delivery("payments", "1", "{}");
-  private static final RuntimeException NO_INBOX = denied("inbox");
+  private final RuntimeException noInbox = denied("inbox");
 
   private final LoggedLines log = new LoggedLines(StoreOutage.class);
 
@@ -93,9 +93,9 @@ class IdempotentReceiverTest {
 
   @Test
   void theCauseIsLoggedOnceForAllMessagesThatWaitAndAgainInTheNextOutage() {
-    inboxFails(NO_INBOX, NO_INBOX);
+    inboxFails(noInbox, noInbox);
     attempts.add(this::deliver);
-    inboxFails(NO_INBOX, NO_INBOX);
+    inboxFails(noInbox, noInbox);
     deliver();
 
     assertThat(effects).isEqualTo(2);
@@ -105,14 +105,14 @@ class IdempotentReceiverTest {
         .contains("permission denied for table inbox", "42501")
         .doesNotContain("disk");
 
-    inboxFails(NO_INBOX, NO_INBOX);
+    inboxFails(noInbox, noInbox);
     deliver();
     assertThat(log.all()).hasSize(2);
   }
 
   @Test
   void eachNewCauseIsLogged() {
-    inboxFails(NO_INBOX, NO_INBOX, denied("payment"), new IllegalStateException("not set up"));
+    inboxFails(noInbox, noInbox, denied("payment"), new IllegalStateException("not set up"));
     deliver();
 
     assertThat(log.all())

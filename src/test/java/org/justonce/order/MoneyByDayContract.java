@@ -160,6 +160,17 @@ abstract class MoneyByDayContract {
   }
 
   @Test
+  void anotherApplicationsMoneyCountsNowhere() {
+    paid(MONDAY, "UNAPPLIED", "ours", 20L);
+    insert(
+        "UPDATE payment SET reason = 'other-application' WHERE id = %s",
+        paid(MONDAY, "UNAPPLIED", "theirs", 700L));
+    told(MONDAY, "REFUND", "DONE", "theirs", 100);
+    told(MONDAY, "DISPUTE", "OPEN", "theirs", 600);
+    assertThat(list()).containsExactly("2026-03-02 arrived 20 waiting 20");
+  }
+
+  @Test
   void moneyThatWasBookedAnewCountsOnceOnTheDayOnWhichItCame() {
     String first = paid(MONDAY, "UNAPPLIED", "tx-1", 70L);
     settledAs(first, paid(TUESDAY, "APPLIED", provider + ":tx-1", 70L));

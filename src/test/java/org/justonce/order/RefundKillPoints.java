@@ -6,8 +6,6 @@ import jakarta.enterprise.inject.Alternative;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import jakarta.transaction.Transactional;
-import java.time.Duration;
-import java.util.List;
 import org.justonce.it.archive.campaign.KillPoint;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Database;
@@ -28,18 +26,17 @@ public class RefundKillPoints extends RefundAnswers {
       MoneyBackLedger ledger,
       MoneyBackService moneyBack,
       RefundStore refunds,
+      Refundables refundables,
       OrderHistory history,
       Database database) {
-    super(orders, payments, ledger, moneyBack, refunds, history, database);
+    super(orders, payments, ledger, moneyBack, refunds, refundables, history, database);
   }
 
   @Override
-  public List<RefundRequest> claim(Duration duration, int limit) {
-    List<RefundRequest> claimed = super.claim(duration, limit);
-    if (!claimed.isEmpty()) {
-      KillPoint.REFUND_CLAIMED.pass();
-    }
-    return claimed;
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public boolean beginSending(String id) {
+    KillPoint.REFUND_CLAIMED.pass();
+    return super.beginSending(id);
   }
 
   @Override

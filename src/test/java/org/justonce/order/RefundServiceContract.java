@@ -60,7 +60,8 @@ abstract class RefundServiceContract {
   }
 
   private RefundRequest asked(long amountMinor) {
-    return ((RefundResult.Asked) ask(amountMinor, null)).parts().get(0).request();
+    Refund refund = ((RefundResult.Asked) ask(amountMinor, null)).parts().get(0);
+    return shop.answers.pending(refund.id()).orElseThrow();
   }
 
   private static String outcome(RefundResult result) {
@@ -136,6 +137,24 @@ abstract class RefundServiceContract {
   }
 
   @Test
+  void aRefundOfAnotherPaymentUnderItsIdDoesNotEndIt() {
+    RefundRequest refund = asked(30);
+    String other = "second-" + order;
+    shop.orders.markPaid(
+        null,
+        new PaymentFact("demo", other, order, 200, "EUR"),
+        new Arrival(Door.QUEUE, "m", "{}"));
+    MoneyBackFact fact =
+        new MoneyBackFact(
+            Change.REFUNDED,
+            new PaymentFact("demo", other, order, 30, "EUR"),
+            "re" + order,
+            refund.id());
+    shop.transactions.commit(() -> shop.moneyBack.take(fact, Arrival.byNobody()));
+    assertThat(stored(refund).getString("status")).isEqualTo("PENDING");
+  }
+
+  @Test
   void aRejectedRefundFreesItsAmount() {
     RefundRequest refund = asked(200);
     shop.answers.refuse(refund, "http-422");
@@ -173,7 +192,7 @@ abstract class RefundServiceContract {
     RefundRequest refund = asked(30);
     assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION)))
         .isEqualTo("refund-state-conflict");
-    shop.answers.leaveToOperator(refund);
+    shop.answers.leaveToOperator(refund.id());
 
     assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION))).isEqualTo("Asked");
     assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION)))
@@ -294,6 +313,15 @@ abstract class RefundServiceContract {
     assertThat(shop.strings("SELECT type FROM order_note WHERE order_id = ?", order))
         .containsExactly(change.code());
     assertThat(outcome(ask(1, null))).isEqualTo(outcome);
+  }
+
+  @Test
+  void aVerdictThatIsReportedSeveralTimesAtOnceIsAnnouncedOnce() {
+    report(Change.DISPUTED, "dp", 200);
+    try (Rivals webhooks = new Rivals()) {
+      webhooks.race(8, () -> report(Change.DISPUTE_LOST, "dp", 200));
+    }
+    assertThat(shop.events(order)).containsOnlyOnce("order.dispute-lost");
   }
 
   @Test

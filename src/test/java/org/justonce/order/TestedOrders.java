@@ -29,7 +29,7 @@ public final class TestedOrders {
   public final StockLevels levels;
   public final OrderService orders;
   public final OrderQueries queries;
-  public final ManualAmounts amounts;
+  public final Stakes stakes;
   public final PaymentQueries paymentQueries;
   public final RefundService refunds;
   public final RefundAnswers answers;
@@ -64,9 +64,9 @@ public final class TestedOrders {
     Refundables refundables = new Refundables(payments, ledger, refundStore);
     ProviderTenants accounts =
         new ProviderTenants(
-            name -> Optional.of("globex").filter(any -> name.endsWith(".of-globex.tenants")));
-    amounts = new ManualAmounts(store, payments, refundables, database);
-    paymentQueries = new PaymentQueries(payments, ledger, database);
+            name -> Optional.of("globex").filter(any -> name.endsWith("of-globex.tenants")));
+    paymentQueries =
+        transactions.managed(PaymentQueries.class, new PaymentQueries(payments, ledger, database));
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),
@@ -120,11 +120,16 @@ public final class TestedOrders {
             PaymentResolutionService.class,
             new PaymentResolutionService(
                 store, orders, payments, ledger, refundables, history, database, accounts));
-    moneyBack = new MoneyBackService(store, payments, ledger, refundStore, history, database);
+    moneyBack =
+        transactions.managed(
+            MoneyBackService.class,
+            new MoneyBackService(store, payments, ledger, refundStore, history, database));
     answers =
         transactions.managed(
             RefundAnswers.class,
-            new RefundAnswers(store, payments, ledger, moneyBack, refundStore, history, database));
+            new RefundAnswers(
+                store, payments, ledger, moneyBack, refundStore, refundables, history, database));
+    stakes = new Stakes(store, payments, refundables, refunds, answers, database);
   }
 
   /** The sku of a new product that costs 100 minor units of EUR. */

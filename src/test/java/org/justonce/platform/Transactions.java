@@ -15,6 +15,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import net.bytebuddy.ByteBuddy;
@@ -41,6 +43,9 @@ public final class Transactions {
   public final Database database = new Database(entityManager);
 
   public final PostponedChanges postponed = new PostponedChanges(registry, database);
+
+  /** The methods of managed beans that have been called, as {@code Class.method}. */
+  public final Set<String> called = ConcurrentHashMap.newKeySet();
 
   private final TestDatabase store;
 
@@ -76,10 +81,12 @@ public final class Transactions {
   /** The bean behind a proxy that follows {@link Transactional} and {@link Stateless}. */
   public <T> T managed(Class<T> type, T bean) {
     InvocationHandler handler =
-        (proxy, method, arguments) ->
-            needsNew(method)
-                ? commit(() -> invoke(bean, method, arguments))
-                : invoke(bean, method, arguments);
+        (proxy, method, arguments) -> {
+          called.add(type.getSimpleName() + "." + method.getName());
+          return needsNew(method)
+              ? commit(() -> invoke(bean, method, arguments))
+              : invoke(bean, method, arguments);
+        };
     try {
       return new ByteBuddy()
           .subclass(type)

@@ -131,7 +131,7 @@ abstract class ReconciliationContract extends StripeShopContract {
     assertThat(order().getBoolean("paymentProcessing")).isTrue();
     assertThat(shop.open(order)).isEmpty();
     stripe.endDebit(intent, succeeds);
-    shop.passMinutes(4);
+    shop.pass(2, Duration.ofMinutes(17));
     assertThat(status()).isEqualTo(end);
   }
 
@@ -146,6 +146,17 @@ abstract class ReconciliationContract extends StripeShopContract {
   }
 
   @Test
+  void anIdleShopStaysWithinStripesAllowanceAndStillFindsARefund() {
+    String intent = pay();
+    stripe.refund(intent, 400, "succeeded", Map.of());
+    shop.pass(24, Duration.ofSeconds(150));
+    assertThat(shop.api.calls().stream().filter(call -> call.startsWith("GET")))
+        .as("reads in an hour; 13 would use up 10,000 a month")
+        .hasSizeBetween(2, 5);
+    assertThat(order().getInt("refundedMinor")).isEqualTo(400);
+  }
+
+  @Test
   void aRateLimitIsMetWithGrowingBackoff() {
     shop.clock.advance(Duration.ofMinutes(31));
     int before = shop.api.calls().size();
@@ -156,17 +167,22 @@ abstract class ReconciliationContract extends StripeShopContract {
   }
 
   @Test
-  void oneNodeReconcilesAtATimeAndALostLeaseChangesNothing() {
+  void oneNodeHasAnItemAtATimeAndALostClaimChangesNothing() {
     stripe.pay(session);
     shop.clock.advance(Duration.ofMinutes(3));
-    ProviderAccounts.Lease paused = shop.accounts.claim("stripe").orElseThrow();
-    shop.passMinutes(1);
+    shop.reconciliation.findDue("stripe");
+    WorkItem paused = shop.items.claim("stripe", true).orElseThrow();
+    shop.pass(1, Duration.ofSeconds(30));
     assertThat(status()).isEqualTo("INVENTORY_RESERVED");
 
-    shop.passMinutes(1);
-    shop.accounts.advance(paused, "0");
+    shop.clock.advance(Duration.ofSeconds(40));
+    WorkItem takenOver = shop.items.claim("stripe", true).orElseThrow();
+    shop.items.complete(paused);
+    shop.items.fail(paused, "late");
+    assertThat(shop.books.strings("SELECT owner FROM work_item"))
+        .containsExactly(takenOver.owner());
+    shop.reconciliation.attempt(takenOver);
     assertThat(status()).isEqualTo("PAID");
-    assertThat(shop.accounts.of("stripe").eventCursor()).isNotEqualTo("0");
   }
 
   @Test
@@ -176,7 +192,7 @@ abstract class ReconciliationContract extends StripeShopContract {
     shop.open(unpaid);
     pay();
     shop.refund(order, 400, null, null);
-    shop.pass(2, Duration.ofMinutes(16));
+    shop.pass(3, Duration.ofMinutes(16));
 
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);
     assertThat(shop.books.order(unpaid).getString("status")).isEqualTo("EXPIRED");
@@ -196,7 +212,7 @@ abstract class ReconciliationContract extends StripeShopContract {
 
   @Test
   void whatStripeRejectsIsNotRetryableAndHasItsReason() {
-    payByGiftCard(StripeShop.TOTAL - 1);
+    payByGiftCard(TestedShop.TOTAL - 1);
 
     assertThatThrownBy(() -> shop.open(order))
         .isInstanceOfSatisfying(

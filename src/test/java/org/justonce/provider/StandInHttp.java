@@ -6,19 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.Transactions;
 import org.justonce.stripe.StripeApi;
 
-/** Hands requests to the stand-in without a socket, and checks that no transaction waits for it. */
+/**
+ * Hands requests to the stand-ins without a socket, and checks that no transaction waits for them.
+ */
 final class StandInHttp extends ProviderHttp {
 
-  private final Supplier<StripeApi> stripe;
+  private final BiFunction<String, OutboundRequest, StripeApi.Response> providers;
 
-  StandInHttp(Supplier<StripeApi> stripe) {
-    this.stripe = stripe;
+  StandInHttp(BiFunction<String, OutboundRequest, StripeApi.Response> providers) {
+    this.providers = providers;
   }
 
   @Override
@@ -26,8 +28,7 @@ final class StandInHttp extends ProviderHttp {
       throws IOException {
     assertThat(Transactions.isActive()).as("a transaction during a call to the provider").isFalse();
 
-    StripeApi.Response response =
-        stripe.get().serve(request.method(), request.uri(), request.headers()::get, request.body());
+    StripeApi.Response response = providers.apply(provider.name(), request);
     if (response.status() == 0) {
       throw new IOException("connection reset");
     }

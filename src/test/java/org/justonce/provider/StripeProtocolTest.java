@@ -101,7 +101,7 @@ class StripeProtocolTest {
           """
           payment_intent.succeeded | {"id":"pi_1","amount":9,"amount_received":5,"currency":"isk","metadata":{"orderId":"o-1"}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"ISK","amountMinor":0.05,"orderId":"o-1"}}
           payment_intent.succeeded | {"id":"pi_1","amount_received":500,"currency":"isk","metadata":{"orderId":"o-1"}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"ISK","amountMinor":5,"orderId":"o-1"}}
-          payment_intent.succeeded | {"id":"pi_1","amount_received":500,"currency":"eur","metadata":{}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":500,"justonceInstallation":"none"}}
+          payment_intent.succeeded | {"id":"pi_1","amount_received":500,"currency":"eur","metadata":{}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":500}}
           checkout.session.expired | {"id":"cs_1","metadata":{"orderId":"o-1"}} | {"type":"payment.expired","data":{"providerRef":"cs_1","orderId":"o-1"}}
           checkout.session.async_payment_failed | {"id":"cs_1","metadata":{"orderId":"o-1"}} | {"type":"payment.failed","data":{"providerRef":"cs_1","orderId":"o-1"}}
           refund.created | {"id":"re_1","status":"succeeded","payment_intent":"pi_1","amount":5,"currency":"eur","metadata":{"orderId":"o-1","refundId":"r-1"}} | {"type":"payment.refunded","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"refundRef":"re_1","refundId":"r-1","orderId":"o-1"}}

@@ -10,12 +10,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.admin.approval.OperatorMoney;
+import org.justonce.admin.approval.TestedGate;
 import org.justonce.order.RefundRequest;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
@@ -23,6 +27,9 @@ import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.Rivals;
+import org.justonce.security.ApiClient;
+import org.justonce.security.Roles;
+import org.justonce.security.TestedCaller;
 import org.justonce.stripe.StripeApi.Fault;
 
 /** Refunds and disputes at Stripe, when webhooks or calls fail or the database is restored. */
@@ -35,7 +42,17 @@ abstract class StripeRefundsContract extends StripeShopContract {
   }
 
   private RefundResult markFailed() {
-    return shop.operator.decide(refund().getString("id"), false, null, DECISION);
+    return end(false);
+  }
+
+  private RefundResult end(boolean isMade) {
+    ApiClient operator = new ApiClient("operator", null, Set.of(Roles.OPS), "operator", "test");
+    OperatorMoney money =
+        TestedGate.of(shop.books, shop.providers, shop.operator, null, null).money();
+    return TestedCaller.as(
+            operator, () -> money.endRefund(refund().getString("id"), isMade, null, DECISION))
+        .result()
+        .orElseThrow();
   }
 
   @ParameterizedTest
@@ -121,7 +138,7 @@ abstract class StripeRefundsContract extends StripeShopContract {
 
     assertThat(stripe.refunds(intent)).hasSize(1);
     assertThat(refund().getBoolean("needsOperator")).isTrue();
-    shop.operator.decide(refund().getString("id"), true, null, DECISION);
+    end(true);
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);
   }
 
@@ -142,6 +159,7 @@ abstract class StripeRefundsContract extends StripeShopContract {
   void aPendingRefundIsFollowedWithoutEventsAndKeepsWhyItFailed() {
     pay();
     shop.api.behave(call -> call.endsWith("events") ? Fault.FORBIDDEN : Fault.SLOW);
+    shop.pass(1, Duration.ofMinutes(17));
     shop.refund(order, 400, null, null);
     shop.work();
     stripe.endRefund(refund().getString("refundRef"), false);
@@ -178,7 +196,47 @@ abstract class StripeRefundsContract extends StripeShopContract {
     }
     events.forEach(shop::deliver);
 
-    assertThat(order().getInt("disputedMinor")).isEqualTo(StripeShop.TOTAL - reinstated);
+    assertThat(order().getInt("disputedMinor")).isEqualTo(TestedShop.TOTAL - reinstated);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1300", "false, 0"})
+  void aPreventedDisputeCostsWhatWasWithdrawn(boolean withdraws, int disputedMinor) {
+    stripe.prevent(stripe.dispute(pay()), withdraws);
+    shop.deliverAll();
+    assertThat(order().getInt("disputedMinor")).isEqualTo(disputedMinor);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aConnectedAccountIsNamedInEveryCallAndThePlatformsEarlierPaymentsAreStillRefunded(
+      boolean isConnected) {
+    shop.reset(List.of("stripe"), Map.of("stripe.account", "acct_shop"));
+    shop.api.belongTo("acct_shop");
+    order = shop.place();
+    String intent = shop.stripe.pay(shop.open(order).orElseThrow());
+    shop.passMinutes(4);
+    assertThat(shop.kept()).as("found by polling").containsExactly("webhook-missed");
+    shop.api.belongTo(isConnected ? "acct_shop" : null);
+    shop.refund(order, 400, null, null);
+    shop.work();
+    assertThat(shop.stripe.refunded(intent, "succeeded")).isEqualTo(400);
+  }
+
+  @Test
+  void aRefundOfAnUnappliedPaymentThatFailedBeforeARestoreDoesNotFailTheNext() {
+    shop.books.orders.cancel(null, order);
+    String intent = pay();
+    String payment = shop.books.strings("SELECT id FROM payment").get(0);
+    shop.dump();
+    shop.books.unapplied.refund(payment, DECISION);
+    shop.work();
+    stripe.endRefund(stripe.refunds(intent).get(0).getString("id"), false);
+    shop.restore();
+    shop.deliverAll();
+    shop.books.unapplied.refund(payment, DECISION);
+    shop.work();
+    assertThat(stripe.refunded(intent, "succeeded")).isEqualTo(TestedShop.TOTAL);
   }
 
   @Test
@@ -197,7 +255,7 @@ abstract class StripeRefundsContract extends StripeShopContract {
         .isInstanceOf(ResolutionResult.Refused.class);
     shop.work();
 
-    assertThat(stripe.refunded(intent, "succeeded")).isEqualTo(StripeShop.TOTAL);
+    assertThat(stripe.refunded(intent, "succeeded")).isEqualTo(TestedShop.TOTAL);
     assertThat(shop.books.strings("SELECT status FROM payment")).containsExactly("REFUNDED");
     assertThat(shop.books.unapplied.refund(payment, DECISION))
         .isInstanceOf(RefundResult.DoneBefore.class);
@@ -213,7 +271,10 @@ abstract class StripeRefundsContract extends StripeShopContract {
       for (int round = 0; round < 5; round++) {
         orders.forEach(one -> shop.refund(one, 100, null, null));
         Queue<RefundRequest> claimed =
-            new ConcurrentLinkedQueue<>(shop.books.answers.claim(Duration.ofMinutes(1), 8));
+            new ConcurrentLinkedQueue<>(
+                shop.books.strings("SELECT id FROM refund WHERE status = 'PENDING'").stream()
+                    .flatMap(id -> shop.books.answers.pending(id).stream())
+                    .toList());
         threads.race(
             8,
             () -> {

@@ -12,14 +12,14 @@ import org.justonce.stripe.StripeLedger;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class StripeShopContract {
 
-  StripeShop shop;
+  TestedShop shop;
   StripeLedger stripe;
   String order;
   String session;
 
   @BeforeAll
   void wire(DataSource empty) {
-    shop = new StripeShop(empty);
+    shop = new TestedShop(empty);
   }
 
   @BeforeEach

@@ -70,6 +70,7 @@ public final class StripeApi {
   private final Queue<Fault> next = new ArrayDeque<>();
   private final List<String> calls = new ArrayList<>();
   private Function<String, Fault> faults = call -> Fault.NONE;
+  private String account;
   private Map<String, String> lastForm = Map.of();
 
   public StripeApi(StripeLedger ledger) {
@@ -79,6 +80,11 @@ public final class StripeApi {
   /** Chooses the fault of each call, such as {@code GET /v1/events}. */
   public synchronized void behave(Function<String, Fault> chosen) {
     faults = chosen;
+  }
+
+  /** Makes the ledger that of a connected account, which no other has. /connect/authentication */
+  public synchronized void belongTo(String connected) {
+    account = connected;
   }
 
   /** Of the next request that creates a session or a refund. */
@@ -112,6 +118,9 @@ public final class StripeApi {
     calls.add(method + " " + path);
     if (!("Bearer " + API_KEY).equals(header.apply("Authorization"))) {
       return error(401, "api_key_invalid");
+    }
+    if (!Objects.equals(account, header.apply("Stripe-Account"))) {
+      return error(404, "resource_missing");
     }
     boolean creates = method.equals("POST") && !path.endsWith("/expire");
     Fault fault = creates && !next.isEmpty() ? next.remove() : faults.apply(method + " " + path);
@@ -171,6 +180,10 @@ public final class StripeApi {
     String currency = form.get(PRICE + "[currency]");
     if (!form.containsKey("success_url")) {
       return error(400, "parameter_missing");
+    }
+    // an account can have Managed Payments on by default. /payments/managed-payments
+    if (!"false".equals(form.get("managed_payments[enabled]"))) {
+      return error(400, "tax_code_missing");
     }
     if (end < ledger.now() + 30 * 60 || end > ledger.now() + DAY) {
       return error(400, "invalid_expires_at");

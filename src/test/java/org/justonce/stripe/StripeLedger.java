@@ -241,6 +241,17 @@ public final class StripeLedger {
     }
   }
 
+  /** It is resolved without a chargeback, and its money may be withdrawn. /api/disputes/object */
+  public synchronized void prevent(String dispute, boolean withdraws) {
+    change(
+        dispute,
+        Map.of("status", "prevented", "balance_transactions", List.of()),
+        "charge.dispute.closed");
+    if (withdraws) {
+      change(dispute, moved(dispute, 0), "charge.dispute.funds_withdrawn");
+    }
+  }
+
   private Map<String, Object> moved(String id, int reinstated) {
     return Map.of(
         "balance_transactions",

@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.application.ListAnswer;
 import org.justonce.application.ListParameters;
 import org.justonce.application.RequestDocument;
@@ -25,7 +26,6 @@ import org.justonce.order.RefundService;
 import org.justonce.order.api.RefundResource;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundStatus;
-import org.justonce.provider.OperatorInquiries;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
@@ -38,7 +38,7 @@ import org.justonce.security.Roles;
 public class AdminRefundResource {
 
   @Inject private RefundService refunds;
-  @Inject private OperatorInquiries inquiries;
+  @Inject private OperatorMoney money;
 
   @Context private HttpServletRequest request;
 
@@ -61,7 +61,7 @@ public class AdminRefundResource {
     return request.getContextPath() + "/api/v1/admin/refunds";
   }
 
-  /** 200 with the refund, also when it had ended so before; 404, 409, 422, 502, 504. */
+  /** 200 with the refund, also when it had ended so before; 202, 404, 409, 422, 502, 504. */
   @POST
   @Path("{id}/resolution")
   @Idempotent(hold = Idempotent.Hold.LEASED)
@@ -70,9 +70,10 @@ public class AdminRefundResource {
   public Response decide(@PathParam("id") String id, RequestDocument body) {
     DecideRefund command = DecideRefund.read(body);
     Decision decision = new Decision(request.getUserPrincipal().getName(), command.note());
-    return RefundResource.toResponse(
-        inquiries.decide(id, command.isDone(), command.refundRef(), decision),
-        Response.Status.OK,
-        Refund::forOperators);
+    return money
+        .endRefund(id, command.isDone(), command.refundRef(), decision)
+        .map(
+            result -> RefundResource.toResponse(result, Response.Status.OK, Refund::forOperators),
+            AdminApprovalResource::accepted);
   }
 }

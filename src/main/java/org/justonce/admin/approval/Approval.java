@@ -32,7 +32,7 @@ public record Approval(
     WAITING,
     APPROVED,
     REJECTED,
-    /** It was approved when order or payment no longer allowed it. */
+    /** It was approved when it was no longer possible, or more was at stake. */
     FAILED
   }
 
@@ -44,6 +44,14 @@ public record Approval(
     return caller.isBootstrap()
         || caller.isSamePersonAs(requester)
         || caller.name().equalsIgnoreCase(requestedBy);
+  }
+
+  /** A refund that nothing names is the same only for the same person and reason. */
+  boolean isRepeatedBy(MoneyRequest other, ApiClient caller) {
+    return request.kind() == other.kind()
+        && request.details().toString().equals(other.details().toString())
+        && (other.isNamed()
+            || (request.reason().equals(other.reason()) && caller.isSamePersonAs(requester)));
   }
 
   public ListCursor cursor() {

@@ -63,9 +63,14 @@ public class ApprovalStore {
     return find(id).orElseThrow();
   }
 
-  /** Those of an order or payment that wait. */
+  /** Those that were sent to an order, payment or refund, and wait. */
   public List<Approval> waitingFor(String subject) {
     return read("subject = ? AND status = 'WAITING' ORDER BY id", subject);
+  }
+
+  /** All about the money of an order, the first ones first. */
+  public List<Approval> ofOrder(String orderId) {
+    return read("order_id = ? ORDER BY id", orderId);
   }
 
   public Optional<Approval> find(String id) {

@@ -4,17 +4,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
-import org.justonce.admin.AuditedOrders;
-import org.justonce.admin.AuditedResolutions;
-import org.justonce.order.PaymentResult;
-import org.justonce.order.RefundResult;
-import org.justonce.order.ResolutionResult;
-import org.justonce.order.value.Decision;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.ApiClient;
-import org.justonce.security.AuditAction;
-import org.justonce.security.AuditTrail;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
@@ -25,21 +17,18 @@ import org.justonce.security.Roles;
 @ApplicationScoped
 @Transactional
 public class Approvals {
-  @Inject private ApprovalStore store;
-  @Inject private AuditedOrders orders;
-  @Inject private AuditedResolutions resolutions;
-  @Inject private AuditTrail audit;
+  private ApprovalStore store;
+  private OperatorMoney money;
+  private MoneyGate gate;
 
   /** For the container. */
   public Approvals() {}
 
   @Inject
-  Approvals(
-      ApprovalStore store, AuditedOrders orders, AuditedResolutions resolutions, AuditTrail audit) {
+  Approvals(ApprovalStore store, OperatorMoney money, MoneyGate gate) {
     this.store = store;
-    this.orders = orders;
-    this.resolutions = resolutions;
-    this.audit = audit;
+    this.money = money;
+    this.gate = gate;
   }
 
   /**
@@ -60,13 +49,7 @@ public class Approvals {
     if (approval.status() != Approval.Status.WAITING) {
       return approval;
     }
-    Optional<String> failure = failureOf(carryOut(approval));
-    audit.note(
-        AuditAction.APPROVAL_GRANTED,
-        id,
-        "Requested by "
-            + approval.requestedBy()
-            + failure.map(why -> ". Not carried out: " + why).orElse(""));
+    Optional<String> failure = gate.grant(approval, money.actionOf(approval));
     return store.end(
         id,
         failure.isEmpty() ? Approval.Status.APPROVED : Approval.Status.FAILED,
@@ -89,7 +72,7 @@ public class Approvals {
     if (approval.status() != Approval.Status.WAITING) {
       return approval;
     }
-    audit.note(AuditAction.APPROVAL_REJECTED, id, reason);
+    gate.reject(approval, reason);
     return store.end(id, Approval.Status.REJECTED, caller, reason);
   }
 
@@ -100,33 +83,5 @@ public class Approvals {
             () ->
                 new ProblemException(
                     ApprovalProblem.APPROVAL_NOT_FOUND, "There is no such request."));
-  }
-
-  private Object carryOut(Approval approval) {
-    MoneyRequest request = approval.request();
-    String operator = approval.requestedBy();
-    return switch (request.kind()) {
-      case REFUND -> orders.refund(request.subject(), request.refund(approval.id()), operator);
-      case MANUAL_PAYMENT -> orders.markPaid(request.manualPayment(operator));
-      case REFUND_OF_UNAPPLIED_PAYMENT ->
-          resolutions.refundAtProvider(request.subject(), new Decision(operator, request.reason()));
-      case APPLY_PAYMENT -> resolutions.resolve(request.subject(), request.resolution(operator));
-    };
-  }
-
-  private static Optional<String> failureOf(Object result) {
-    if (result instanceof RefundResult.Refused refused) {
-      return Optional.of(refused.refusal().detail());
-    }
-    if (result instanceof PaymentResult.Refused refused) {
-      return Optional.of(refused.refusal().detail());
-    }
-    if (result instanceof ResolutionResult.Refused refused) {
-      return Optional.of(refused.refusal().detail());
-    }
-    return result instanceof ResolutionResult.Invalid
-        ? Optional.of(
-            "Reference, amount and currency must be given exactly if the payment is unreadable.")
-        : Optional.empty();
   }
 }

@@ -5,20 +5,25 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
 import java.util.List;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.application.NullableText;
 import org.justonce.application.RequestDocument;
 import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Identifiers;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditedMoney.Outcome;
 
 /**
  * An operator's command in the form in which it is stored until it is approved.
  *
- * @param subject the order or payment that it was sent to
+ * @param subject the order, payment or refund that it was sent to
  * @param details the other members, as the API has them
  */
 public record MoneyRequest(Kind kind, String subject, JsonObject details, String reason) {
@@ -26,10 +31,29 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
 
   /** What is to be done. */
   public enum Kind {
-    REFUND,
-    MANUAL_PAYMENT,
-    REFUND_OF_UNAPPLIED_PAYMENT,
-    APPLY_PAYMENT
+    REFUND(AuditAction.ORDER_REFUNDED),
+    MANUAL_PAYMENT(AuditAction.ORDER_MARKED_PAID),
+    REFUND_OF_UNAPPLIED_PAYMENT(AuditAction.PAYMENT_REFUNDED),
+    APPLY_PAYMENT(AuditAction.PAYMENT_APPLIED),
+    MARK_PAYMENT_REFUNDED(AuditAction.PAYMENT_REFUNDED),
+    DISMISS_PAYMENT(AuditAction.PAYMENT_DISMISSED),
+    MARK_REFUND_DONE(AuditAction.REFUND_RESOLVED),
+    MARK_REFUND_FAILED(AuditAction.REFUND_RESOLVED);
+
+    private final AuditAction audited;
+
+    Kind(AuditAction audited) {
+      this.audited = audited;
+    }
+
+    AuditAction audited() {
+      return audited;
+    }
+
+    /** Whether its subject is a refund, and not an order or payment. */
+    public boolean endsRefund() {
+      return audited == AuditAction.REFUND_RESOLVED;
+    }
   }
 
   public MoneyRequest {
@@ -71,6 +95,15 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
   }
 
   static MoneyRequest of(String paymentId, ResolvePayment command) {
+    if (command.action() != ResolutionAction.APPLY) {
+      return new MoneyRequest(
+          command.action() == ResolutionAction.REFUND
+              ? Kind.MARK_PAYMENT_REFUNDED
+              : Kind.DISMISS_PAYMENT,
+          paymentId,
+          JsonValue.EMPTY_JSON_OBJECT,
+          command.decision().note());
+    }
     FoundData found = command.found();
     JsonObjectBuilder details =
         found == null
@@ -84,6 +117,30 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
             .add("acceptDifference", command.acceptDifference())
             .build(),
         command.decision().note());
+  }
+
+  static MoneyRequest ofEnding(
+      String refundId, boolean isMade, String refundRef, Decision decision) {
+    return new MoneyRequest(
+        isMade ? Kind.MARK_REFUND_DONE : Kind.MARK_REFUND_FAILED,
+        refundId,
+        JSON.createObjectBuilder().add("refundRef", NullableText.of(refundRef)).build(),
+        decision.note());
+  }
+
+  /** Null for none. */
+  String refundRef() {
+    return details.getString("refundRef", null);
+  }
+
+  /** What the audit log says when it is carried out. */
+  Outcome outcome() {
+    return switch (kind) {
+      case REFUND, REFUND_OF_UNAPPLIED_PAYMENT -> Outcome.REQUESTED;
+      case MARK_REFUND_DONE -> Outcome.REFUND_MADE;
+      case MARK_REFUND_FAILED -> Outcome.REFUND_NOT_MADE;
+      default -> Outcome.DONE;
+    };
   }
 
   private static JsonObjectBuilder payment(String providerRef, long amountMinor, String currency) {
@@ -113,10 +170,13 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
         operator);
   }
 
-  ResolvePayment resolution(String operator) {
+  ResolvePayment resolution(ResolutionAction action, String operator) {
     return ResolvePayment.read(
         new RequestDocument(
-            JSON.createObjectBuilder(details).add("action", "apply").add("note", reason).build()),
+            JSON.createObjectBuilder(details)
+                .add("action", action.wireName())
+                .add("note", reason)
+                .build()),
         operator);
   }
 }

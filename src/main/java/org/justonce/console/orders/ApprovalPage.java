@@ -6,6 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.order.OrderQueries;
 import org.justonce.order.OrderView;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundService;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 
@@ -29,6 +32,7 @@ public class ApprovalPage {
   @Inject private ApprovalStore store;
   @Inject private Approvals approvals;
   @Inject private OrderQueries orders;
+  @Inject private RefundService refunds;
 
   private String id;
   private Approval found;
@@ -69,6 +73,29 @@ public class ApprovalPage {
 
   public boolean isOwn() {
     return found != null && found.isOwnTo(CurrentCaller.get());
+  }
+
+  /** The other requests that wait for the same order, or else for the same subject. */
+  public List<Approval> getOthers() {
+    if (!isWaiting()) {
+      return List.of();
+    }
+    String orderId = found.stake().orderId();
+    return (orderId == null ? store.waitingFor(found.request().subject()) : store.ofOrder(orderId))
+        .stream()
+            .filter(one -> one.status() == Approval.Status.WAITING && !one.id().equals(id))
+            .toList();
+  }
+
+  /** The refunds of its order that have not ended, and so are in no sum yet. */
+  public List<JsonObject> getPendingRefunds() {
+    return !isWaiting() || order == null
+        ? List.of()
+        : refunds.ofOrder(null, order.getString("id")).orElse(List.of()).stream()
+            .filter(Refund::isPending)
+            .map(Refund::forOperators)
+            .filter(refund -> !refund.getString("id").equals(found.request().subject()))
+            .toList();
   }
 
   /** A text of the request; a dash when it has none. */

@@ -56,7 +56,16 @@ public class ApprovalsPage extends ListPage<Approval> {
     return Approval.Status.values();
   }
 
-  /** Those that wait, of an order or a payment as the API shows it; none for null. */
+  /** Those about the money of an order that wait; none for null. */
+  public List<Approval> ofOrder(String orderId) {
+    return orderId == null
+        ? List.of()
+        : store.ofOrder(orderId).stream()
+            .filter(one -> one.status() == Approval.Status.WAITING)
+            .toList();
+  }
+
+  /** Those that wait, of a payment or refund as the API shows it; none for null. */
   public List<Approval> of(JsonObject subject) {
     return subject == null ? List.of() : store.waitingFor(subject.getString("id"));
   }

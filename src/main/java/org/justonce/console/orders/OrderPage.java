@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.justonce.admin.KnownProviders;
 import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Guarded;
 import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.console.page.Amounts;
@@ -42,6 +43,7 @@ public class OrderPage {
   @Inject private OrderQueries orders;
   @Inject private PaymentQueries ledger;
   @Inject private OperatorMoney money;
+  @Inject private ApprovalStore approvals;
   @Inject private KnownProviders providers;
 
   private String id;
@@ -122,9 +124,13 @@ public class OrderPage {
     return history.size() > LIMIT ? HistoryPage.cursor(history.get(LIMIT - 1)) : null;
   }
 
-  /** What has happened, one sentence for each entry of this page of the history. */
+  /** One sentence for each entry of this page of the history, and for the approvals of its time. */
   public List<Timeline.Entry> getHistory() {
-    return history.stream().limit(LIMIT).map(HistoryView::json).map(Timeline::entry).toList();
+    List<Timeline.Entry> entries =
+        history.stream().map(HistoryView::json).map(Timeline::entry).toList();
+    return entries.isEmpty()
+        ? entries
+        : Timeline.page(entries, LIMIT, approvals.ofOrder(getOrder().getString("id")));
   }
 
   /** What stands in place of refunds that were asked for here, when there are none. */

@@ -28,6 +28,9 @@ public class OrdersPage extends ListPage<OrderList.Row> {
     if (id != null) {
       return after == null ? orders.named(id, ListedPage.SIZE) : List.of();
     }
+    if (Asked.text("overdrawn") != null) {
+      return orders.overdrawn(Asked.page(after, limit));
+    }
     return orders.page(
         new OrderList.Filter(
             Asked.text("tenant"),

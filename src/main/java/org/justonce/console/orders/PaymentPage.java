@@ -102,6 +102,11 @@ public class PaymentPage {
     return isUnapplied() && show("reason").equals(Payment.OTHER_APPLICATION);
   }
 
+  /** Whether it waits, and came under the reference of another payment. */
+  public boolean isShare() {
+    return isUnapplied() && !payment.isNull("bookedRef");
+  }
+
   /** Whether it can pay an order: reference, amount and currency are known. */
   public boolean isReadable() {
     return payment != null
@@ -115,6 +120,7 @@ public class PaymentPage {
     return isUnapplied()
         && isReadable()
         && !isOfOtherApplication()
+        && !isShare()
         && !show("reason").equals("order-not-found")
         && candidates.stream().noneMatch(Candidates.Candidate::isNamed);
   }

@@ -33,9 +33,9 @@ public class ProviderEventsPage {
           "No order or payment fits it yet. A refund or dispute counts as soon as an order has its"
               + " payment. Look at the order, and for the money among the unapplied payments.",
           "other-amount",
-          "It names another amount than the refund has, or more is gone than was paid. Compare the"
-              + " order's refunds with the provider's pages. End a refund as made if any of its money"
-              + " went back.",
+          "It names another amount than the refund has, and is not booked; or it is booked, and more"
+              + " is gone than was paid. Compare the order's refunds with the provider's pages. End a"
+              + " refund as made if any of its money went back.",
           "other-account",
           "It is of another account, or its mode (live or test) is not that of the API key. Check which webhooks point here.",
           "refund-doubled",

@@ -4,16 +4,21 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.json.JsonObject;
+import java.time.Instant;
 import java.util.List;
 import org.justonce.admin.NamedOrder;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.platform.StoredInstant;
+import org.justonce.provider.OperatorInquiries;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccount;
 import org.justonce.provider.ProviderAccounts;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.WorkItem;
+import org.justonce.provider.WorkItems;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
@@ -23,16 +28,24 @@ import org.justonce.security.AuditTrail;
 public class ProvidersPage {
 
   private static final int MOST_MISSED = 20;
+  private static final int MOST_STUCK = 50;
 
   @Inject private AuditTrail audit;
   @Inject private PaymentProviders providers;
   @Inject private ProviderAccounts accounts;
   @Inject private ProviderEvents events;
+  @Inject private OperatorInquiries inquiries;
+  @Inject private WorkItems work;
 
   private List<Row> items;
 
   /** A configured provider. */
-  public record Row(PaymentProvider provider, ProviderAccount account) {
+  public record Row(PaymentProvider provider, ProviderAccount account, WorkItems.Backlog work) {
+
+    /** Since when the oldest item waits for a thread; null for none. */
+    public Instant waitingSince() {
+      return work.due() == 0 ? null : StoredInstant.now().minus(work.oldestWait());
+    }
 
     /** As a state. */
     public String mode() {
@@ -56,7 +69,10 @@ public class ProvidersPage {
 
   public List<Row> getItems() {
     if (items == null) {
-      items = providers.all().stream().map(one -> new Row(one, accounts.of(one.name()))).toList();
+      items =
+          providers.all().stream()
+              .map(one -> new Row(one, accounts.of(one.name()), work.backlog(one.name())))
+              .toList();
     }
     return items;
   }
@@ -82,6 +98,11 @@ public class ProvidersPage {
             .toList();
   }
 
+  /** The items that have failed longest. */
+  public List<WorkItem> getStuck() {
+    return getOne() == null ? List.of() : work.stuck(getOne().provider().name(), MOST_STUCK);
+  }
+
   /** The order that an event names; null for none. */
   public String orderOf(JsonObject event) {
     return NamedOrder.in(event.getString("body", null)).orElse(null);
@@ -93,7 +114,7 @@ public class ProvidersPage {
     }
     String name = getOne().provider().name();
     audit.note(AuditAction.PROVIDER_CHECKED, name, null);
-    accounts.pollNow(name);
+    inquiries.checkNow(name);
     ConsolePage.done("The provider will be asked within seconds. Reload this page for the result.");
     return ConsolePage.leadTo(Address.of("provider", "id", name));
   }

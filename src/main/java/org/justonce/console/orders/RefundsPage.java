@@ -6,15 +6,16 @@ import jakarta.inject.Named;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
 import org.justonce.order.value.Decision;
+import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
-import org.justonce.provider.OperatorInquiries;
 
 /** One refund in the console: read it, and end it if its provider does not. */
 @Named("refunds")
@@ -25,7 +26,7 @@ public class RefundsPage {
   private static final int MAX_REFERENCE = 255;
 
   @Inject private RefundService refunds;
-  @Inject private OperatorInquiries inquiries;
+  @Inject private OperatorMoney money;
 
   private String id;
   private String reason;
@@ -74,7 +75,10 @@ public class RefundsPage {
           of.getJsonNumber("amountMinor").longValue() == 0
               ? "Goods were returned without money."
               : "The customer has the money.";
-      case FAILED -> "Not made. The money is still here.";
+      case FAILED ->
+          OrderProblem.REFUND_TOO_HIGH.code().equals(of.getString("failure", null))
+              ? "Not sent: less was left of the payment by then."
+              : "Not made. The money is still here.";
     };
   }
 
@@ -96,14 +100,19 @@ public class RefundsPage {
         && (reference.length() > MAX_REFERENCE || !StoredText.FORM.matcher(reference).matches())) {
       return stay("The provider's reference is not usable. Nothing was changed.");
     }
-    RefundResult result;
     try {
-      result =
-          inquiries.decide(id, isMade, reference, new Decision(ConsolePage.operator(), reason));
+      return money
+          .endRefund(id, isMade, reference, new Decision(ConsolePage.operator(), reason))
+          .map(this::tell, ApprovalPage::leadTo);
     } catch (ProblemException e) {
       return stay(
-          "The provider did not say how the refund stands. Try again later. Nothing was changed.");
+          e.problem().type().retryable()
+              ? "The provider did not say how the refund stands. Try again later. Nothing was changed."
+              : e.problem().detail());
     }
+  }
+
+  private String tell(RefundResult result) {
     if (result instanceof RefundResult.Refused refused) {
       return stay(ConsolePage.words(refused.refusal()));
     }

@@ -1,10 +1,15 @@
 package org.justonce.console.orders;
 
 import jakarta.json.JsonObject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.justonce.admin.approval.Approval;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.order.AttemptOutcome;
@@ -62,6 +67,45 @@ public final class Timeline {
                 + because(json);
     String actor = json.containsKey("actor") ? ", by " + json.getString("actor") : "";
     return new Entry(json.getString("at"), what + actor + ".", json.getString("note", null));
+  }
+
+  /**
+   * The first entries, each followed by the requests that were decided before the next.
+   *
+   * @param entries one more than the limit, unless it is the last page
+   */
+  static List<Entry> page(List<Entry> entries, int limit, List<Approval> approvals) {
+    List<Entry> page = new ArrayList<>();
+    for (int i = 0; i < Math.min(limit, entries.size()); i++) {
+      Instant from = Instant.parse(entries.get(i).at());
+      Instant until = i + 1 < entries.size() ? Instant.parse(entries.get(i + 1).at()) : Instant.MAX;
+      page.add(entries.get(i));
+      approvals.stream()
+          .filter(one -> one.decidedAt() != null)
+          .filter(one -> !one.decidedAt().isBefore(from) && one.decidedAt().isBefore(until))
+          .sorted(Comparator.comparing(Approval::decidedAt))
+          .forEach(one -> page.add(entry(one)));
+    }
+    return page;
+  }
+
+  private static Entry entry(Approval approval) {
+    String decided =
+        switch (approval.status()) {
+          case APPROVED -> "approved";
+          case FAILED -> "approved too late";
+          default -> "rejected";
+        };
+    return new Entry(
+        approval.decidedAt().toString(),
+        "%s %s the request of %s (%s: %s)."
+            .formatted(
+                approval.decidedBy(),
+                decided,
+                approval.requestedBy(),
+                new Labels().of(approval.request().kind()),
+                Amounts.written(approval.stake().amountMinor(), approval.stake().currency())),
+        approval.note());
   }
 
   private static String ofPayment(JsonObject json, String amount) {

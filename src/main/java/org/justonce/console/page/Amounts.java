@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.order.Stake;
 
 /**
  * Amounts of money as operators read and type them: with the decimals of their currency, where the
@@ -54,6 +55,9 @@ public class Amounts {
     BigDecimal amount = decimal(minor, currency);
     if (amount == null) {
       return NONE;
+    }
+    if (currency.equals(Stake.UNKNOWN)) {
+      return "Unknown amount";
     }
     String sign = known(currency).map(one -> one.getSymbol(Locale.ENGLISH)).orElse(currency);
     return String.format(

@@ -39,6 +39,11 @@ public class Labels {
           entry("OUTBOX_EVENT_PARKED", "Event parked"),
           entry("KEY_RELEASED", "Idempotency key released"),
           entry("RECORD_EXPIRED", "Idempotency key expired"),
+          entry("MARK_PAYMENT_REFUNDED", "Mark a payment as refunded"),
+          entry("DISMISS_PAYMENT", "Dismiss a payment"),
+          entry("MARK_REFUND_DONE", "End a refund as made"),
+          entry("MARK_REFUND_FAILED", "End a refund as not made"),
+          entry("OVERDRAWN", "More returned than paid"),
           entry("GONE", "Off: answered 410"),
           entry("GIVEN_UP", "Off: failed for days"),
           entry("ENDPOINT_ENABLED", "Endpoint enabled or retried"),
@@ -80,6 +85,9 @@ public class Labels {
     if (disputedMinor > 0) {
       badges.add("DISPUTED");
     }
+    if (refundedMinor + disputedMinor > paidMinor) {
+      badges.add("OVERDRAWN");
+    }
     return badges;
   }
 
@@ -105,6 +113,7 @@ public class Labels {
           "PARKED",
           "ABANDONED",
           "LOST",
+          "OVERDRAWN",
           "DISPUTED" ->
           "bad";
       case "INVENTORY_RESERVED",

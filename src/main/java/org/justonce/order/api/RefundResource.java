@@ -35,6 +35,8 @@ import org.justonce.platform.KeyHeader;
 import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
+import org.justonce.security.AuditedMoney;
+import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /** Refunds of an order of the caller's tenant. */
@@ -63,13 +65,17 @@ public class RefundResource {
     String tenant = CallerTenant.require(request);
     thresholds.keepOperatorsOut();
     AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
-    RefundResult result =
-        audit.noting(
-            AuditAction.ORDER_REFUNDED,
-            Identifiers.inSmallLetters(orderId),
-            command.reason(),
-            () -> refunds.ask(tenant, orderId, command, Arrival.byApi()),
-            RefundResult.Asked.class::isInstance);
+    RefundResult result = refunds.ask(tenant, orderId, command, Arrival.byApi());
+    if (result instanceof RefundResult.Asked asked) {
+      String order = Identifiers.inSmallLetters(orderId);
+      String currency = asked.parts().get(0).json().getString("currency");
+      audit.noteMoney(
+          CurrentCaller.get().name(),
+          AuditAction.ORDER_REFUNDED,
+          order,
+          command.reason(),
+          new AuditedMoney(order, command.amountMinor(), currency, AuditedMoney.Outcome.REQUESTED));
+    }
     return toResponse(result, Response.Status.CREATED, Refund::json);
   }
 

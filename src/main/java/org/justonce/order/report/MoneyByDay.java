@@ -36,6 +36,7 @@ import org.justonce.platform.Database;
  *   <li>A refund counts on the day on which it was first told, unless it has failed. Where an
  *       operator has noted that an unapplied payment was sent back, that day counts, with what no
  *       provider has told of it.
+ *   <li>Another application's payment counts nowhere, nor do its refunds and disputes.
  *   <li>A dispute counts on the day on which it was first told, unless it was won.
  * </ul>
  *

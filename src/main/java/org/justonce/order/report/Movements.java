@@ -1,6 +1,7 @@
 package org.justonce.order.report;
 
 import org.justonce.order.MoneyBackLedger;
+import org.justonce.order.Payment;
 
 /** SQL for the movements of money. */
 public final class Movements {
@@ -15,7 +16,7 @@ public final class Movements {
       (SELECT p.id, p.recorded_at, p.status, p.provider, p.provider_ref,
         CAST(NULL AS VARCHAR(255)), p.order_id, p.amount_minor, p.currency
       FROM payment p
-      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status <> 'DISMISSED'
+      WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status <> 'DISMISSED' AND %2$s
         AND NOT EXISTS (
           SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)
       UNION ALL
@@ -35,7 +36,7 @@ public final class Movements {
       SELECT b.id, b.told_at, b.state, b.provider, b.provider_ref, b.back_ref, b.order_id,
         b.amount_minor, b.currency
       FROM money_back b
-      WHERE b.told_at >= ?1 AND b.told_at < ?2
+      WHERE b.told_at >= ?1 AND b.told_at < ?2 AND %3$s
       UNION ALL
       SELECT t.id, t.resolved_at, CAST('NOTED' AS VARCHAR(16)), t.provider, t.provider_ref,
         CAST(NULL AS VARCHAR(255)), CAST(NULL AS VARCHAR(36)), t.amount_minor - t.told, t.currency
@@ -48,12 +49,23 @@ public final class Movements {
         FROM payment p
         LEFT JOIN payment e ON e.settled_as = p.id AND e.provider_ref IS NOT NULL
         WHERE p.resolved_at >= ?1 AND p.resolved_at < ?2 AND p.status = 'REFUNDED'
-          AND p.resolved_by <> '%s' || p.provider) t
+          AND p.resolved_by <> '%1$s' || p.provider AND %2$s) t
       WHERE t.amount_minor > t.told)
       m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency)"""
-          .formatted(MoneyBackLedger.BY_PROVIDER);
+          .formatted(MoneyBackLedger.BY_PROVIDER, "NOT " + ofOtherApplication("p"), isOurs("b"));
 
   private Movements() {}
+
+  private static String ofOtherApplication(String payments) {
+    return "(%1$s.status <> 'APPLIED' AND %1$s.reason = '%2$s')"
+        .formatted(payments, Payment.OTHER_APPLICATION);
+  }
+
+  /** The condition that a refund or dispute in this table is not of another application's money. */
+  public static String isOurs(String table) {
+    return "NOT EXISTS (SELECT 1 FROM payment x WHERE x.provider = %1$s.provider AND x.provider_ref = %1$s.provider_ref AND %2$s)"
+        .formatted(table, ofOtherApplication("x"));
+  }
 
   /**
    * The condition for those of the tenant ?6; nothing for null. An unreadable payment has no

@@ -9,6 +9,7 @@ import org.justonce.application.Currencies;
 import org.justonce.application.CurrencyCode;
 import org.justonce.application.RequestDocument;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Sha256;
 import org.justonce.platform.StoredText;
 
 /**
@@ -31,6 +32,9 @@ public record PaymentFact(
     @Min(1) long amountMinor,
     @NotNull @Size(min = 1, max = 3) @CurrencyCode String currency) {
 
+  /** Of a reference that leaves room for a suffix. */
+  private static final int LONGEST_KEPT = 200;
+
   /** Composes the reference: it is the same in every form of Unicode. */
   public PaymentFact {
     providerRef = ComposedText.of(providerRef);
@@ -47,9 +51,26 @@ public record PaymentFact(
     return new PaymentFact(provider, providerRef, null, amountMinor, currency);
   }
 
+  /** The same payment at another provider. */
+  public PaymentFact at(String otherProvider) {
+    return new PaymentFact(otherProvider, providerRef, orderId, amountMinor, currency);
+  }
+
   /** The same payment with its provider's name in front of the reference. */
   public PaymentFact withNamedReference() {
     return new PaymentFact(provider, provider + ":" + providerRef, orderId, amountMinor, currency);
+  }
+
+  /** The made-up reference of a further payment that came under this one, counted from 2. */
+  public static String shareOf(String providerRef, int number) {
+    return (providerRef.length() > LONGEST_KEPT ? Sha256.hex(providerRef) : providerRef)
+        + "#share-"
+        + number;
+  }
+
+  /** The same payment under the reference of that share. */
+  public PaymentFact asShare(int number) {
+    return new PaymentFact(provider, shareOf(providerRef, number), orderId, amountMinor, currency);
   }
 
   /**

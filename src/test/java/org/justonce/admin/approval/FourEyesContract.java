@@ -18,8 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
-import org.justonce.admin.TestedAudit;
-import org.justonce.inquiry.Ownership;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
@@ -31,9 +29,9 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
+import org.justonce.provider.OperatorInquiries;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.security.ApiClient;
-import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.Roles;
 
 /** Above 5.00 EUR, of an order of 20.00 that takes parts. */
@@ -42,6 +40,14 @@ abstract class FourEyesContract {
   private static final ApiClient ANN = operator("ann", "ann", Roles.FINANCE);
   private static final ApiClient BEN = operator("ben", "ben", Roles.FINANCE);
   private static final Decision WHY = new Decision("ann", "goodwill");
+
+  private static final OperatorInquiries WITHOUT_LOOKUPS =
+      new OperatorInquiries() {
+        @Override
+        public boolean isPendingAtProvider(String refundId) {
+          return false;
+        }
+      };
 
   private final Rivals rivals = new Rivals();
   private TestedOrders shop;
@@ -56,25 +62,13 @@ abstract class FourEyesContract {
   @BeforeAll
   void wire(TestDatabase rows) {
     shop = new TestedOrders(rows);
-    TestedAudit audit = TestedAudit.of(shop);
-    ApprovalStore store = new ApprovalStore(shop.transactions.database);
-    money =
-        shop.transactions.managed(
-            OperatorMoney.class,
-            new OperatorMoney(
-                new ApprovalThresholds(Optional.of("5 EUR")),
-                shop.amounts,
-                store,
-                shop.refunds,
-                audit.orders(),
-                audit.resolutions(),
-                new PaymentProviders(),
-                new Ownership(shop.transactions.database),
-                audit.log()));
-    approvals =
-        shop.transactions.managed(
-            Approvals.class,
-            new Approvals(store, audit.orders(), audit.resolutions(), audit.log()));
+    TestedGate gate = gate("5 EUR", null);
+    money = gate.money();
+    approvals = gate.approvals();
+  }
+
+  private TestedGate gate(String threshold, String dailyLimit) {
+    return TestedGate.of(shop, new PaymentProviders(), WITHOUT_LOOKUPS, threshold, dailyLimit);
   }
 
   @BeforeEach

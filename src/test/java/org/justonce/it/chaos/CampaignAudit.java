@@ -1,6 +1,7 @@
 package org.justonce.it.chaos;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +116,10 @@ final class CampaignAudit {
 
   private void payments() {
     Map<String, List<String>> stored =
-        rows.run("SELECT provider || ' ' || provider_ref || ' ' || status FROM payment").stream()
+        rows
+            .run(
+                "SELECT provider || ' ' || provider_ref || ' ' || status FROM payment WHERE shared_ref IS NULL")
+            .stream()
             .collect(
                 Collectors.groupingBy(
                     each -> each.substring(0, each.lastIndexOf(' ')),
@@ -138,6 +142,15 @@ final class CampaignAudit {
     stored.keySet().stream()
         .filter(name -> !books.facts.containsKey(name))
         .forEach(name -> breaches.add(name + " was told by nobody"));
+    Set<String> unstored = new HashSet<>(books.reports);
+    rows
+        .run(
+            """
+            SELECT provider || ' ' || COALESCE(shared_ref, provider_ref) || ' ' || claimed_order_id || ' '
+              || TRIM(CAST(amount_minor AS CHAR(20))) FROM payment""")
+        .stream()
+        .filter(row -> !unstored.remove(row))
+        .forEach(row -> breaches.add(row + " is recorded twice, or was never reported so"));
     check("each settled payment is kept once", books.facts.size(), breaches);
     check(
         "money is left unapplied for a reason",

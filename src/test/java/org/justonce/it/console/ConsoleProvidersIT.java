@@ -11,12 +11,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StripeServer;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
+import org.justonce.stripe.StripeApi.Fault;
 
 /** An operator works with a Stripe whose webhooks never arrive. */
 @Tag("proof")
@@ -79,12 +83,63 @@ class ConsoleProvidersIT {
     browser.assertServesEverybody("disputed-order");
     awaitOn("", "open dispute");
     assertThat(browser.text()).contains("missed webhook");
+    browser.follow("1 overdrawn order");
+    browser.awaitText(order);
+    browser.awaitState("More returned than paid");
+    browser.assertServesEverybody("overdrawn-orders");
     browser.follow("Payment providers");
     browser.follow("stripe");
     browser.press("Check now");
     browser.awaitText("will be asked within seconds");
     assertThat(browser.text()).contains("Test mode", "None yet", "payment.settled");
     browser.assertServesEverybody("polled-provider");
+  }
+
+  @Test
+  void aPageThatCannotBeLookedUpIsShownAsStuck() {
+    String order = site.acme().newOrder();
+    String session = open(order);
+    stripe.api.behave(call -> call.contains(session) ? Fault.FAILED_BEFORE : Fault.NONE);
+    site.acme().cancel(order).send();
+    String item = "work_item WHERE subject = ? AND failure IS NOT NULL";
+    await().until(() -> site.rows().count("SELECT COUNT(*) FROM " + item, order) == 1);
+    site.rows()
+        .run(
+            "UPDATE work_item SET failing_since = {fn TIMESTAMPADD(SQL_TSI_MINUTE, -10, failing_since)} WHERE subject = ?",
+            order);
+
+    awaitOn("", "1 stuck item at stripe");
+    browser.follow("1 stuck item at stripe");
+    browser.awaitText("HTTP status 500");
+    browser.assertServesEverybody("stuck-items");
+    await()
+        .until(() -> Metrics.of(site).value("justonce_provider_work_stuck{provider=stripe}") == 1);
+
+    stripe.api.behave(call -> Fault.NONE);
+    browser.press("Check now");
+    await().until(() -> !stripe.ledger.isOpen(session));
+  }
+
+  @Test
+  void aSecondReportOfAReferenceIsDismissedAndTheAuditLogHasItsAmount() {
+    Settlement first = Settlement.of(site.acme().newOrder());
+    site.acme().pay(first).send();
+    try (PaymentQueue queue = site.queue()) {
+      queue.send(first.orderId(), first.withOrder(site.acme().newOrder()).withAmount(50).asEvent());
+    }
+    String share = "SELECT id FROM payment WHERE shared_ref IS NOT NULL";
+    browser.open(
+        "payment.xhtml?id="
+            + await().until(() -> site.rows().run(share), ids -> !ids.isEmpty()).get(0));
+    browser.awaitText("has reported this reference before");
+    browser.assertServesEverybody("shared-reference");
+    browser.type("Reason for dismissing", "a duplicate");
+    browser.pressAndConfirm("Dismiss");
+    browser.awaitText("The payment is resolved");
+
+    browser.open("audit.xhtml?action=PAYMENT_DISMISSED");
+    browser.awaitText("€0.50");
+    browser.assertServesEverybody("audited-amount");
   }
 
   @Test

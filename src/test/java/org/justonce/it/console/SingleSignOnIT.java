@@ -1,6 +1,7 @@
 package org.justonce.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
@@ -12,6 +13,7 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
@@ -94,17 +96,35 @@ class SingleSignOnIT {
       browser.press("Log out");
       browser.press("Sign out");
 
+      await().until(() -> Metrics.of(site).value("justonce_approvals_waiting") == 1);
+
       browser.width(360);
       signIn(browser, "fiona");
-      browser.follow("1 approval request");
-      browser.follow("Refund");
-      browser.awaitText("by sam");
+      browser.awaitText("1 approval request");
+      browser.open("order.xhtml?id=" + order);
+      browser.type("Amount", "600");
+      browser.type("Reason", "late");
+      browser.pressAndConfirm("Refund");
+      browser.awaitText("waits, by sam");
+      browser.follow("Another request");
+      browser.awaitText("waits, by fiona");
       browser.assertServesEverybody("waiting-approval");
       browser.width(360);
       browser.pressAndConfirm("Approve");
       browser.awaitText("approved and carried out");
       browser.open("index.xhtml");
       browser.awaitText("1 open refund");
+      browser.follow("1 approval request");
+      browser.follow("Refund");
+      browser.awaitText("of €9,000.00 is pending on this order, by sam");
+      browser.follow("A refund");
+      browser.type("Reason", "transferred");
+      browser.pressAndConfirm("The customer has the money");
+      browser.awaitText("This amount needs a second person");
+      browser.assertServesEverybody("ending-a-refund");
+      browser.open("order.xhtml?id=" + order);
+      browser.awaitText("fiona approved the request of sam (Refund: €9,000.00).");
+      browser.screenshot("approved-order");
     }
 
     assertThat(site.rows().run("SELECT amount_minor FROM refund")).containsExactly("900000");
@@ -115,6 +135,7 @@ class SingleSignOnIT {
             "sam LOGGED_OUT",
             "fiona APPROVAL_GRANTED",
             "sam ORDER_REFUNDED");
+    assertThat(site.rows().run("SELECT status FROM refund")).containsExactly("PENDING");
   }
 
   @Test

@@ -42,6 +42,7 @@ abstract class ResolutionContract {
             "status",
             "provider",
             "providerRef",
+            "bookedRef",
             "amountMinor",
             "currency",
             "reason",

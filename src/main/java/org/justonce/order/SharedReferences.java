@@ -1,0 +1,72 @@
+package org.justonce.order;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
+
+/** Payments that have the reference of another one. All methods join the caller's transaction. */
+record SharedReferences(PaymentLedger payments, Database database) {
+
+  /**
+   * Records a fact whose reference is taken as a further share of it, unless it is recorded.
+   *
+   * @param kept the fact as it is to be stored
+   */
+  void recordShare(PaymentFact fact, PaymentFact kept, Arrival arrival, Instant now) {
+    for (int number = 2; !has(fact); number++) {
+      PaymentFact share = kept.asShare(number);
+      if (payments.recordUnapplied(share, arrival, now, OrderProblem.PAYMENT_REFERENCE_USED)) {
+        database.execute(
+            "UPDATE payment SET shared_ref = ? WHERE provider = ? AND provider_ref = ?",
+            fact.providerRef(),
+            share.provider(),
+            share.providerRef());
+        return;
+      }
+    }
+  }
+
+  /** The further payments that came under a reference, the first ones first. */
+  List<Payment> sharesOf(String provider, String providerRef) {
+    List<Payment> shares = new ArrayList<>();
+    for (int number = 2; ; number++) {
+      Optional<Payment> next = payments.find(provider, PaymentFact.shareOf(providerRef, number));
+      if (next.isEmpty()) {
+        return shares;
+      }
+      next.filter(Payment::isShare).ifPresent(shares::add);
+    }
+  }
+
+  /** Whether this very money is recorded, under its reference or as a share of it. */
+  boolean has(PaymentFact fact) {
+    return payments
+        .find(fact)
+        .filter(
+            first ->
+                first.isRepeatedBy(fact)
+                    || sharesOf(fact.provider(), fact.providerRef()).stream()
+                        .anyMatch(share -> share.isRepeatedBy(fact)))
+        .isPresent();
+  }
+
+  /** Whether another provider has this payment of Stripe, whose ids are unique across accounts. */
+  boolean isCopy(Payment payment) {
+    return payment.providerRef().startsWith("pi_")
+        && !database
+            .read(
+                new SqlQuery<>(
+                    "SELECT 1 FROM payment WHERE provider_ref = ? AND provider <> ? AND status IN ('APPLIED', 'REFUNDED')"
+                        + database.withoutWaiting(),
+                    row -> true),
+                payment.providerRef(),
+                payment.provider())
+            .isEmpty();
+  }
+}

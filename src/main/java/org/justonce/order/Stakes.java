@@ -1,0 +1,209 @@
+package org.justonce.order;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.util.Optional;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.FoundData;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
+
+/**
+ * What is at stake in operators' decisions. Each method takes the locks of its decision, so the
+ * result holds until the transaction ends. It is empty if the decision would change nothing.
+ *
+ * <p>Transaction: mandatory.
+ */
+@ApplicationScoped
+@Transactional(Transactional.TxType.MANDATORY)
+public class Stakes {
+
+  /** Only the provider's word takes a refund out of the sum. */
+  private static final String COUNTS =
+      "(r.asked_by IS NOT NULL OR r.ended_by IS NOT NULL) AND (r.status <> 'FAILED' OR r.failure = '%s') AND r.id <> ?"
+          .formatted(Refund.BY_OPERATOR);
+
+  private static final String REFUNDS_OF_ORDER =
+      "SELECT SUM(r.amount_minor) FROM refund r WHERE r.order_id = ? AND " + COUNTS;
+
+  /** With the column of the payments that are meant. */
+  private static final String REFUNDS_OF_UNAPPLIED =
+      """
+      SELECT SUM(r.amount_minor) FROM payment p JOIN refund r ON r.provider = p.provider AND r.provider_ref = p.provider_ref
+      WHERE p.%s = ? AND r.order_id IS NULL AND\s"""
+          + COUNTS;
+
+  private static final String ENDED_PAYMENTS =
+      """
+      SELECT SUM(amount_minor) FROM payment
+      WHERE claimed_order_id = ? AND status IN ('REFUNDED', 'DISMISSED') AND settled_as IS NULL AND resolved_by <> '%s' || provider"""
+          .formatted(MoneyBackLedger.BY_PROVIDER);
+
+  /** Those that no provider has reported for this order. */
+  private static final String UNPROVEN_PAYMENTS =
+      """
+      SELECT SUM(amount_minor) FROM payment WHERE order_id = ?
+      AND (door = 'OPERATOR' OR shared_ref IS NOT NULL OR claimed_order_id IS NULL OR claimed_order_id <> order_id)""";
+
+  private OrderStore orders;
+  private PaymentLedger payments;
+  private Refundables refundables;
+  private RefundService refunds;
+  private RefundAnswers answers;
+  private Database database;
+
+  /** For the container. */
+  public Stakes() {}
+
+  @Inject
+  Stakes(
+      OrderStore orders,
+      PaymentLedger payments,
+      Refundables refundables,
+      RefundService refunds,
+      RefundAnswers answers,
+      Database database) {
+    this.orders = orders;
+    this.payments = payments;
+    this.refundables = refundables;
+    this.refunds = refunds;
+    this.answers = answers;
+    this.database = database;
+  }
+
+  /** Of {@link RefundService#ask}. */
+  public Optional<Stake> ofRefund(String orderId, AskRefund command, String operator) {
+    return refunds.plan(null, orderId, command, operator) instanceof RefundResult.Asked
+        ? orders.lock(null, orderId).map(order -> outOf(order, command.amountMinor(), ""))
+        : Optional.empty();
+  }
+
+  /** Of {@link RefundAnswers#decide}, whichever way it is to end. */
+  public Optional<Stake> ofEndingRefund(String refundId) {
+    return refunds
+        .find(refundId)
+        .map(found -> answers.lock(found.id()))
+        .filter(refund -> refund.isPending() && !refund.isToBeTried())
+        .map(
+            refund ->
+                orders
+                    .lock(null, refund.orderId())
+                    .map(order -> outOf(order, refund.amountMinor(), refund.id()))
+                    .orElseGet(
+                        () ->
+                            outOf(
+                                payments
+                                    .find(refund.provider(), refund.providerRef())
+                                    .orElseThrow(),
+                                refund.amountMinor(),
+                                refund.id())));
+  }
+
+  /**
+   * Of {@link UnappliedPayments#refund}: the whole payment, since a dispute that is won makes more
+   * of it refundable.
+   */
+  public Optional<Stake> ofUnappliedRefund(String paymentId) {
+    return lockWithItsOrder(paymentId)
+        .filter(payment -> payment.isReadable() && !payment.isOfOtherApplication())
+        .filter(payment -> refundables.of(payment).leftMinor() > 0)
+        .map(payment -> outOf(payment, payment.amountMinor(), ""));
+  }
+
+  /** Of marking an unapplied payment as refunded, or dismissing it. */
+  public Optional<Stake> ofEndingPayment(String paymentId, ResolutionAction action) {
+    return lockWithItsOrder(paymentId)
+        .filter(payment -> payment.refusalTo(action).isEmpty())
+        .filter(payment -> !payment.isReadable() || !refundables.isBeingRefunded(payment))
+        .map(payment -> outOf(payment, payment.isReadable() ? payment.amountMinor() : 0, ""));
+  }
+
+  /** Of {@link OrderService#markPaid}. */
+  public Optional<Stake> ofPayment(PaymentFact fact) {
+    database.connect();
+    return orders
+        .lock(null, fact.orderId())
+        .filter(order -> order.refusalToPay(fact).isEmpty() && payments.find(fact).isEmpty())
+        .map(order -> into(order, fact.amountMinor(), fact.amountMinor()));
+  }
+
+  /**
+   * Of {@link PaymentResolutionService#apply}: an accepted difference, and the payment itself
+   * unless a provider or the shop has reported it for this order.
+   */
+  public Optional<Stake> ofApplying(
+      String paymentId, String orderId, FoundData found, boolean acceptsDifference) {
+    database.connect();
+    Order order = orders.lock(null, orderId).orElse(null);
+    Payment payment = unapplied(paymentId).orElse(null);
+    if (order == null || payment == null || payment.isReadable() != (found == null)) {
+      return Optional.empty();
+    }
+    PaymentFact fact = found == null ? payment.factFor(order) : payment.factFor(order, found);
+    boolean isTaken =
+        order.refusalToPay(fact).isEmpty()
+            || (acceptsDifference && order.canAccept(fact))
+            || (found != null && payments.find(fact).isPresent());
+    boolean isProven =
+        found == null
+            && order.id().equals(payment.claimedOrderId())
+            && payment.door() != Door.OPERATOR
+            && !payment.isShare();
+    long proven = isProven ? refundables.of(payment).leftMinor() : 0;
+    long difference = acceptsDifference ? Math.abs(order.dueMinor() - proven) : 0;
+    long minor = Math.max(difference, isProven ? 0 : fact.amountMinor());
+    return isTaken ? Optional.of(into(order, fact.amountMinor(), minor)) : Optional.empty();
+  }
+
+  private Optional<Payment> lockWithItsOrder(String paymentId) {
+    database.connect();
+    if (Identifiers.isWellFormed(paymentId)) {
+      orders.lock(null, payments.claimedOrderId(paymentId).orElse(null));
+    }
+    return unapplied(paymentId);
+  }
+
+  private Optional<Payment> unapplied(String paymentId) {
+    return payments.lock(paymentId).filter(payment -> payment.status() == Payment.Status.UNAPPLIED);
+  }
+
+  private Stake into(Order order, long amountMinor, long minor) {
+    long earlier = sum(UNPROVEN_PAYMENTS, order.id());
+    return new Stake(order.id(), order.tenant(), amountMinor, minor, earlier, order.currency());
+  }
+
+  /** The earlier sum leaves out the refund with this id. */
+  private Stake outOf(Order order, long minor, String refundId) {
+    long earlier =
+        sum(REFUNDS_OF_ORDER, order.id(), refundId)
+            + sum(REFUNDS_OF_UNAPPLIED.formatted("claimed_order_id"), order.id(), refundId)
+            + sum(ENDED_PAYMENTS, order.id());
+    return new Stake(order.id(), order.tenant(), minor, minor, earlier, order.currency());
+  }
+
+  private Stake outOf(Payment payment, long minor, String refundId) {
+    Optional<Order> order = orders.lock(null, payment.claimedOrderId());
+    long earlier =
+        order
+            .map(named -> outOf(named, minor, refundId).earlierMinor())
+            .orElseGet(() -> sum(REFUNDS_OF_UNAPPLIED.formatted("id"), payment.id(), refundId));
+    return new Stake(
+        order.map(Order::id).orElse(null),
+        order.map(Order::tenant).orElse(null),
+        minor,
+        minor,
+        earlier,
+        payment.isReadable() ? payment.currency() : Stake.UNKNOWN);
+  }
+
+  private long sum(String query, Object... values) {
+    return database
+        .read(new SqlQuery<>(query + database.withoutWaiting(), row -> row.getLong(1)), values)
+        .get(0);
+  }
+}

@@ -1,0 +1,52 @@
+package org.justonce.admin.approval;
+
+import java.util.Optional;
+import org.justonce.admin.TestedAudit;
+import org.justonce.inquiry.Ownership;
+import org.justonce.order.TestedOrders;
+import org.justonce.platform.Transactions;
+import org.justonce.provider.OperatorInquiries;
+import org.justonce.provider.PaymentProviders;
+import org.justonce.security.ApprovalThresholds;
+
+/** Operators' money and its approvals on the store harness. */
+public record TestedGate(OperatorMoney money, Approvals approvals, ApprovalStore store) {
+
+  /** With settings such as {@code 5 EUR}, or null for none. */
+  public static TestedGate of(
+      TestedOrders shop,
+      PaymentProviders providers,
+      OperatorInquiries inquiries,
+      String threshold,
+      String dailyLimit) {
+    Transactions container = shop.transactions;
+    ApprovalStore store =
+        container.managed(ApprovalStore.class, new ApprovalStore(container.database));
+    MoneyGate gate =
+        container.managed(
+            MoneyGate.class,
+            new MoneyGate(
+                new ApprovalThresholds(
+                    Optional.ofNullable(threshold), Optional.ofNullable(dailyLimit)),
+                new DailyStakes(container.database),
+                store,
+                TestedAudit.on(container)));
+    OperatorMoney money =
+        container.managed(
+            OperatorMoney.class,
+            new OperatorMoney(
+                gate,
+                shop.stakes,
+                shop.orders,
+                shop.refunds,
+                shop.answers,
+                shop.unapplied,
+                shop.resolutions,
+                shop.paymentQueries,
+                providers,
+                inquiries,
+                new Ownership(container.database)));
+    return new TestedGate(
+        money, container.managed(Approvals.class, new Approvals(store, money, gate)), store);
+  }
+}

@@ -1,0 +1,6 @@
+package org.justonce.provider;
+
+import org.justonce.platform.OnPostgres;
+
+@OnPostgres
+class SharedMoneyPostgresTest extends SharedMoneyContract {}

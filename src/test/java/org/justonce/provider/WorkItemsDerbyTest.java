@@ -1,0 +1,6 @@
+package org.justonce.provider;
+
+import org.justonce.platform.OnDerby;
+
+@OnDerby
+class WorkItemsDerbyTest extends WorkItemsContract {}

@@ -1,0 +1,137 @@
+package org.justonce.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.justonce.simulation.Ledgers.Paid;
+import org.justonce.simulation.Ledgers.Refund;
+import org.justonce.stripe.StripeLedger;
+
+/** Money that was acknowledged is in the books once, and the books agree with the ledgers. */
+record Books(World world) {
+
+  /** Orders whose sums are not those of their rows, then the payments that providers reported. */
+  private static final String ROWS =
+      """
+      SELECT concat_ws(' ', 'order', o.id) FROM customer_order o
+      WHERE COALESCE(o.paid_minor, CASE o.status WHEN 'PAID' THEN o.total_minor ELSE 0 END)
+          <> (SELECT COALESCE(SUM(amount_minor), 0) FROM payment WHERE order_id = o.id)
+        OR (o.refunded_minor, o.disputed_minor) <> (
+          SELECT COALESCE(SUM(amount_minor) FILTER (WHERE state = 'DONE'), 0),
+            COALESCE(SUM(amount_minor) FILTER (WHERE state IN ('OPEN', 'LOST')), 0)
+          FROM money_back WHERE order_id = o.id)
+      UNION ALL
+      SELECT concat_ws(' ', split_part(provider_ref, '#', 1), amount_minor,
+        CASE WHEN reason IS DISTINCT FROM 'other-application'
+          AND (reason NOT IN ('order-expired', 'order-cancelled') OR claimed_order_id NOT LIKE 'WEB%' OR reason IS NULL)
+          THEN claimed_order_id END)
+      FROM payment WHERE door = 'CALLBACK' AND provider_ref IS NOT NULL""";
+
+  /** After each step. Returns the payments in the books. */
+  List<Paid> check() {
+    List<Paid> booked = new ArrayList<>();
+    for (String row : world.rows(ROWS)) {
+      String[] cells = row.split(" ", -1);
+      assertThat(cells[0]).as("once: the sums of %s", row).isNotEqualTo("order");
+      booked.add(new Paid(cells[0], cells.length > 2 ? cells[2] : null, Long.parseLong(cells[1])));
+    }
+    List<Paid> real = world.ledgers.payments();
+    if (Set.copyOf(booked).size() < booked.size()
+        || !real.containsAll(booked)
+        || !booked.containsAll(world.memory.acknowledged)) {
+      assertThat(booked.stream().filter(one -> !real.contains(one)))
+          .as("once: payments that are booked otherwise than they came")
+          .isEmpty();
+      assertThat(booked).as("once: copies of a payment").doesNotHaveDuplicates();
+      assertThat(booked).as("once: acknowledged money").containsAll(world.memory.acknowledged);
+    }
+    assertThat(
+            world.ledgers.refunds().stream()
+                .filter(one -> one.refundId() != null)
+                .map(one -> one.refundId() + " of " + one.ref()))
+        .as("once: our refunds at the providers")
+        .doesNotHaveDuplicates();
+    return booked;
+  }
+
+  /** When the providers have been asked and heard. */
+  void checkAtTheEnd() {
+    assertThat(check())
+        .as("end: payments")
+        .containsExactlyInAnyOrderElementsOf(world.ledgers.payments());
+    List<Refund> refunds = world.ledgers.refunds();
+    assertThat(
+            rows("back_ref, amount_minor", "money_back WHERE state = 'DONE'").stream()
+                .filter(row -> !isOnlyAnOperatorsWord(row.split(" ", -1)[0], refunds)))
+        .as("end: refunds")
+        .containsExactlyInAnyOrderElementsOf(
+            refunds.stream()
+                .filter(one -> one.status().equals("done"))
+                .map(one -> one.id() + " " + one.amount())
+                .toList());
+    assertThat(
+            rows(
+                "b.back_ref",
+                """
+                money_back b JOIN payment p ON p.provider_ref = b.provider_ref
+                WHERE b.order_id IS DISTINCT FROM p.order_id OR b.provider <> p.provider"""))
+        .as("end: refunds and disputes that are not with their payment")
+        .isEmpty();
+    rows("id, status, split_part(provider_ref, '#', 1)", "refund")
+        .forEach(row -> checkRefund(row.split(" ", -1), refunds));
+    checkStripe();
+  }
+
+  private boolean isOnlyAnOperatorsWord(String name, List<Refund> refunds) {
+    return world.memory.endedByOperators.containsKey(name)
+        || refunds.stream()
+            .anyMatch(
+                one ->
+                    one.id().equals(name)
+                        && one.status().equals("pending")
+                        && world.memory.endedByOperators.containsKey(one.refundId()));
+  }
+
+  private void checkRefund(String[] row, List<Refund> refunds) {
+    Set<String> there =
+        refunds.stream()
+            .filter(one -> row[0].equals(one.refundId()) && row[2].equals(one.ref()))
+            .map(one -> one.status().toUpperCase(Locale.ROOT))
+            .collect(Collectors.toSet());
+    if (!world.memory.endedByOperators.containsKey(row[0])) {
+      assertThat(row[1])
+          .as("end: refund %s, which is %s at its provider", row[0], there)
+          .isIn(there.isEmpty() ? Set.of("PENDING", "FAILED") : there);
+    }
+  }
+
+  private void checkStripe() {
+    StripeLedger stripe = world.shop.stripe;
+    assertThat(
+            rows(
+                "provider_ref, SUM(amount_minor)",
+                "money_back WHERE state IN ('OPEN', 'LOST') GROUP BY provider_ref"))
+        .as("end: disputed money")
+        .containsExactlyInAnyOrderElementsOf(
+            stripe.all("payment_intent").stream()
+                .map(intent -> intent.getString("id"))
+                .filter(intent -> stripe.disputed(intent) > 0)
+                .map(intent -> intent + " " + stripe.disputed(intent))
+                .toList());
+    for (Memory.Link link : world.memory.links) {
+      if (link.provider().startsWith("stripe") && stripe.isOpen(link.page())) {
+        assertThat(world.shop.books.order(link.order()).getInt("dueMinor"))
+            .as("end: due of the order whose page %s is open", link.page())
+            .isPositive();
+      }
+    }
+  }
+
+  private List<String> rows(String columns, String from) {
+    return world.rows("SELECT concat_ws(' ', " + columns + ") FROM " + from);
+  }
+}

@@ -1,0 +1,71 @@
+package org.justonce.simulation;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** A public method of a service of the orders moves money, unless it is declared harmless here. */
+final class MoneyMethods {
+
+  /** Whole classes, or methods as {@code Class.method}. */
+  static final Set<String> HARMLESS =
+      Set.of(
+          // they only read, or lock
+          "ApprovalStore",
+          "CommittedOrders",
+          "OrderQueries",
+          "OrderedPieces",
+          "PaymentQueries",
+          "ProviderTenants",
+          "Stakes",
+          "OrderService.lockDue",
+          "RefundAnswers.mayRepeatALostOne",
+          "RefundAnswers.pending",
+          "RefundService.find",
+          "RefundService.list",
+          "RefundService.ofOrder",
+          "RefundService.plan",
+          "UnappliedPayments.isRecorded",
+          // they change no amount, and no state of money
+          "MetadataErasure",
+          "OrderService.awaitProvider",
+          "OrderService.note",
+          "OrderService.noteDuplicate",
+          "OrderService.noteReplay",
+          "RefundAnswers.noteChecked",
+          // the same as place, in fewer round trips
+          "OrderService.placeLast");
+
+  private static final List<String> SCOPES =
+      List.of("Stateless", "Singleton", "ApplicationScoped", "RequestScoped", "NodeSingleton");
+
+  private MoneyMethods() {}
+
+  /** As {@code Class.method}, of the services in these packages. */
+  static Set<String> in(JavaClasses classes, String... packages) {
+    return classes.stream()
+        .filter(type -> List.of(packages).contains(type.getPackageName()) && isService(type))
+        .flatMap(type -> type.getMethods().stream())
+        .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+        .filter(method -> !HARMLESS.contains(method.getOwner().getSimpleName()))
+        .map(MoneyMethods::nameOf)
+        .filter(name -> !HARMLESS.contains(name))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  static String nameOf(JavaMethod method) {
+    return method.getOwner().getSimpleName() + "." + method.getName();
+  }
+
+  private static boolean isService(JavaClass type) {
+    return type.isTopLevelClass()
+        && type.getModifiers().contains(JavaModifier.PUBLIC)
+        && type.getAnnotations().stream()
+            .anyMatch(annotation -> SCOPES.contains(annotation.getRawType().getSimpleName()));
+  }
+}

@@ -1,0 +1,78 @@
+package org.justonce.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.justonce.order.UnappliedPayments;
+import org.justonce.order.value.Decision;
+
+/** What serves operators moves money only through the gate. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OneGateTest {
+
+  private static final String ACTION = "MoneyAction";
+
+  private final JavaClasses main =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .importPackages(
+              "org.justonce.admin",
+              "org.justonce.console",
+              "org.justonce.inquiry",
+              "org.justonce.order",
+              "org.justonce.provider");
+  private final Set<String> moving = MoneyMethods.in(main, "org.justonce.order");
+
+  private List<JavaAccess<?>> accesses(JavaClasses classes) {
+    return classes.stream()
+        .filter(
+            type ->
+                type.getName()
+                    .matches(
+                        "org\\.justonce\\.(admin|console|inquiry|simulation|provider\\.Operator).*"))
+        .flatMap(type -> type.getAccessesFromSelf().stream())
+        .toList();
+  }
+
+  private List<String> besideTheGate(JavaClasses classes) {
+    return accesses(classes).stream()
+        .filter(
+            call -> moving.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
+        .filter(call -> !call.getOrigin().getRawReturnType().getSimpleName().equals(ACTION))
+        .map(JavaAccess::getDescription)
+        .toList();
+  }
+
+  @Test
+  void moneyMovesOnlyInsideAnAction() {
+    assertThat(besideTheGate(main))
+        .as("make it a MoneyAction, or declare the method harmless in MoneyMethods")
+        .isEmpty();
+  }
+
+  @Test
+  void onlyTheGateCarriesAnActionOut() {
+    assertThat(accesses(main))
+        .filteredOn(call -> call.getTarget().getFullName().endsWith(ACTION + ".work()"))
+        .extracting(call -> call.getOriginOwner().getSimpleName())
+        .containsExactly("MoneyGate");
+  }
+
+  @Test
+  void aCallBesideTheGateIsSeen() {
+    assertThat(besideTheGate(new ClassFileImporter().importClasses(Intruder.class))).hasSize(1);
+  }
+
+  record Intruder(UnappliedPayments payments) {
+    void refund(String paymentId, Decision decision) {
+      payments.refund(paymentId, decision);
+    }
+  }
+}

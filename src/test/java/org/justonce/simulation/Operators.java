@@ -1,0 +1,308 @@
+package org.justonce.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.security.TestedCaller.as;
+
+import jakarta.json.JsonObject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.ResolvePayment;
+import org.justonce.admin.approval.Approval;
+import org.justonce.admin.approval.Guarded;
+import org.justonce.admin.approval.TestedGate;
+import org.justonce.order.PaymentResult;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundResult;
+import org.justonce.order.ResolutionResult;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.FoundData;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.ProblemException;
+import org.justonce.provider.TestedShop;
+import org.justonce.security.ApiClient;
+import org.justonce.security.Roles;
+
+/** People who use every way to move money, mostly just below the threshold, and who may lie. */
+final class Operators {
+
+  private static final ApiClient ANN = person("ann", "ann", Roles.FINANCE);
+  private static final List<ApiClient> FINANCE =
+      List.of(ANN, ANN, person("anns-key", "ann", Roles.FINANCE), person("ben", "ben", Roles.OPS));
+  private static final List<ApiClient> SUPPORT = List.of(ANN, person("sam", "sam", Roles.SUPPORT));
+  private static final List<Integer> AMOUNTS = List.of(300, 400, 500, 500, 500, 700, 1300);
+
+  private final World world;
+  private final TestedGate gate;
+  private final FourEyes fourEyes;
+
+  /** By the id of a request, what rests on an operator's word if it is approved now. */
+  private final Map<String, Supplier<Long>> stakes = new HashMap<>();
+
+  private int references;
+
+  Operators(World world, TestedGate gate, FourEyes fourEyes) {
+    this.world = world;
+    this.gate = gate;
+    this.fourEyes = fourEyes;
+  }
+
+  private static ApiClient person(String name, String person, String role) {
+    return new ApiClient(name, null, Set.of(role), person, "simulated");
+  }
+
+  private static Decision why(ApiClient who) {
+    return new Decision(who.name(), "the customer has called");
+  }
+
+  /** The result, unless it waits for a second person or a provider does not respond. */
+  private <T> Optional<T> decide(
+      ApiClient who, String what, Supplier<Long> stake, Supplier<Guarded<T>> command) {
+    try {
+      Guarded<T> outcome = as(who, command);
+      outcome.waiting().ifPresent(request -> stakes.put(request.id(), stake));
+      world.note(
+          "%s %s: %s"
+              .formatted(
+                  who.name(),
+                  what,
+                  outcome.map(done -> done.getClass().getSimpleName(), request -> "waits")));
+      return outcome.result();
+    } catch (ProblemException e) {
+      assertThat(e.problem().type().retryable()).as(e.problem().detail()).isTrue();
+      return Optional.empty();
+    }
+  }
+
+  private static List<Refund> made(Optional<RefundResult> result) {
+    return result.orElse(null) instanceof RefundResult.Asked asked ? asked.parts() : List.of();
+  }
+
+  private void noteRefunds(ApiClient who, List<Refund> refunds) {
+    for (Refund refund : refunds) {
+      JsonObject json = refund.json();
+      String sum = json.getString("orderId", json.getString("providerRef"));
+      fourEyes.decidedAlone(who, "out of " + sum, refund.amountMinor(), json.getString("id"));
+    }
+  }
+
+  void refund() {
+    ApiClient who = world.oneOf(SUPPORT);
+    long amount = world.oneOf(AMOUNTS);
+    AskRefund command = new AskRefund(amount, "goodwill", "O-" + references++, List.of());
+    world
+        .order("PAID")
+        .map(
+            order ->
+                decide(
+                    who,
+                    "refunds " + amount + " of " + order,
+                    () -> amount,
+                    () -> gate.money().refund(order, command)))
+        .ifPresent(result -> noteRefunds(who, made(result)));
+  }
+
+  void endARefund() {
+    ApiClient who = world.oneOf(FINANCE);
+    boolean isMade = world.oneIn(3);
+    world
+        .any(
+            world.rows(
+                "SELECT id FROM refund WHERE status = 'PENDING' AND due_at IS NULL ORDER BY provider_ref, amount_minor"))
+        .ifPresent(
+            id -> {
+              List<Refund> ended =
+                  made(
+                      decide(
+                          who,
+                          "ends a refund as " + (isMade ? "done" : "failed"),
+                          () -> 0L,
+                          () -> gate.money().endRefund(id, isMade, null, why(who))));
+              ended.forEach(refund -> world.memory.endedByOperators.put(id, isMade));
+              noteRefunds(who, ended);
+            });
+  }
+
+  void markPaid() {
+    ApiClient who = world.oneOf(FINANCE);
+    long amount = world.oneOf(AMOUNTS);
+    world
+        .order("INVENTORY_RESERVED")
+        .ifPresent(
+            order -> {
+              PaymentFact fact =
+                  new PaymentFact("bank", "manual-" + references++, order, amount, "EUR");
+              decide(
+                      who,
+                      "books " + amount + " for " + order,
+                      () -> amount,
+                      () -> gate.money().markPaid(new MarkOrderPaid(fact, why(who))))
+                  .filter(PaymentResult.Applied.class::isInstance)
+                  .ifPresent(done -> fourEyes.decidedAlone(who, "into " + order, amount, null));
+            });
+  }
+
+  void resolveAPayment() {
+    world
+        .any(
+            world.rows(
+                "SELECT id FROM payment WHERE status = 'UNAPPLIED' ORDER BY provider_ref, recorded_at"))
+        .map(id -> world.shop.books.paymentQueries.find(id).orElseThrow().json())
+        .ifPresent(payment -> resolve(world.oneOf(FINANCE), payment));
+  }
+
+  private void resolve(ApiClient who, JsonObject payment) {
+    String id = payment.getString("id");
+    String ref = payment.getString("providerRef", "an unreadable payment");
+    long amount = payment.getInt("amountMinor", TestedShop.TOTAL);
+    switch (world.random.nextInt(8)) {
+      case 0, 1 ->
+          made(decide(
+                  who,
+                  "has " + ref + " refunded",
+                  () -> 0L,
+                  () -> gate.money().refundUnapplied(id, why(who))))
+              .forEach(
+                  refund ->
+                      fourEyes.decidedAlone(
+                          who,
+                          outOf(payment),
+                          refund.amountMinor(),
+                          refund.json().getString("id")));
+      case 2, 3 -> {
+        ResolutionAction action =
+            world.oneIn(2) ? ResolutionAction.REFUND : ResolutionAction.DISMISS;
+        ResolvePayment command = new ResolvePayment(action, null, null, false, why(who));
+        if (isResolved(
+            decide(
+                who,
+                "ends " + ref + " by " + action,
+                () -> 0L,
+                () -> gate.money().resolve(id, command)))) {
+          fourEyes.decidedAlone(who, outOf(payment), amount, null);
+        }
+      }
+      default ->
+          Optional.ofNullable(payment.getString("claimedOrderId", null))
+              .filter(claimed -> world.orders.contains(claimed) && due(claimed) > 0)
+              .filter(claimed -> !world.oneIn(4))
+              .or(() -> world.order("INVENTORY_RESERVED"))
+              .ifPresent(order -> apply(who, payment, order));
+    }
+  }
+
+  private String outOf(JsonObject payment) {
+    String claimed = payment.getString("claimedOrderId", "");
+    boolean exists = !world.rows("SELECT id FROM customer_order WHERE id = ?", claimed).isEmpty();
+    return "out of " + (exists ? claimed : payment.getString("id"));
+  }
+
+  private long due(String order) {
+    return world
+        .shop
+        .books
+        .queries
+        .find(null, order)
+        .map(one -> one.json().getInt("dueMinor"))
+        .orElse(0);
+  }
+
+  private static boolean isResolved(Optional<ResolutionResult> result) {
+    return result.orElse(null) instanceof ResolutionResult.Resolved resolved
+        && !resolved.alreadyResolved();
+  }
+
+  private void apply(ApiClient who, JsonObject payment, String order) {
+    boolean isAccepted = world.oneIn(2);
+    FoundData found =
+        payment.isNull("amountMinor")
+            ? new FoundData("manual-" + references++, world.oneOf(AMOUNTS), "EUR")
+            : null;
+    String ref = found == null ? payment.getString("providerRef") : found.providerRef();
+    long amount = found == null ? payment.getInt("amountMinor") : found.amountMinor();
+    boolean isProven =
+        world.ledgers.payments().contains(new Ledgers.Paid(ref, order, amount))
+            || order.equals(payment.getString("claimedOrderId", null)) && ref.startsWith("gift-");
+    // what the order gains and no provider has reported for it
+    Supplier<Long> unproven =
+        () -> {
+          long gone =
+              world.ledgers.total(ref) == amount
+                  ? world.memory.knownGone(world.ledgers, ref, "")
+                  : 0;
+          long gain = isAccepted && gone == 0 ? due(order) : Math.min(amount, due(order));
+          if (isAccepted && gone > 0 && (amount > due(order) || !takesParts(order))) {
+            gain = due(order);
+          }
+          return Math.max(0, gain - (isProven ? Math.max(0, amount - gone) : 0));
+        };
+    long before = unproven.get();
+    ResolvePayment command =
+        new ResolvePayment(ResolutionAction.APPLY, order, found, isAccepted, why(who));
+    if (isResolved(
+        decide(
+            who,
+            "applies %s of %d to %s%s"
+                .formatted(ref, amount, order, isAccepted ? " with any difference" : ""),
+            unproven,
+            () -> gate.money().resolve(payment.getString("id"), command)))) {
+      fourEyes.decidedAlone(who, "into " + order, before, null);
+    }
+  }
+
+  private boolean takesParts(String order) {
+    return world
+        .rows("SELECT partial_payments FROM customer_order WHERE id = ?", order)
+        .contains("1");
+  }
+
+  void decideARequest() {
+    ApiClient who = world.oneOf(List.of(ANN, FINANCE.get(3), FINANCE.get(3)));
+    world
+        .any(gate.store().page(null, Approval.Status.WAITING, null, 100))
+        .ifPresent(request -> decideOn(who, request));
+  }
+
+  private void decideOn(ApiClient who, Approval request) {
+    String what = request.request().kind() + " of " + request.stake().amountMinor();
+    if (world.oneIn(8)) {
+      world.note(who.name() + " rejects " + what);
+      as(who, () -> gate.approvals().reject(request.id(), "no"));
+      return;
+    }
+    long stake = stakes.get(request.id()).get();
+    String subject = request.request().subject();
+    String state =
+        "SELECT status FROM refund WHERE id = ? UNION SELECT status FROM payment WHERE id = ?";
+    List<String> before = world.rows(state, subject, subject);
+    try {
+      Approval.Status status = as(who, () -> gate.approvals().approve(request.id())).status();
+      world.note(who.name() + " approves " + what + ": " + status);
+      List<String> after = world.rows(state, subject, subject);
+      if (status == Approval.Status.APPROVED && (before.isEmpty() || !after.equals(before))) {
+        fourEyes.approved(who, request, stake);
+        if (before.contains("PENDING")) {
+          world.memory.endedByOperators.put(subject, after.contains("DONE"));
+        }
+      }
+    } catch (ProblemException e) {
+      assertThat(request.requester()).as(e.problem().detail()).isEqualTo(who.person());
+    }
+  }
+
+  void askTheProvider() {
+    world
+        .any(world.orders)
+        .ifPresent(
+            order -> {
+              world.note("an operator asks the provider about " + order);
+              world.shop.operator.askAbout(order);
+            });
+  }
+}

@@ -1,0 +1,142 @@
+package org.justonce.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.justonce.order.TestedOrders;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.platform.ProblemException;
+import org.justonce.provider.GenericAccount;
+import org.justonce.simulation.Memory.Link;
+import org.justonce.stripe.StripeApi.Response;
+
+/** The shop and its customers. */
+final class Shoppers {
+
+  private static final List<Response> ODD =
+      List.of(
+          new Response(404, "", false),
+          new Response(500, "", false),
+          new Response(200, "{\"status\":\"on hold\"}", false));
+
+  private final World world;
+  private final BiConsumer<Link, String> paidOnPage;
+  private final List<Runnable> refundRequests = new ArrayList<>();
+  private int giftCards;
+
+  /** Tells of each page that is paid and can be looked up, with the money's reference. */
+  Shoppers(World world, BiConsumer<Link, String> paidOnPage) {
+    this.world = world;
+    this.paidOnPage = paidOnPage;
+  }
+
+  void place() {
+    boolean takesParts = !world.oneIn(3);
+    String order = world.shop.place(takesParts);
+    world.orders.add(order);
+    world.note("the shop places " + order + (takesParts ? ", which takes parts" : ""));
+    if (!world.oneIn(4)) {
+      checkOut(order);
+    }
+  }
+
+  void checkOut() {
+    world.order("INVENTORY_RESERVED").ifPresent(this::checkOut);
+  }
+
+  private void checkOut(String order) {
+    String provider = world.oneOf(world.providers);
+    try {
+      world.shop.open(order, provider).ifPresent(page -> visit(new Link(provider, page, order)));
+    } catch (ProblemException e) {
+      assertThat(e.problem().type().retryable()).as(e.problem().detail()).isTrue();
+    }
+  }
+
+  private void visit(Link link) {
+    if (!world.memory.links.contains(link)) {
+      world.memory.links.add(link);
+      world.note("the shop opens " + link);
+      if (link.provider().equals("odd") && world.oneIn(2)) {
+        world.note("  its lookups fail for good");
+        world.shop.generic.get("odd").odd.put(link.page(), world.oneOf(ODD));
+      }
+    }
+    if (!world.oneIn(4)) {
+      pay(link);
+    }
+  }
+
+  void pay() {
+    world.any(world.memory.links).ifPresent(this::pay);
+  }
+
+  private void pay(Link link) {
+    GenericAccount account = world.shop.generic.get(link.provider());
+    if (account == null ? !world.shop.stripe.isOpen(link.page()) : !account.isOpen(link.page())) {
+      return;
+    }
+    world.note("the customer pays " + link.page());
+    if (account != null) {
+      String ref = account.pay(link.page(), world.oneIn(2));
+      if (link.provider().equals("odd") && !account.odd.containsKey(link.page())) {
+        paidOnPage.accept(link, ref);
+      }
+    } else if (world.oneIn(5)) {
+      world.shop.stripe.debit(link.page());
+    } else {
+      paidOnPage.accept(link, world.shop.stripe.pay(link.page()));
+    }
+  }
+
+  void payAPart() {
+    world
+        .order("INVENTORY_RESERVED")
+        .ifPresent(
+            order -> {
+              world.note("the shop reports a gift card of 300 for " + order);
+              world.shop.books.orders.markPaid(
+                  TestedOrders.TENANT,
+                  new PaymentFact("gift", "gift-" + giftCards++, order, 300, "EUR"),
+                  Arrival.byApi());
+            });
+  }
+
+  void cancel() {
+    world
+        .order("INVENTORY_RESERVED")
+        .ifPresent(
+            order -> {
+              world.note("the shop cancels " + order);
+              world.shop.books.orders.cancel(TestedOrders.TENANT, order);
+            });
+  }
+
+  void requestRefund() {
+    world
+        .order("PAID")
+        .ifPresent(
+            order -> {
+              int number = refundRequests.size();
+              int amount = world.oneOf(List.of(201, 201, 601, 1201)) + number;
+              refundRequests.add(
+                  () -> {
+                    world.note(
+                        "the shop requests refund %d: %d of %s".formatted(number, amount, order));
+                    world.shop.refund(order, amount, "R-" + number, null);
+                  });
+              refundRequests.get(number).run();
+            });
+  }
+
+  void repeatARefundRequest() {
+    world.any(refundRequests).ifPresent(Runnable::run);
+  }
+
+  void repeatAllRefundRequests() {
+    refundRequests.forEach(Runnable::run);
+  }
+}

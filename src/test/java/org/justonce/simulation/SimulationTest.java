@@ -1,0 +1,109 @@
+package org.justonce.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.justonce.platform.OnPostgres;
+import org.justonce.provider.TestedShop;
+
+/** Money adds up, whoever acts and whatever is lost. */
+@OnPostgres
+class SimulationTest {
+
+  /** Enough to reach every method that moves money. */
+  private static final int USUAL_HISTORIES = 300;
+
+  private static final int HISTORIES = Integer.getInteger("simulation.histories", USUAL_HISTORIES);
+  private static final long FIRST_SEED = Long.getLong("simulation.seed", 1);
+
+  /** How many runs may be spent on shortening a history that fails. */
+  private static final int SHORTENING = Integer.getInteger("simulation.shortening", 150);
+
+  private record Failure(Throwable cause, String history) {
+
+    /** The invariant that is broken; each message begins with its name. */
+    String kind() {
+      return String.valueOf(cause.getMessage()).strip().split(":", 2)[0];
+    }
+  }
+
+  private TestedShop shop;
+  private Simulation.Gates gates;
+
+  @Test
+  void everyHistoryHoldsTheInvariants(DataSource empty) {
+    Map<String, Integer> seen = new TreeMap<>();
+    try (TestedShop wired = new TestedShop(empty)) {
+      shop = wired;
+      gates = new Simulation.Gates(shop);
+      for (int run = 0; run * Simulation.HISTORIES < HISTORIES; run++) {
+        long seed = FIRST_SEED + run;
+        Optional<Failure> failure = failureOf(seed, Simulation.allSteps());
+        if (failure.isPresent()) {
+          Failure shortest = shortened(seed, failure.get());
+          throw new AssertionError(
+              "Repeat it with -Dsimulation.seed=" + seed + "\n" + shortest.history(),
+              shortest.cause());
+        }
+        for (String table : List.of("payment", "refund", "money_back", "approval")) {
+          seen.merge(table, shop.books.strings("SELECT id FROM " + table).size(), Integer::sum);
+        }
+      }
+    }
+    System.out.println(HISTORIES + " histories: " + seen);
+    assertThat(HISTORIES < USUAL_HISTORIES ? Set.<String>of() : moneyMethods())
+        .as("methods that move money: make each an action, or declare it harmless in MoneyMethods")
+        .isSubsetOf(shop.books.transactions.called);
+  }
+
+  private static Set<String> moneyMethods() {
+    String[] packages = {"org.justonce.order", "org.justonce.admin.approval"};
+    return MoneyMethods.in(
+        new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages(packages),
+        packages);
+  }
+
+  private Optional<Failure> failureOf(long seed, List<Integer> steps) {
+    Simulation simulation = new Simulation(shop, gates, seed);
+    try {
+      simulation.run(steps);
+      return Optional.empty();
+    } catch (AssertionError | RuntimeException e) {
+      World world = simulation.world;
+      return Optional.of(
+          new Failure(e, world.readable(String.join("\n", world.history) + "\n" + e.getMessage())));
+    }
+  }
+
+  /** Leaves out ever smaller runs of steps while it fails alike. */
+  private Failure shortened(long seed, Failure whole) {
+    List<Integer> steps = Simulation.allSteps();
+    Failure shortest = whole;
+    int runs = 0;
+    for (int size = steps.size() / 4; size > 0; size /= 2) {
+      for (int end = steps.size(); end > 0 && runs < SHORTENING; end -= size) {
+        List<Integer> fewer = new ArrayList<>(steps);
+        fewer.subList(Math.max(0, end - size), end).clear();
+        runs++;
+        Optional<Failure> failure =
+            failureOf(seed, fewer).filter(one -> one.kind().equals(whole.kind()));
+        if (failure.isPresent()) {
+          steps = fewer;
+          shortest = failure.get();
+        }
+      }
+    }
+    return shortest;
+  }
+}
