@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.justonce.platform.StoredInstant;
 import org.justonce.stripe.StripeApi.Fault;
@@ -49,6 +51,9 @@ public final class GenericAccount {
 
   /** What every lookup of a page or of a payment's refunds gets, by its id. */
   public final Map<String, Response> odd = new HashMap<>();
+
+  /** The amounts that it does not refund. */
+  public final Set<Integer> rejected = new HashSet<>();
 
   private final Map<String, Page> pages = new HashMap<>();
   private final Map<String, Kept> keys = new HashMap<>();
@@ -110,7 +115,8 @@ public final class GenericAccount {
 
   private Response refund(JsonObject request, Fault fault) {
     String ref = request.getString("providerRef");
-    if (payments.stream().noneMatch(one -> one.ref().equals(ref))) {
+    if (rejected.contains(request.getInt("amountMinor"))
+        || payments.stream().noneMatch(one -> one.ref().equals(ref))) {
       return new Response(422, "", false);
     }
     Refund made =

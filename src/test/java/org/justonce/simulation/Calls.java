@@ -42,6 +42,7 @@ final class Calls {
                       ? Fault.FAILED_BEFORE
                       : fault(call.equals("POST /refunds"));
                 }));
+    world.shop.generic.values().forEach(account -> account.rejected.addAll(List.of(202, 300)));
     world.shop.watch(this::check);
   }
 
