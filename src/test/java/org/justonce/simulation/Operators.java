@@ -228,7 +228,7 @@ final class Operators {
     long amount = found == null ? payment.getInt("amountMinor") : found.amountMinor();
     boolean isProven =
         world.ledgers.payments().contains(new Ledgers.Paid(ref, order, amount))
-            || order.equals(payment.getString("claimedOrderId", null)) && ref.startsWith("gift-");
+            || (order.equals(payment.getString("claimedOrderId", null)) && ref.startsWith("gift-"));
     // what the order gains and no provider has reported for it
     Supplier<Long> unproven =
         () -> {
