@@ -1,16 +1,18 @@
 package org.justonce.client;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the strings and booleans at the top of a JSON object (RFC 8259). It skips other values
- * without checking them. The JDK has no parser, and the library has no dependencies.
+ * Reads the strings and booleans at the top of a JSON object (RFC 8259). It keeps other values as
+ * unchecked text. The JDK has no parser, and the library has no dependencies.
  */
 final class JsonMembers {
 
-  private static final Object SKIPPED = new Object();
+  private record Unread(String json) {}
 
   private final String json;
   private int position;
@@ -28,16 +30,32 @@ final class JsonMembers {
     }
   }
 
+  /** The members of each element, if the member of an object is an array. */
+  static List<Map<String, Object>> ofEach(Object member) {
+    try {
+      return member instanceof Unread unread ? new JsonMembers(unread.json()).array() : List.of();
+    } catch (IllegalArgumentException noArray) {
+      return List.of();
+    }
+  }
+
+  private List<Map<String, Object>> array() {
+    List<Map<String, Object>> elements = new ArrayList<>();
+    expect('[');
+    do {
+      elements.add(value() instanceof Unread element ? of(element.json()) : Map.of());
+    } while (accept(','));
+    expect(']');
+    return elements;
+  }
+
   private Map<String, Object> object() {
     Map<String, Object> members = new HashMap<>();
     expect('{');
     do {
       String name = string();
       expect(':');
-      Object value = value();
-      if (value != SKIPPED) {
-        members.put(name, value);
-      }
+      members.put(name, value());
     } while (accept(','));
     expect('}');
     require(json.substring(position).isBlank());
@@ -50,7 +68,7 @@ final class JsonMembers {
     }
     int start = position;
     int depth = 0;
-    for (char c = peek(); depth > 0 || (c != ',' && c != '}'); c = peek()) {
+    for (char c = peek(); depth > 0 || (c != ',' && c != '}' && c != ']'); c = peek()) {
       if (c == '"') {
         string();
         continue;
@@ -62,10 +80,11 @@ final class JsonMembers {
       }
       position++;
     }
-    return switch (json.substring(start, position).strip()) {
+    String text = json.substring(start, position).strip();
+    return switch (text) {
       case "true" -> true;
       case "false" -> false;
-      default -> SKIPPED;
+      default -> new Unread(text);
     };
   }
 

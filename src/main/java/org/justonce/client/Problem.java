@@ -3,6 +3,7 @@ package org.justonce.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.http.HttpHeaders;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -14,9 +15,33 @@ import java.util.Optional;
  * @param detail a sentence for people; empty if the answer has none
  * @param retryable whether the same request may succeed later
  * @param keyAction what to do with the key; empty if the answer does not say
+ * @param errors the fields that {@code validation-failed} has rejected; empty for other problems
  */
 public record Problem(
-    String code, String detail, boolean retryable, Optional<KeyAction> keyAction) {
+    String code,
+    String detail,
+    boolean retryable,
+    Optional<KeyAction> keyAction,
+    List<FieldError> errors) {
+
+  /**
+   * What is wrong with one field of the request.
+   *
+   * @param field its path, for example {@code lines[0].quantity}
+   * @param code the kind of the fault
+   * @param detail a sentence for people
+   */
+  public record FieldError(String field, String code, String detail) {}
+
+  /** Keeps a copy of the errors. */
+  public Problem {
+    errors = List.copyOf(errors);
+  }
+
+  /** A problem that names no fields. */
+  public Problem(String code, String detail, boolean retryable, Optional<KeyAction> keyAction) {
+    this(code, detail, retryable, keyAction, List.of());
+  }
 
   /** What to do with the key after a problem. */
   public enum KeyAction {
@@ -38,10 +63,23 @@ public record Problem(
     Map<String, Object> members = JsonMembers.of(json);
     if (members.get("code") instanceof String code
         && members.get("retryable") instanceof Boolean retryable) {
-      String detail = members.get("detail") instanceof String text ? text : "";
-      return Optional.of(new Problem(code, detail, retryable, action(members.get("keyAction"))));
+      List<FieldError> errors =
+          JsonMembers.ofEach(members.get("errors")).stream()
+              .filter(error -> error.get("field") instanceof String)
+              .map(
+                  error ->
+                      new FieldError(
+                          text(error, "field"), text(error, "code"), text(error, "detail")))
+              .toList();
+      return Optional.of(
+          new Problem(
+              code, text(members, "detail"), retryable, action(members.get("keyAction")), errors));
     }
     return Optional.empty();
+  }
+
+  private static String text(Map<String, Object> members, String name) {
+    return members.get(name) instanceof String text ? text : "";
   }
 
   static Optional<Problem> of(HttpHeaders headers, byte[] body) {

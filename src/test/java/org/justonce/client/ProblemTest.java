@@ -2,10 +2,12 @@ package org.justonce.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.FieldError;
 
 class ProblemTest {
 
@@ -25,6 +27,30 @@ class ProblemTest {
                 "a \"b\" \\ / \n ä",
                 false,
                 Optional.of(Problem.KeyAction.ROTATE)));
+  }
+
+  @Test
+  void theRejectedFieldsAreKeptAsTheServerWritesThem() {
+    String json =
+        org.justonce.platform.Problem.validation(
+                List.of(
+                    new FieldError("lines[0].sku", "required", "Name a \"product\"]."),
+                    new FieldError("currency", "invalid", "Unknown.")))
+            .toJson("")
+            .toString();
+
+    assertThat(Problem.parse(json).orElseThrow().errors())
+        .containsExactlyInAnyOrder(
+            new Problem.FieldError("lines[0].sku", "required", "Name a \"product\"]."),
+            new Problem.FieldError("currency", "invalid", "Unknown."));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[]", "null", "\"none\"", "{\"field\":\"a\"}", "[1, \"a\", [{}], {}]"})
+  void errorsOfAnotherShapeAreNone(String errors) {
+    String json = "{\"errors\":" + errors + ",\"code\":\"busy\",\"retryable\":true}";
+
+    assertThat(Problem.parse(json)).contains(new Problem("busy", "", true, Optional.empty()));
   }
 
   @Test
