@@ -583,7 +583,13 @@
             <configuration>
               <target>
                 <ant antfile="src/library/build.xml" target="documents" inheritRefs="true"/>
+                <!-- deploy-file takes the two parts of id::url apart -->
+                <loadresource property="library.repository.id"><string value="${altDeploymentRepository}"/>
+                  <filterchain><replaceregex pattern="::.*" replace=""/></filterchain></loadresource>
+                <loadresource property="library.repository.url"><string value="${altDeploymentRepository}"/>
+                  <filterchain><replaceregex pattern="^[^:]*::(default::)?" replace=""/></filterchain></loadresource>
               </target>
+              <exportAntProperties>true</exportAntProperties>
             </configuration>
           </execution>
           <!-- what sets other servers up, with the libraries that they lack -->
@@ -697,6 +703,19 @@
             </configuration>
           </execution>
           <execution>
+            <id>payara-micro</id>
+            <phase>${test-tools.phase}</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${payara.skip}</skip>
+              <artifact>fish.payara.extras:payara-micro:7.2026.11</artifact>
+              <outputDirectory>${project.build.directory}/payara-micro</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+          <execution>
             <id>activemq</id>
             <phase>${test-tools.phase}</phase>
             <goals>
@@ -804,6 +823,34 @@
       <plugin>
         <artifactId>maven-deploy-plugin</artifactId>
         <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>justonce-layers</id>
+            <phase>deploy</phase>
+            <goals><goal>deploy-file</goal></goals>
+            <configuration>
+              <file>${project.build.directory}/justonce-layers.jar</file>
+              <pomFile>${project.build.directory}/justonce-layers.pom</pomFile>
+              <sources>${project.build.directory}/justonce-layers-sources.jar</sources>
+              <javadoc>${project.build.directory}/justonce-layers-javadoc.jar</javadoc>
+              <repositoryId>${library.repository.id}</repositoryId>
+              <url>${library.repository.url}</url>
+            </configuration>
+          </execution>
+          <execution>
+            <id>justonce-client</id>
+            <phase>deploy</phase>
+            <goals><goal>deploy-file</goal></goals>
+            <configuration>
+              <file>${project.build.directory}/justonce-client.jar</file>
+              <pomFile>${project.build.directory}/justonce-client.pom</pomFile>
+              <sources>${project.build.directory}/justonce-client-sources.jar</sources>
+              <javadoc>${project.build.directory}/justonce-client-javadoc.jar</javadoc>
+              <repositoryId>${library.repository.id}</repositoryId>
+              <url>${library.repository.url}</url>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-site-plugin</artifactId>

@@ -7,6 +7,12 @@
               excludes="org/justonce/platform/ThrowableMapper.*"/>
   <patternset id="client" includes="org/justonce/client/**"/>
 
+  <!-- Maven Central demands both, and only whoever publishes knows them -->
+  <condition property="library.home" else=""
+             value="&lt;url&gt;${release.url}&lt;/url&gt;&#10;  &lt;scm&gt;&lt;url&gt;${release.url}&lt;/url&gt;&lt;connection&gt;scm:git:${release.url}&lt;/connection&gt;&lt;/scm&gt;">
+    <isset property="release.url"/>
+  </condition>
+
   <macrodef name="library">
     <attribute name="name"/>
     <element name="more" implicit="true" optional="true"/>
@@ -27,20 +33,21 @@
     </sequential>
   </macrodef>
 
+  <!-- of the sources that the target has copied -->
   <macrodef name="documents">
     <attribute name="name"/>
+    <element name="options" implicit="true" optional="true"/>
     <sequential>
-      <delete dir="${project.build.directory}/javadoc/@{name}" quiet="true"/>
       <delete quiet="true"><fileset dir="${project.build.directory}" includes="justonce-@{name}-*.jar"/></delete>
-      <jar destfile="${project.build.directory}/justonce-@{name}-sources.jar" modificationtime="${project.build.outputTimestamp}">
-        <fileset dir="src/main/java"><patternset refid="@{name}"/></fileset>
-      </jar>
-      <javadoc destdir="${project.build.directory}/javadoc/@{name}" classpathref="maven.compile.classpath" windowtitle="justonce-@{name} ${project.version}"
+      <jar destfile="${project.build.directory}/justonce-@{name}-sources.jar" basedir="${documents}/@{name}-sources"
+           modificationtime="${project.build.outputTimestamp}"/>
+      <javadoc destdir="${documents}/@{name}" classpathref="maven.compile.classpath" windowtitle="justonce-@{name} ${project.version}"
                encoding="UTF-8" docencoding="UTF-8" useexternalfile="true" failonerror="true">
         <arg line="-quiet -notimestamp -Xdoclint:none -J-XX:TieredStopAtLevel=1"/>
-        <fileset dir="src/main/java"><patternset refid="@{name}"/></fileset>
+        <fileset dir="${documents}/@{name}-sources"/>
+        <options/>
       </javadoc>
-      <jar destfile="${project.build.directory}/justonce-@{name}-javadoc.jar" basedir="${project.build.directory}/javadoc/@{name}"
+      <jar destfile="${project.build.directory}/justonce-@{name}-javadoc.jar" basedir="${documents}/@{name}"
            modificationtime="${project.build.outputTimestamp}"/>
     </sequential>
   </macrodef>
@@ -65,7 +72,24 @@
 
   <!-- only for `install`: javadoc takes some seconds -->
   <target name="documents">
-    <documents name="layers"/>
+    <property name="documents" location="${project.build.directory}/javadoc"/>
+    <delete dir="${documents}" quiet="true"/>
+    <copy todir="${documents}/layers-sources"><fileset dir="src/main/java"><patternset refid="layers"/></fileset></copy>
+    <copy todir="${documents}/client-sources"><fileset dir="src/main/java"><patternset refid="client"/></fileset></copy>
+
+    <!-- marks the comment of each type that the overview does not link to; line numbers stay -->
+    <loadfile property="supported" srcfile="src/library/layers-overview.html">
+      <filterchain>
+        <linecontains><contains value="{@link"/></linecontains>
+        <tokenfilter delimoutput=","><replaceregex pattern=".*\.(\w+)\}.*" replace="**/\1.java"/></tokenfilter>
+      </filterchain>
+    </loadfile>
+    <replaceregexp encoding="UTF-8" flags="g" replace="/** &lt;strong&gt;Internal:&lt;/strong&gt;"
+                   match="/\*\*(?=[^*]*+(?:\*(?!/)[^*]*+)*+\*/\s*+(?:@(?!interface)\w++(?:\(.*\))?\s*+)*+(?:(?:public|static|final|sealed|abstract) )*+(?:class|@?interface|enum|record) )">
+      <fileset dir="${documents}/layers-sources" excludes="${supported}"/>
+    </replaceregexp>
+
+    <documents name="layers"><arg line="-overview '${basedir}/src/library/layers-overview.html'"/></documents>
     <documents name="client"/>
   </target>
 </project>

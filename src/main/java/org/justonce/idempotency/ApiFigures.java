@@ -3,11 +3,13 @@ package org.justonce.idempotency;
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.platform.Figures;
 
 /** Shows what the API layer holds on this node now. */
+@ApplicationScoped
 @Singleton
 @Startup
 public class ApiFigures {

@@ -2,16 +2,17 @@ package org.justonce.idempotency;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import org.justonce.platform.PeriodicWork;
 
 /** Looks at the fail-fast switch from the start of the application, each second. */
+@ApplicationScoped
 @Singleton
 @Startup
 @DependsOn("PeriodicWork")
@@ -20,7 +21,7 @@ public class FailFastWatch {
 
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  @EJB private PeriodicWork periodicWork;
+  @Inject private PeriodicWork periodicWork;
 
   @Inject private FailFastSwitch failFast;
 

@@ -4,7 +4,6 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ResourceInfo;
@@ -24,13 +23,13 @@ import org.justonce.platform.RequestBody;
 
 /**
  * The way into a protected operation: looks at the fail-fast switch, reads the body and the key,
- * claims it, and lets the operation run or answers in its place. Runs after routing, authentication
- * and roles.
+ * claims it, and lets the operation run or answers in its place. Runs after the application's own
+ * filters, since any of them may authenticate or reject the caller.
  */
 @Idempotent
 @Provider
 @ApplicationScoped
-@Priority(Priorities.USER)
+@Priority(Integer.MAX_VALUE - 1)
 public class IdempotencyFilter implements ContainerRequestFilter {
 
   private static final Pattern BOUNDARY =
@@ -46,6 +45,7 @@ public class IdempotencyFilter implements ContainerRequestFilter {
   @Inject private OperationTimer timer;
   @Inject private Admission admission;
   @Inject private ProtectedCalls calls;
+  @Inject private UnguardedCall unguarded;
   @Inject private KeyHeader keyHeader;
   @Inject private RequestBody body;
   @Inject private Fingerprints fingerprints;
@@ -65,6 +65,9 @@ public class IdempotencyFilter implements ContainerRequestFilter {
     } catch (ProblemException e) {
       ApiOutcome.of(e.problem().type()).ifPresent(outcomes::count);
       throw e;
+    }
+    if (!ProtectedCallGuard.guards(request)) {
+      unguarded.endWithTheRequest(ProtectedCall.of(request));
     }
   }
 

@@ -3,7 +3,6 @@ package org.justonce.idempotency;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Query;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
+import org.justonce.platform.LayersUnit;
 import org.justonce.platform.Sha256;
 import org.justonce.platform.StoredInstant;
 
@@ -37,8 +37,7 @@ public class IdempotencyRecords {
       FROM idempotency_record r
       WHERE NOT (r.state = 'PROCESSING' AND r.lease_until IS NULL)""";
 
-  @PersistenceContext(name = "justonce/EntityManager")
-  private EntityManager entityManager;
+  @Inject @LayersUnit private EntityManager entityManager;
 
   @Inject private Database database;
   @Inject private RunningKeys running;

@@ -2,7 +2,6 @@ package org.justonce.idempotency;
 
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.function.Supplier;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
+import org.justonce.platform.LayersUnit;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
@@ -42,8 +42,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
   /** No fingerprint. */
   private static final String NONE = "";
 
-  @PersistenceContext(name = "justonce/EntityManager")
-  private EntityManager entityManager;
+  @Inject @LayersUnit private EntityManager entityManager;
 
   @Inject private Database database;
   @Inject private Tombstones tombstones;

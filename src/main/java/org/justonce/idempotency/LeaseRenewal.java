@@ -2,16 +2,17 @@ package org.justonce.idempotency;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import org.justonce.platform.PeriodicWork;
 
 /** Keeps this node's leases alive while their operations run. */
+@ApplicationScoped
 @Singleton
 @Startup
 @DependsOn("PeriodicWork")
@@ -21,7 +22,7 @@ public class LeaseRenewal {
   /** A third of the shortest lease, and how soon a node hears that a key was taken from it. */
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  @EJB private PeriodicWork periodicWork;
+  @Inject private PeriodicWork periodicWork;
 
   @Inject private Leases leases;
 

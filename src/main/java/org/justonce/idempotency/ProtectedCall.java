@@ -18,6 +18,7 @@ final class ProtectedCall {
   private final long begin = System.nanoTime();
   private boolean claimed;
   private boolean settled;
+  private boolean ended;
   private int status;
   private List<StoredAnswer.Header> headers = List.of();
 
@@ -91,6 +92,13 @@ final class ProtectedCall {
   /** The claim is over in the store: its answer is recorded, or it was lost. */
   void settled() {
     settled = true;
+  }
+
+  /** Notes its end, and says whether that is news. */
+  boolean endsNow() {
+    boolean first = !ended;
+    ended = true;
+    return first;
   }
 
   /** Notes what the answer's head is, before its body is written. */

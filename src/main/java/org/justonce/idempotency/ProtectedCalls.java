@@ -239,10 +239,17 @@ class ProtectedCalls {
    */
   void end(HttpServletRequest request) {
     ProtectedCall call = ProtectedCall.of(request);
-    if (call == null) {
+    if (call != null) {
+      call.detachFrom(request);
+      end(call);
+    }
+  }
+
+  /** As {@link #end(HttpServletRequest)}. */
+  void end(ProtectedCall call) {
+    if (!call.endsNow()) {
       return;
     }
-    call.detachFrom(request);
     try {
       if (call.isKeyed()) {
         giveKeyBack(call);

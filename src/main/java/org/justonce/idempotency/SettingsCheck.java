@@ -5,6 +5,7 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import org.eclipse.microprofile.config.Config;
  * Keeps the application from starting with a setting of this layer that it cannot honour; the
  * message names the setting. Each is read by the class that uses it.
  */
+@ApplicationScoped
 @Singleton
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)

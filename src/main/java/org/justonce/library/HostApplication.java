@@ -4,15 +4,23 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateful;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
+import jakarta.enterprise.inject.spi.ProcessObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessSessionBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
-import jakarta.ws.rs.HttpMethod;
+import jakarta.interceptor.Interceptor;
+import jakarta.persistence.PersistenceContext;
 import jakarta.ws.rs.core.Application;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,30 +40,88 @@ public class HostApplication implements Extension {
   private final Set<String> usersOfMessages = new ConcurrentSkipListSet<>();
   private final Set<Class<?>> applications = ConcurrentHashMap.newKeySet();
 
-  <T> void catchFailures(
+  private final OwnBeans ownBeans = new OwnBeans();
+  private final TransactionBoundaries boundaries = new TransactionBoundaries();
+  private final UnseenBeans unseenBeans = new UnseenBeans();
+  private final BorrowedUnit unit = new BorrowedUnit();
+
+  void noteContainer(@Observes BeforeBeanDiscovery event) {
+    ContainerCheck.containerFound();
+  }
+
+  <T> void guardOperations(
       @Observes @WithAnnotations(Idempotent.class) ProcessAnnotatedType<T> event) {
     Class<T> type = event.getAnnotatedType().getJavaClass();
-    if (mayBeIntercepted(type)) {
+    AnnotatedOperations.requireNoneMisplaced(type);
+    if (!Modifier.isFinal(type.getModifiers())) {
       event
           .configureAnnotatedType()
-          .filterMethods(method -> isProtected(type, method.getJavaMember()))
-          .forEach(method -> method.add(AnswersFailures.Literal.INSTANCE));
+          .filterMethods(
+              method ->
+                  !Modifier.isFinal(method.getJavaMember().getModifiers())
+                      && AnnotatedOperations.isProtected(type, method.getJavaMember()))
+          .forEach(method -> method.add(Guarded.Literal.INSTANCE));
     }
   }
 
-  /** An enterprise bean decides by the exception's class whether it commits. */
-  private static boolean mayBeIntercepted(Class<?> type) {
-    return !Modifier.isFinal(type.getModifiers())
-        && Stream.of(Stateless.class, Stateful.class, Singleton.class)
-            .noneMatch(type::isAnnotationPresent);
+  <T> void watchBoundaries(@Observes ProcessAnnotatedType<T> event) {
+    AnnotatedType<T> type = event.getAnnotatedType();
+    if (!OwnBeans.includes(type.getJavaClass())
+        && !Modifier.isFinal(type.getJavaClass().getModifiers())
+        && !type.isAnnotationPresent(Interceptor.class)
+        && type.getMethods().stream().anyMatch(method -> boundaries.includes(type, method))) {
+      event
+          .configureAnnotatedType()
+          .filterMethods(method -> boundaries.includes(type, method))
+          .forEach(method -> method.add(RequiresTransaction.Literal.INSTANCE));
+    }
   }
 
-  private static boolean isProtected(Class<?> type, Method method) {
-    return !Modifier.isFinal(method.getModifiers())
-        && (method.isAnnotationPresent(Idempotent.class)
-            || type.isAnnotationPresent(Idempotent.class))
-        && Stream.of(method.getAnnotations())
-            .anyMatch(verb -> verb.annotationType().isAnnotationPresent(HttpMethod.class));
+  static boolean isSessionBean(Class<?> type) {
+    return Stream.of(Stateless.class, Stateful.class, Singleton.class)
+        .anyMatch(type::isAnnotationPresent);
+  }
+
+  void noteBean(@Observes ProcessManagedBean<?> event) {
+    Class<?> type = event.getBean().getBeanClass();
+    boolean isSessionBean = event instanceof ProcessSessionBean<?>;
+    if (OwnBeans.includes(type)) {
+      ownBeans.lookAt(event.getBean(), isSessionBean);
+    } else if (isSessionBean) {
+      unseenBeans.lookAt(type, boundaries.isSessionBean(type));
+    }
+  }
+
+  UnseenBeans unseenBeans() {
+    return unseenBeans;
+  }
+
+  static boolean isOnLiberty() {
+    return System.getProperty("wlp.install.dir") != null;
+  }
+
+  OwnBeans ownBeans() {
+    return ownBeans;
+  }
+
+  <T> void watchObserver(@Observes ProcessObserverMethod<T, ?> event, BeanManager beans) {
+    ObserverMethod<T> observer = event.getObserverMethod();
+    if (observer.getTransactionPhase() == TransactionPhase.AFTER_SUCCESS) {
+      event
+          .configureObserverMethod()
+          .notifyWith(
+              fired ->
+                  beans
+                      .createInstance()
+                      .select(SuccessObservers.class)
+                      .get()
+                      .notifyBy(() -> observer.notify(fired)));
+    }
+  }
+
+  void noteUnits(
+      @Observes @WithAnnotations(PersistenceContext.class) ProcessAnnotatedType<?> event) {
+    unit.lookAt(event.getAnnotatedType().getJavaClass());
   }
 
   void noteApplication(@Observes ProcessAnnotatedType<? extends Application> event) {
@@ -72,7 +138,9 @@ public class HostApplication implements Extension {
     }
   }
 
-  void announce(@Observes AfterBeanDiscovery event) {
+  void announce(@Observes AfterBeanDiscovery event, BeanManager beans) {
+    unit.offer(event, beans);
+    ownBeans.complete(event, beans);
     event.addBean().types(Guest.class).createWith(context -> new Guest() {});
   }
 

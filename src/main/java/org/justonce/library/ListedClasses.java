@@ -4,32 +4,21 @@ import jakarta.ws.rs.core.Application;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.Log;
 
 /**
- * Finds the providers that an {@link Application} has left out of its own list of classes. A server
- * adds none to such a list, so its operations would run unprotected, and nothing would say so.
+ * Finds the providers that an {@link Application} lacks because it keeps the server from loading
+ * {@link LibraryFeature}, and has a list of classes without them.
  */
 final class ListedClasses {
 
-  private static final Log LOG = Log.of(ListedClasses.class);
+  static final String LOAD_SERVICES = "jakarta.ws.rs.loadServices";
 
-  /** Each provider in the library's jar. */
-  static final List<String> PROVIDERS =
-      List.of(
-          "org.justonce.idempotency.AnswerRecorder",
-          "org.justonce.idempotency.IdempotencyFilter",
-          "org.justonce.idempotency.KeyActionFilter",
-          "org.justonce.idempotency.PreferenceAppliedFilter",
-          "org.justonce.library.MalformedJson",
-          "org.justonce.library.OperationFilter",
-          "org.justonce.library.ProblemMapper",
-          "org.justonce.library.UnknownCallerFilter",
-          "org.justonce.platform.ProblemBodyWriter");
+  private static final Log LOG = Log.of(ListedClasses.class);
 
   private ListedClasses() {}
 
@@ -40,42 +29,46 @@ final class ListedClasses {
 
   private static List<String> missingIn(Class<?> application) {
     Set<Class<?>> listed = listOf(application);
-    if (listed.stream().noneMatch(ListedClasses::isProtected)) {
+    if (listed.contains(LibraryFeature.class)
+        || listed.stream().noneMatch(ListedClasses::isProtected)) {
       return List.of();
     }
-    List<String> names = listed.stream().map(Class::getName).toList();
-    return PROVIDERS.stream().filter(provider -> !names.contains(provider)).toList();
+    return LibraryFeature.PROVIDERS.stream()
+        .filter(provider -> !listed.contains(provider))
+        .map(Class::getName)
+        .toList();
   }
 
-  /** Makes an instance only of an application that has a list. */
+  /** Empty if the server loads services. Makes an instance only if it may forbid that. */
   @SuppressWarnings("deprecation") // servers still serve singletons
   private static Set<Class<?>> listOf(Class<?> application) {
     try {
       if (Modifier.isAbstract(application.getModifiers())
-          || !(overrides(application, "getClasses") || overrides(application, "getSingletons"))) {
+          || application.getMethod("getProperties").getDeclaringClass() == Application.class) {
         return Set.of();
       }
       Application lists = application.asSubclass(Application.class).getConstructor().newInstance();
+      Map<String, Object> properties = lists.getProperties();
+      if (properties == null || !isOff(properties.get(LOAD_SERVICES))) {
+        return Set.of();
+      }
       Set<Class<?>> listed = new HashSet<>();
       Optional.ofNullable(lists.getClasses()).ifPresent(listed::addAll);
       Optional.ofNullable(lists.getSingletons())
           .ifPresent(all -> all.forEach(one -> listed.add(one.getClass())));
       return listed;
     } catch (ReflectiveOperationException | RuntimeException e) {
-      LOG.warn("Cannot check that " + application.getName() + " lists " + PROVIDERS, e);
+      LOG.warn("Cannot check that " + application.getName() + " gets the filters of Justonce", e);
       return Set.of();
     }
   }
 
-  private static boolean overrides(Class<?> application, String method)
-      throws NoSuchMethodException {
-    return application.getMethod(method).getDeclaringClass() != Application.class;
+  static boolean isOff(Object loadServices) {
+    return "false".equalsIgnoreCase(String.valueOf(loadServices));
   }
 
   private static boolean isProtected(Class<?> type) {
-    return !PROVIDERS.contains(type.getName())
-        && (type.isAnnotationPresent(Idempotent.class)
-            || Stream.of(type.getMethods())
-                .anyMatch(method -> method.isAnnotationPresent(Idempotent.class)));
+    return Stream.of(type.getMethods())
+        .anyMatch(method -> AnnotatedOperations.isProtected(type, method));
   }
 }

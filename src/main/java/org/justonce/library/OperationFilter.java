@@ -6,6 +6,8 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
@@ -13,22 +15,49 @@ import jakarta.ws.rs.ext.Providers;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.KeyHeader;
 
-/** The last filter before a protected operation: notes that it begins. */
+/** The last filter before a protected operation, and the first after it. */
 @Idempotent
 @Provider
 @ApplicationScoped
 @Priority(Integer.MAX_VALUE)
-public class OperationFilter implements ContainerRequestFilter {
+public class OperationFilter implements ContainerRequestFilter, ContainerResponseFilter {
 
   @Context private HttpServletRequest request;
   @Context private ResourceInfo resource;
   @Context private Providers providers;
   @Inject private RoutedOperation routed;
+  @Inject private KeyHeader keyHeader;
 
   @Override
   public void filter(ContainerRequestContext context) {
     if (!KeyHeader.isSafe(context.getMethod())) {
-      routed.begins(request, resource.getResourceMethod(), providers);
+      routed.begins(request, resource, providers, keyHeader.isPresent(request));
+    }
+  }
+
+  @Override
+  public void filter(ContainerRequestContext context, ContainerResponseContext response) {
+    routed
+        .ends(() -> Caller.of(context, request), response.getStatus(), () -> isMapped(response))
+        .ifPresent(
+            problem -> {
+              response.setStatus(problem.status());
+              response.getHeaders().clear();
+              response.getHeaders().putAll(problem.toResponse().getHeaders());
+              response.setEntity(problem);
+            });
+  }
+
+  /**
+   * Whether the response stands for an exception, for a resource that is not intercepted. Jakarta
+   * REST has no way to ask: Jersey has a method, and RESTEasy calls the filters from one.
+   */
+  private static boolean isMapped(ContainerResponseContext response) {
+    try {
+      return (Boolean) response.getClass().getMethod("isMappedFromException").invoke(response);
+    } catch (ReflectiveOperationException notJersey) {
+      return StackWalker.getInstance()
+          .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("writeException")));
     }
   }
 }

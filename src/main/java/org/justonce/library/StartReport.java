@@ -20,7 +20,8 @@ record StartReport(
   static final String NO_UNIT =
       "Justonce cannot start. It has no persistence unit. Add META-INF/persistence.xml with one"
           + " JTA unit, and check that the server has its data source. If you have several units,"
-          + " name one in web.xml by the persistence-context-ref justonce/EntityManager.";
+          + " name one in web.xml by the persistence-context-ref justonce/EntityManager, or in an"
+          + " EAR by the setting justonce.db.unit.";
 
   private static final String MAPPING =
       "<mapping-file>META-INF/justonce/messages.xml</mapping-file>";
@@ -40,7 +41,8 @@ record StartReport(
     StringBuilder text = new StringBuilder("Justonce cannot start.\n");
     gaps.forEach(gap -> text.append("- ").append(gap.what()).append('\n'));
     if (!missingProviders.isEmpty()) {
-      text.append("- An Application lists a protected resource. Add these to its getClasses(): ")
+      text.append(
+              "- An Application lists a protected resource and loads no services. Add these to its getClasses(): ")
           .append(String.join(", ", missingProviders))
           .append('\n');
     }

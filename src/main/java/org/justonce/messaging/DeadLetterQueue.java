@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
@@ -35,7 +34,6 @@ import org.justonce.platform.ProblemException;
 class DeadLetterQueue {
 
   private static final Log LOG = Log.of(DeadLetterQueue.class);
-  private static final String BROKER = "java:comp/env/jms/justonce";
 
   /** Where Artemis notes what a dead message was before. */
   private static final String ORIGINAL_QUEUE = "_AMQ_ORIG_QUEUE";
@@ -293,9 +291,10 @@ class DeadLetterQueue {
 
   private static ConnectionFactory broker() {
     try {
-      return InitialContext.doLookup(BROKER);
+      return ReferencedBroker.lookUp();
     } catch (NamingException e) {
-      throw new IllegalStateException("Dead letters need the JNDI resource " + BROKER, e);
+      throw new IllegalStateException(
+          "Dead letters need the JNDI resource " + ReferencedBroker.NAMES, e);
     }
   }
 }

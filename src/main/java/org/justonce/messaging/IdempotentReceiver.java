@@ -79,7 +79,7 @@ public class IdempotentReceiver {
   }
 
   /** As {@link #receive(String, Message, Consumer, Consumer)}; nothing is done for a duplicate. */
-  @Transactional(Transactional.TxType.NEVER)
+  @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void receive(String consumer, Message message, Consumer<Delivery> effect) {
     receive(consumer, message, effect, duplicate -> {});
   }
@@ -91,9 +91,9 @@ public class IdempotentReceiver {
    * <p>A delivery of the same message that comes meanwhile waits for this one: it is a duplicate if
    * this one commits, and takes its place if this one rolls back.
    *
-   * <p>Transaction: none may be active, since the broker's session must be no part of it; the
-   * listener is {@code NOT_SUPPORTED}. The effect, or what is done for a duplicate, runs in one of
-   * its own, with the inbox row.
+   * <p>Transaction: that of the listener is suspended, since the broker's session must be no part
+   * of the effect's. The effect, or what is done for a duplicate, runs in one of its own, with the
+   * inbox row.
    *
    * @param consumer who takes it, 1 to 64 characters; ids of different consumers are different
    * @param effect what the message does; what it throws rolls everything back
@@ -102,7 +102,7 @@ public class IdempotentReceiver {
    *     the id of another one, its effect threw, or met a lock or broke the connection several
    *     times, or the server stops while the database is down
    */
-  @Transactional(Transactional.TxType.NEVER)
+  @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void receive(
       String consumer, Message message, Consumer<Delivery> effect, Consumer<Delivery> onDuplicate) {
     receiving(
@@ -137,7 +137,7 @@ public class IdempotentReceiver {
    * @param id 1 to 255 characters, the same whenever the message is sent
    * @param fingerprint tells another message under the same id; it is the delivery's body
    */
-  @Transactional(Transactional.TxType.NEVER)
+  @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void receive(
       String consumer, Message message, Reader id, Reader fingerprint, Consumer<Delivery> effect) {
     receiving(

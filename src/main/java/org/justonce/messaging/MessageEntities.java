@@ -1,10 +1,11 @@
 package org.justonce.messaging;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.util.List;
+import org.justonce.platform.LayersUnit;
 
 /**
  * Tells which entities of this layer the application's persistence unit has. An application that
@@ -19,8 +20,7 @@ public class MessageEntities {
   private static final List<Class<?>> ALL =
       List.of(InboxEntry.class, MessageFailure.class, OutboxEvent.class);
 
-  @PersistenceContext(name = "justonce/EntityManager")
-  private EntityManager entityManager;
+  @Inject @LayersUnit private EntityManager entityManager;
 
   /** Whether the unit has any of them. */
   public boolean areInUse() {

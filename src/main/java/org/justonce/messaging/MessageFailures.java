@@ -3,7 +3,6 @@ package org.justonce.messaging;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.platform.Database;
+import org.justonce.platform.LayersUnit;
 import org.justonce.platform.SqlChange;
 
 /**
@@ -22,8 +22,7 @@ public class MessageFailures {
 
   private static final int MAX_REASON = 1024;
 
-  @PersistenceContext(name = "justonce/EntityManager")
-  private EntityManager entityManager;
+  @Inject @LayersUnit private EntityManager entityManager;
 
   @Inject private Database database;
 

@@ -2,11 +2,11 @@ package org.justonce.messaging;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import org.justonce.platform.Figures;
@@ -16,6 +16,7 @@ import org.justonce.platform.SparingLook;
 /**
  * Shows what waits and what has failed in the message layer, of all nodes, as of some seconds ago.
  */
+@ApplicationScoped
 @Singleton
 @Startup
 @DependsOn("PeriodicWork")
@@ -24,7 +25,7 @@ public class MessageFigures {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  @EJB private PeriodicWork work;
+  @Inject private PeriodicWork work;
 
   @Inject private Figures figures;
   @Inject private MessageCounts counts;

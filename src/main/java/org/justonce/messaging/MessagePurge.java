@@ -4,11 +4,11 @@ import jakarta.annotation.PostConstruct;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
 import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +22,7 @@ import org.justonce.platform.PurgeRule;
  * delivers any more, events that were sent, and reasons of old failures. An event that was not sent
  * stays, however old it is.
  */
+@ApplicationScoped
 @Singleton
 @Startup
 @DependsOn("PeriodicWork")
@@ -32,7 +33,7 @@ public class MessagePurge {
   private static final int BATCH = 1000;
   private static final Duration PAUSE = Duration.ofMillis(20);
 
-  @EJB private PeriodicWork work;
+  @Inject private PeriodicWork work;
 
   @Inject private MeasuredPurge purge;
   @Inject private MessageEntities entities;

@@ -3,7 +3,6 @@ package org.justonce.messaging;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Query;
 import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
@@ -13,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.justonce.platform.Database;
+import org.justonce.platform.LayersUnit;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -23,8 +23,7 @@ import org.justonce.platform.StoredInstant;
 @Transactional
 public class MessageQueries {
 
-  @PersistenceContext(name = "justonce/EntityManager")
-  private EntityManager entityManager;
+  @Inject @LayersUnit private EntityManager entityManager;
 
   @Inject private Database database;
 

@@ -3,6 +3,7 @@ package org.justonce.messaging;
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  * Keeps an application from starting whose settings of incoming messages cannot be honoured, since
  * the first message would be too late to find out.
  */
+@ApplicationScoped
 @Singleton
 @Startup
 public class MessageSettings {

@@ -6,20 +6,19 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
 import java.time.Instant;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.LayersUnit;
 import org.justonce.platform.SqlChange;
 
 /** Where events wait in the database: an event exists exactly if what it tells was committed. */
 @ApplicationScoped
 public class Outbox {
 
-  @PersistenceContext(name = "justonce/EntityManager")
-  private EntityManager entityManager;
+  @Inject @LayersUnit private EntityManager entityManager;
 
   @Inject private RelayWakeUp relay;
 

@@ -3,7 +3,6 @@ package org.justonce.messaging;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.justonce.platform.Database;
+import org.justonce.platform.LayersUnit;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -50,8 +50,7 @@ class OutboxClaims {
         AND p.sequence = head.sequence - 1
         AND CASE WHEN p.sentAt IS NULL THEN 1 ELSE 0 END = 1)""";
 
-  @PersistenceContext(name = "justonce/EntityManager")
-  private EntityManager entityManager;
+  @Inject @LayersUnit private EntityManager entityManager;
 
   @Inject private Database database;
 

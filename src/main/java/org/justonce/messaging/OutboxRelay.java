@@ -4,11 +4,11 @@ import jakarta.annotation.PostConstruct;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
 import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,6 +27,7 @@ import org.justonce.platform.PeriodicWork;
  * sent again, because a relay was killed or paused between sending and marking, has the same
  * duplicate id, by which the broker drops it within the size of its id cache.
  */
+@ApplicationScoped
 @Singleton
 @Startup
 @DependsOn("PeriodicWork")
@@ -34,7 +35,7 @@ import org.justonce.platform.PeriodicWork;
 @TransactionManagement(TransactionManagementType.BEAN)
 public class OutboxRelay {
 
-  @EJB private PeriodicWork work;
+  @Inject private PeriodicWork work;
 
   @Inject private RelayWakeUp wakeUp;
   @Inject private OutboxClaims claims;

@@ -30,7 +30,6 @@ import org.eclipse.microprofile.config.ConfigProvider;
 public final class TransactedSender {
 
   private static final String SETTING = "justonce.outbox.transacted-factory";
-  private static final String USUAL_FACTORY = "java:comp/env/jms/justonce";
 
   private final ConnectionFactory broker;
   private final String duplicateIdProperty;
@@ -62,7 +61,7 @@ public final class TransactedSender {
   static TransactedSender on(Optional<String> factory, String duplicateIdProperty) {
     try {
       return new TransactedSender(
-          InitialContext.doLookup(factory.orElse(USUAL_FACTORY)),
+          factory.isPresent() ? InitialContext.doLookup(factory.get()) : ReferencedBroker.lookUp(),
           duplicateIdProperty,
           factory.isPresent());
     } catch (NamingException | ClassCastException e) {
@@ -74,7 +73,7 @@ public final class TransactedSender {
                           + " is '"
                           + name
                           + "', but the server has no connection factory of that name")
-              .orElse("Sending messages needs the JNDI resource " + USUAL_FACTORY),
+              .orElse("Sending messages needs the JNDI resource " + ReferencedBroker.NAMES),
           e);
     }
   }

@@ -46,14 +46,19 @@ public final class CallerTenant {
   }
 
   /**
-   * Gives a tenant to a caller of whom neither the application nor the server has said anything.
+   * Gives a tenant to a caller for whom the application has set none.
    *
-   * @param principal of the caller, as another layer knows it; null for none, and all such callers
-   *     share one tenant
+   * @param principal of the caller, as another layer knows it, which wins over the server's; null
+   *     for none. All callers without any principal share one tenant
    */
   public static void setIfUnknown(HttpServletRequest request, Principal principal) {
-    if (request.getAttribute(ATTRIBUTE) == null && !isNamed(request.getUserPrincipal())) {
-      set(request, scopeOf(isNamed(principal) ? principal.getName() : ""));
+    if (request.getAttribute(ATTRIBUTE) != null) {
+      return;
+    }
+    if (isNamed(principal)) {
+      set(request, scopeOf(principal.getName()));
+    } else if (!isNamed(request.getUserPrincipal())) {
+      set(request, scopeOf(""));
     }
   }
 

@@ -2,11 +2,11 @@ package org.justonce.platform;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +15,7 @@ import java.time.Instant;
  * Compares this node's clock with the database's again and again: a machine that was suspended, or
  * is set wrong, would else write times that the other nodes take for past or far ahead.
  */
+@ApplicationScoped
 @Singleton
 @Startup
 @DependsOn("PeriodicWork")
@@ -32,7 +33,7 @@ public class ClockWatch {
   /** No look at the start begins later. */
   private static final Duration LONGEST_START = Duration.ofSeconds(5);
 
-  @EJB private PeriodicWork work;
+  @Inject private PeriodicWork work;
 
   @Inject private Database database;
 

@@ -1,7 +1,7 @@
 package org.justonce.platform;
 
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
@@ -25,8 +25,7 @@ public class Database extends DatabaseSql {
 
   private static final int PING_SECONDS = 2;
 
-  @PersistenceContext(name = "justonce/EntityManager")
-  private EntityManager entityManager;
+  @Inject @LayersUnit private EntityManager entityManager;
 
   private volatile SqlDialect dialect;
   private volatile UnitConnection unit;

@@ -3,6 +3,7 @@ package org.justonce.platform;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.Dependent;
 import java.util.Optional;
 
 /**
@@ -11,6 +12,7 @@ import java.util.Optional;
  *
  * <p>Transaction: the work's own.
  */
+@Dependent
 @Stateless
 @TransactionManagement(TransactionManagementType.BEAN)
 public class OwnCall {

@@ -2,11 +2,11 @@ package org.justonce.platform;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +19,7 @@ import org.eclipse.microprofile.metrics.Tag;
  * Shows about how large the tables are that grow with the traffic, as the database believed some
  * time ago: {@code justonce_table_rows}; {@code NaN} where it cannot say.
  */
+@ApplicationScoped
 @Singleton
 @Startup
 @DependsOn("PeriodicWork")
@@ -28,7 +29,7 @@ public class TableSizes {
   private static final Duration INTERVAL = Duration.ofSeconds(30);
   private static final List<String> TABLES = List.of("idempotency_record", "inbox", "outbox");
 
-  @EJB private PeriodicWork work;
+  @Inject private PeriodicWork work;
 
   @Inject private Figures figures;
   @Inject private Database database;

@@ -23,7 +23,8 @@ public class WriterFilter implements ContainerRequestFilter {
     }
   }
 
-  private record Writer(String name) implements SecurityContext {
+  /** A caller that is known by its name alone. */
+  public record Writer(String name) implements SecurityContext {
 
     @Override
     public Principal getUserPrincipal() {

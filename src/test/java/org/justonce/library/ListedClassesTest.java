@@ -7,19 +7,40 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import jakarta.ws.rs.core.Application;
 import jakarta.ws.rs.ext.Provider;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.example.notes.NoteResource;
 import org.example.notes.NotesApplication;
 import org.example.notes.listing.ForgetfulApplication;
 import org.example.notes.mail.MailResource;
+import org.example.stock.odd.ListingApplication;
 import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.platform.ThrowableMapper;
 
 class ListedClassesTest {
 
+  private static final List<String> PROVIDERS =
+      LibraryFeature.PROVIDERS.stream().map(Class::getName).toList();
+
+  abstract static class WithoutServices extends Application {
+    @Override
+    public Map<String, Object> getProperties() {
+      return Map.of(ListedClasses.LOAD_SERVICES, false);
+    }
+  }
+
+  /** Registers all of them at once. */
+  public static class WithFeature extends WithoutServices {
+    @Override
+    public Set<Class<?>> getClasses() {
+      return Set.of(NoteResource.class, LibraryFeature.class);
+    }
+  }
+
   /** Its provider is annotated like a protected resource, and is none. */
-  public static class Unprotected extends Application {
+  public static class Unprotected extends WithoutServices {
     @Override
     public Set<Class<?>> getClasses() {
       return Set.of(MailResource.class, AnswerRecorder.class);
@@ -27,7 +48,7 @@ class ListedClassesTest {
   }
 
   /** Lists an instance. */
-  public static class WithSingleton extends Application {
+  public static class WithSingleton extends WithoutServices {
     @Override
     @SuppressWarnings("deprecation") // servers still serve singletons
     public Set<Object> getSingletons() {
@@ -37,14 +58,13 @@ class ListedClassesTest {
 
   @Test
   void aListOfInstancesLacksThemToo() {
-    assertThat(ListedClasses.missingIn(Set.of(WithSingleton.class)))
-        .isEqualTo(ListedClasses.PROVIDERS);
+    assertThat(ListedClasses.missingIn(Set.of(WithSingleton.class))).isEqualTo(PROVIDERS);
   }
 
   @Test
   void aListWithAProtectedResourceLacksTheProvidersThatItDoesNotName() {
     assertThat(ListedClasses.missingIn(Set.of(ForgetfulApplication.class)))
-        .hasSize(ListedClasses.PROVIDERS.size() - 1)
+        .hasSize(PROVIDERS.size() - 1)
         .doesNotContain(AnswerRecorder.class.getName());
   }
 
@@ -52,6 +72,12 @@ class ListedClassesTest {
   void anApplicationWithoutAListOrWithoutProtectedResourcesLacksNone() {
     assertThat(ListedClasses.missingIn(Set.of(NotesApplication.class))).isEmpty();
     assertThat(ListedClasses.missingIn(Set.of(Unprotected.class))).isEmpty();
+  }
+
+  @Test
+  void norDoesOneThatGetsTheFeatureAsAServiceOrListsIt() {
+    assertThat(ListedClasses.missingIn(Set.of(ListingApplication.class, WithFeature.class)))
+        .isEmpty();
   }
 
   @Test
@@ -68,6 +94,6 @@ class ListedClassesTest {
                     .filter(type -> type.isAnnotatedWith(Provider.class))
                     .filter(type -> !type.isEquivalentTo(ThrowableMapper.class))
                     .map(JavaClass::getName))
-        .containsExactlyInAnyOrderElementsOf(ListedClasses.PROVIDERS);
+        .containsExactlyInAnyOrderElementsOf(PROVIDERS);
   }
 }

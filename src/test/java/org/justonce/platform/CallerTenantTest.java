@@ -51,6 +51,19 @@ class CallerTenantTest {
   }
 
   @Test
+  void usersThatAFilterTellsApartBehindOneAccountOfTheServerShareNoKeys() {
+    HttpServletRequest ann = of("portal");
+    HttpServletRequest bob = of("portal");
+
+    CallerTenant.setIfUnknown(ann, () -> "ann");
+    CallerTenant.setIfUnknown(bob, () -> "bob");
+
+    assertThat(CallerTenant.keyScope(ann))
+        .isEqualTo(CallerTenant.keyScope(of("ann")))
+        .isNotEqualTo(CallerTenant.keyScope(bob));
+  }
+
+  @Test
   void aCallerIsNotTheTenantOfItsName() {
     HttpServletRequest request = of("bob");
     CallerTenant.set(request, "alice");

@@ -2,7 +2,6 @@ package org.justonce.it.archive;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -21,7 +20,7 @@ import java.util.logging.Logger;
  */
 @Provider
 @ApplicationScoped
-@Priority(Priorities.USER + 1000)
+@Priority(Integer.MAX_VALUE)
 public class PauseFilter implements ContainerRequestFilter, ContainerResponseFilter {
 
   private static final Logger LOG = Logger.getLogger(PauseFilter.class.getName());

@@ -2,7 +2,6 @@ package org.justonce.it.archive;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Response;
@@ -11,7 +10,7 @@ import jakarta.ws.rs.ext.Provider;
 /** Answers 409 where a header says so: after the claim, and in place of the operation. */
 @Provider
 @ApplicationScoped
-@Priority(Priorities.USER + 2000)
+@Priority(Integer.MAX_VALUE)
 public class RefusingFilter implements ContainerRequestFilter {
 
   @Override

@@ -282,7 +282,7 @@ abstract class LibraryContract implements FormCases {
   }
 
   @Test
-  void anApplicationThatListsItsClassesWithoutOursDoesNotRunUnprotected() throws IOException {
+  void anApplicationThatLoadsNoServicesAndListsNotAllOfOursDoesNotStart() throws IOException {
     server.deploy(NotesArchive.forgetful(kind));
     await().atMost(AppServer.START).until(() -> server.log().contains(refusalOf("forgetful")));
     assertThat(server.log()).contains("getClasses(): org.justonce.idempotency.IdempotencyFilter");

@@ -30,7 +30,7 @@ final class NotesArchive {
 
   private NotesArchive() {}
 
-  private static File library() {
+  static File library() {
     return BuildOutput.ofLibraries("justonce-layers.jar").toFile();
   }
 
@@ -81,7 +81,7 @@ final class NotesArchive {
     return export(archive, server, name);
   }
 
-  private static WebArchive withLibrary() {
+  static WebArchive withLibrary() {
     return ShrinkWrap.create(WebArchive.class)
         .addAsLibraries(library())
         .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new));

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,15 +33,7 @@ class QuickStartIT {
 
   @Test
   void libertyRunStartsAndConsumesItsQueuesAndTheDemosBooksAgree() throws IOException {
-    for (String part :
-        List.of("pom.xml", "mvnw", ".mvn", "liberty", "sql", "src/main", "src/docs/examples")) {
-      try (Stream<Path> files = Files.walk(Path.of(part))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          Files.createDirectories(copy.resolve(file).getParent());
-          Files.copy(file, copy.resolve(file));
-        }
-      }
-    }
+    Maven.copyProject(copy, "liberty", "sql", "src/main", "src/docs/examples");
     int port = Ports.free();
     int providerPort = Ports.free();
     String brokerUrl = "tcp://127.0.0.1:" + Ports.free();

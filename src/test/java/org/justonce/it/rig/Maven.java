@@ -1,9 +1,11 @@
 package org.justonce.it.rig;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The project's Maven wrapper, with the settings and the repository of the build that runs. */
 public final class Maven {
@@ -34,5 +36,25 @@ public final class Maven {
     builder.environment().remove("MAVEN_PROJECTBASEDIR");
     builder.environment().merge("MAVEN_OPTS", OPTIONS, (given, own) -> given + " " + own);
     return builder;
+  }
+
+  /** Copies these files and folders of the project, with its pom and its wrapper. */
+  public static void copyProject(Path copy, String... parts) throws IOException {
+    for (String part :
+        Stream.concat(Stream.of("pom.xml", "mvnw", ".mvn"), Stream.of(parts)).toList()) {
+      try (Stream<Path> files = Files.walk(Path.of(part))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Files.createDirectories(copy.resolve(file).getParent());
+          Files.copy(file, copy.resolve(file));
+        }
+      }
+    }
+  }
+
+  /** Runs the command to its end, and returns its exit status. */
+  public static int run(ProcessBuilder command) throws IOException {
+    Process process = command.start();
+    ProcessEnd.await(process);
+    return process.exitValue();
   }
 }

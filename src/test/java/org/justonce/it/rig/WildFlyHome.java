@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,20 @@ public final class WildFlyHome implements ServerHome {
 
   /** As it is shipped, on free ports, with the application's further files deployed beside it. */
   public static WildFlyHome asShipped(ServerSetup setup) throws IOException {
-    WildFlyHome home =
-        new WildFlyHome(setup, BuildOutput.distribution("wildfly"), "standalone.xml");
+    return asShipped(setup, "standalone.xml");
+  }
+
+  /** The same with its own broker. */
+  public static WildFlyHome withMessaging(ServerSetup setup) throws IOException {
+    WildFlyHome home = asShipped(setup, "standalone-full.xml");
+    Path file = home.root.resolve("configuration/standalone-full.xml");
+    Files.writeString(
+        file, Files.readString(file).replace("port=\"3528\"", "port=\"" + Ports.free() + "\""));
+    return home;
+  }
+
+  private static WildFlyHome asShipped(ServerSetup setup, String configuration) throws IOException {
+    WildFlyHome home = new WildFlyHome(setup, BuildOutput.distribution("wildfly"), configuration);
     home.command.add("-Djboss.http.port=" + setup.httpPort());
     home.command.add("-Djboss.https.port=" + Ports.free());
     setup.settings().forEach((name, value) -> home.command.add("-D" + name + "=" + value));
@@ -110,7 +123,10 @@ public final class WildFlyHome implements ServerHome {
   public void dropIn(Path war) {
     try {
       Path unfinished = Files.copy(war, root.resolve(war.getFileName()));
-      Files.move(unfinished, root.resolve("deployments").resolve(war.getFileName()));
+      Files.move(
+          unfinished,
+          root.resolve("deployments").resolve(war.getFileName()),
+          StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

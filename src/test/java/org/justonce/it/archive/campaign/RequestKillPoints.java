@@ -6,7 +6,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -16,7 +15,7 @@ import jakarta.ws.rs.ext.Provider;
 /** The points of a protected call, behind the product's filters. */
 @Provider
 @ApplicationScoped
-@Priority(Priorities.USER + 1000)
+@Priority(Integer.MAX_VALUE)
 public class RequestKillPoints implements ContainerRequestFilter, ContainerResponseFilter {
 
   @Resource private TransactionSynchronizationRegistry transaction;

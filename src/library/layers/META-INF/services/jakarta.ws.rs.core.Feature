@@ -1,0 +1,1 @@
+org.justonce.library.LibraryFeature

@@ -1,0 +1,49 @@
+package org.justonce.library;
+
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Optional;
+import org.justonce.platform.LayersUnit;
+
+/**
+ * Keeps each {@link KeyedWork} with its transaction, so that calls in another one do not see it.
+ */
+@ApplicationScoped
+class KeyedTransactions {
+
+  @Resource private TransactionSynchronizationRegistry transactions;
+
+  @Inject private HostApplication host;
+  @Inject @LayersUnit private EntityManager entityManager;
+
+  /**
+   * Begins to follow an operation.
+   *
+   * @return empty unless the layer has begun a transaction for it
+   */
+  Optional<KeyedWork> begin(boolean keyRequired) {
+    if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
+      return Optional.empty();
+    }
+    KeyedWork work =
+        new KeyedWork(
+            transactions, new ManagedEntities(entityManager), host.unseenBeans(), keyRequired);
+    transactions.putResource(KeyedWork.class, work);
+    return Optional.of(work);
+  }
+
+  /** That of the calling thread's transaction. */
+  Optional<KeyedWork> current() {
+    try {
+      return transactions.getTransactionKey() == null
+          ? Optional.empty()
+          : Optional.ofNullable((KeyedWork) transactions.getResource(KeyedWork.class));
+    } catch (IllegalStateException ended) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package org.justonce.library;
+
+import jakarta.ws.rs.RuntimeType;
+import jakarta.ws.rs.core.Configuration;
+import jakarta.ws.rs.core.Feature;
+import jakarta.ws.rs.core.FeatureContext;
+import java.util.List;
+import org.justonce.idempotency.AnswerRecorder;
+import org.justonce.idempotency.IdempotencyFilter;
+import org.justonce.idempotency.KeyActionFilter;
+import org.justonce.idempotency.PreferenceAppliedFilter;
+import org.justonce.platform.ProblemBodyWriter;
+
+/**
+ * Registers the providers of the layers with a Jakarta REST application. The server loads it as a
+ * service, so it also reaches applications that list their classes, and modules of an EAR. Register
+ * it yourself only if you set {@code jakarta.ws.rs.loadServices} to false.
+ */
+public class LibraryFeature implements Feature {
+
+  /** Each provider in the library's jar. */
+  static final List<Class<?>> PROVIDERS =
+      List.of(
+          AnswerRecorder.class,
+          IdempotencyFilter.class,
+          KeyActionFilter.class,
+          PreferenceAppliedFilter.class,
+          MalformedJson.class,
+          OperationFilter.class,
+          ProblemMapper.class,
+          UnknownCallerFilter.class,
+          ProblemBodyWriter.class);
+
+  @Override
+  public boolean configure(FeatureContext context) {
+    Configuration configuration = context.getConfiguration();
+    if (configuration.getRuntimeType() != RuntimeType.SERVER) {
+      return false;
+    }
+    PROVIDERS.stream()
+        .filter(provider -> !configuration.isRegistered(provider))
+        .forEach(context::register);
+    return true;
+  }
+}

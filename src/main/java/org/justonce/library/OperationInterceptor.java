@@ -1,0 +1,81 @@
+package org.justonce.library;
+
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ContextNotActiveException;
+import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InvocationContext;
+import java.io.Serializable;
+import java.lang.StackWalker.Option;
+import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a protected operation from running unless the filter has admitted its request, and turns
+ * its failure into a problem. A mapper cannot do that: it would catch the failures of all other
+ * operations too. Stands outside the operation's transaction.
+ */
+@Interceptor
+@Guarded
+@Priority(Interceptor.Priority.PLATFORM_BEFORE + 1)
+class OperationInterceptor implements Serializable {
+
+  private static final long serialVersionUID = 1L;
+
+  private static final StackWalker STACK =
+      StackWalker.getInstance(Set.of(Option.RETAIN_CLASS_REFERENCE, Option.SHOW_REFLECT_FRAMES));
+
+  @Inject private RoutedOperation routed;
+
+  @AroundInvoke
+  Object guard(InvocationContext call) throws Exception {
+    if (!isAdmitted()) {
+      if (isCalledByAFramework(call)) {
+        throw Remedy.NO_FILTER.rejection(call.getMethod());
+      }
+      return call.proceed();
+    }
+    try {
+      return call.proceed();
+    } catch (Exception e) {
+      throw routed.threw(call.getMethod(), e);
+    }
+  }
+
+  private boolean isAdmitted() {
+    try {
+      return routed.isAdmitted();
+    } catch (ContextNotActiveException e) {
+      return false;
+    }
+  }
+
+  /**
+   * A framework that routes requests calls by reflection. The application's own code calls
+   * directly, and to it the operation is a method like any other.
+   */
+  private static boolean isCalledByAFramework(InvocationContext call) {
+    List<StackFrame> frames = STACK.walk(Stream::toList);
+    for (int i = frames.size() - 2; i >= 0; i--) {
+      if (isOfTheOperationOrItsProxy(frames.get(i), call)) {
+        String caller = frames.get(i + 1).getClassName();
+        return caller.startsWith("jdk.internal.reflect.")
+            || caller.startsWith("java.lang.reflect.");
+      }
+    }
+    return true;
+  }
+
+  private static boolean isOfTheOperationOrItsProxy(StackFrame frame, InvocationContext call) {
+    Method operation = call.getMethod();
+    Class<?> type = frame.getDeclaringClass();
+    return frame.getMethodName().equals(operation.getName())
+        && (operation.getDeclaringClass().isAssignableFrom(type)
+            || Stream.of(operation.getDeclaringClass().getInterfaces())
+                .anyMatch(view -> view.isAssignableFrom(type)));
+  }
+}

@@ -1,0 +1,55 @@
+package org.justonce.library;
+
+import jakarta.ws.rs.core.Response;
+import java.lang.reflect.Method;
+import org.justonce.platform.AnswerException;
+import org.justonce.platform.Log;
+import org.justonce.platform.Problem;
+
+/** Why a request to a protected operation is rejected, and what its developer has to change. */
+enum Remedy {
+  NO_FILTER(
+      "the idempotency filter has not admitted the request. Let Jakarta REST load services"
+          + " (jakarta.ws.rs.loadServices) or register org.justonce.library.LibraryFeature, and run"
+          + " the operation on the thread of its request."),
+  NO_SERVLET_FILTER(
+      "it reads its body from the servlet request, which needs a servlet filter that the server has"
+          + " not found. Declare the listener org.justonce.library.WebModuleSetup in web.xml."),
+  LATE_LOGIN(
+      "its caller or tenant was set after the key was claimed. Set both in a request filter with"
+          + " @Priority(Priorities.AUTHENTICATION)."),
+  OWN_TRANSACTION(
+      "it uses a UserTransaction or calls a bean that forbids a transaction, but with a key it runs"
+          + " in the transaction of the key. Use @Transactional with its default type instead."),
+  CAUGHT_FAILURE(
+      "it went on after a bean had thrown, which marks the transaction of the key for rollback. Let"
+          + " the exception end the operation, or declare it harmless by"
+          + " @Transactional(dontRollbackOn = ...) or @ApplicationException."),
+  UNSAVED_CHANGE(
+      "it changed an entity outside its own transactions, and the transaction of the key would save"
+          + " that. To save the change, put @Transactional on the operation. Otherwise change a"
+          + " copy.");
+
+  private static final Log LOG = Log.of(Remedy.class);
+
+  private final String text;
+
+  Remedy(String text) {
+    this.text = text;
+  }
+
+  /** Writes one line to the server's log. */
+  void log(Method operation) {
+    LOG.warn(
+        "Rejected a request to %s.%s: %s"
+            .formatted(operation.getDeclaringClass().getName(), operation.getName(), text));
+  }
+
+  /** Logs, and ends a request before its operation. In bytes, since providers may be missing. */
+  AnswerException rejection(Method operation) {
+    log(operation);
+    Problem problem = LibraryProblem.unsupported();
+    return new AnswerException(
+        Response.fromResponse(problem.toResponse()).entity(problem.toBytes("")).build());
+  }
+}

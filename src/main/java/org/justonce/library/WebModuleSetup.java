@@ -1,0 +1,113 @@
+package org.justonce.library;
+
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.servlet.FilterRegistration;
+import jakarta.servlet.Registration;
+import jakarta.servlet.Servlet;
+import jakarta.servlet.ServletContainerInitializer;
+import jakarta.servlet.ServletContext;
+import jakarta.servlet.ServletContextEvent;
+import jakarta.servlet.ServletContextListener;
+import jakarta.servlet.ServletRegistration;
+import jakarta.servlet.annotation.HandlesTypes;
+import jakarta.servlet.annotation.WebServlet;
+import java.util.Map;
+import java.util.Set;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.idempotency.PolicyPage;
+import org.justonce.idempotency.ProtectedCallGuard;
+import org.justonce.platform.ProblemPage;
+import org.justonce.platform.SetupException;
+
+/**
+ * Gives a web module the library's servlet filter and pages where the server does not scan for
+ * them: with the jar in an EAR's {@code lib}, and with {@code metadata-complete}. Open Liberty runs
+ * no initializer of an EAR's {@code lib}; there, declare this class as a listener in {@code
+ * web.xml}.
+ */
+@HandlesTypes(Idempotent.class)
+public class WebModuleSetup implements ServletContainerInitializer, ServletContextListener {
+
+  private static volatile boolean inUse;
+
+  /** For the server, which makes one for each web module before any starts. */
+  public WebModuleSetup() {
+    noteUse();
+  }
+
+  private static void noteUse() {
+    inUse = true;
+  }
+
+  /** Whether the application has a web module that will tell {@link StartupBeans} of its start. */
+  static boolean isInUse() {
+    return inUse;
+  }
+
+  @Override
+  public void onStartup(Set<Class<?>> annotated, ServletContext module) {
+    ContainerCheck.requireContainer();
+    if (annotated != null) {
+      annotated.forEach(AnnotatedOperations::requireNoneMisplaced);
+      requireServices(module);
+    }
+    setUp(module);
+    module.addListener(new Start());
+  }
+
+  @Override
+  public void contextInitialized(ServletContextEvent event) {
+    setUp(event.getServletContext());
+  }
+
+  /** Nothing would stop an operation that is no CDI bean from running without the filter. */
+  private static void requireServices(ServletContext module) {
+    for (ServletRegistration servlet : module.getServletRegistrations().values()) {
+      if (ListedClasses.isOff(servlet.getInitParameter(ListedClasses.LOAD_SERVICES))
+          && servlet.getInitParameters().values().stream()
+              .noneMatch(value -> value.contains("org.justonce"))) {
+        throw new SetupException(
+            "Justonce cannot start. The servlet %s sets %s to false. Remove that, or let it register %s."
+                .formatted(
+                    servlet.getName(),
+                    ListedClasses.LOAD_SERVICES,
+                    LibraryFeature.class.getName()));
+      }
+    }
+  }
+
+  private static void setUp(ServletContext module) {
+    if (!hasGuard(module)) {
+      FilterRegistration.Dynamic guard =
+          module.addFilter(ProtectedCallGuard.class.getName(), ProtectedCallGuard.class);
+      guard.setAsyncSupported(true);
+      guard.addMappingForUrlPatterns(null, true, "/*");
+    }
+    addPage(module, ProblemPage.class);
+    addPage(module, PolicyPage.class);
+  }
+
+  /** Whether the module has the filter that ends each protected call. */
+  static boolean hasGuard(ServletContext module) {
+    return has(module.getFilterRegistrations(), ProtectedCallGuard.class);
+  }
+
+  private static void addPage(ServletContext module, Class<? extends Servlet> page) {
+    if (!has(module.getServletRegistrations(), page)) {
+      module
+          .addServlet(page.getName(), page)
+          .addMapping(page.getAnnotation(WebServlet.class).value());
+    }
+  }
+
+  private static boolean has(Map<String, ? extends Registration> known, Class<?> type) {
+    return known.values().stream().anyMatch(one -> type.getName().equals(one.getClassName()));
+  }
+
+  private static final class Start implements ServletContextListener {
+    @Override
+    public void contextInitialized(ServletContextEvent event) {
+      CDI.current().select(StartupBeans.class).get().webModuleStarts();
+    }
+  }
+}

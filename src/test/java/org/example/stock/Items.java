@@ -1,0 +1,62 @@
+package org.example.stock;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+
+/** Changes items, each time in a transaction. */
+@ApplicationScoped
+@Transactional
+public class Items {
+
+  /** Checked, so that the transaction commits. */
+  public static class ComplaintException extends Exception {}
+
+  @PersistenceContext(unitName = "stock")
+  private EntityManager entityManager;
+
+  @Inject private Event<Journal.Added> added;
+
+  public Item add(String shelf, String name) {
+    Item item = new Item(shelf, name);
+    entityManager.persist(item);
+    return item;
+  }
+
+  public Item addAndAnnounce(String shelf, String name) {
+    added.fire(new Journal.Added(shelf, name));
+    return add(shelf, name);
+  }
+
+  public void addAndComplain(String shelf, String name) throws ComplaintException {
+    add(shelf, name);
+    throw new ComplaintException();
+  }
+
+  public void addAndFail(String shelf, String name) {
+    add(shelf, name);
+    throw new IllegalArgumentException("No room for " + name);
+  }
+
+  public Item read(long id) {
+    return entityManager.find(Item.class, id);
+  }
+
+  public Item rename(long id, String name) {
+    Item item = read(id);
+    item.setName(name);
+    return item;
+  }
+
+  public Item save(Item item) {
+    return entityManager.merge(item);
+  }
+
+  @Transactional(Transactional.TxType.NEVER)
+  public String outsideAnyTransaction() {
+    return "outside";
+  }
+}

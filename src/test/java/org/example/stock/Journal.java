@@ -1,0 +1,34 @@
+package org.example.stock;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+
+/** Writes a row for each event whose transaction has succeeded. */
+@ApplicationScoped
+public class Journal {
+
+  /** Fired in a transaction. */
+  public record Added(String shelf, String name) {}
+
+  /** Fired outside any, and so observed at once. */
+  public record Seen(String shelf, String name) {}
+
+  @PersistenceContext(unitName = "stock")
+  private EntityManager entityManager;
+
+  @Inject private Items items;
+
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public void note(@Observes(during = TransactionPhase.AFTER_SUCCESS) Added added) {
+    entityManager.persist(new Item(added.shelf(), "journal " + added.name()));
+  }
+
+  public void note(@Observes(during = TransactionPhase.AFTER_SUCCESS) Seen seen) {
+    items.add(seen.shelf(), "journal " + seen.name());
+  }
+}

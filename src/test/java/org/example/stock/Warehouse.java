@@ -1,0 +1,22 @@
+package org.example.stock;
+
+import jakarta.ejb.Stateless;
+import jakarta.inject.Inject;
+
+/** Changes items as an enterprise bean, which calls another bean. */
+@Stateless
+public class Warehouse {
+
+  @Inject private Items items;
+
+  protected Items items() {
+    return items;
+  }
+
+  /** Changes the item after the inner bean has returned, in the same transaction. */
+  public Item add(String shelf, String name) {
+    Item item = items().add(shelf, name);
+    item.setSecret("stored");
+    return item;
+  }
+}

@@ -1,0 +1,27 @@
+package org.example.stock.jms;
+
+import jakarta.ejb.ActivationConfigProperty;
+import jakarta.ejb.MessageDriven;
+import jakarta.inject.Inject;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+
+/** Has the container's transaction, as a listener has by default. */
+@MessageDriven(
+    activationConfig = {
+      @ActivationConfigProperty(
+          propertyName = "destinationLookup",
+          propertyValue = "jms/deliveries"),
+      @ActivationConfigProperty(
+          propertyName = "destinationType",
+          propertyValue = "jakarta.jms.Queue")
+    })
+public class DeliveryListener implements MessageListener {
+
+  @Inject private Mail mail;
+
+  @Override
+  public void onMessage(Message message) {
+    mail.take(message);
+  }
+}

@@ -1,0 +1,89 @@
+package org.example.stock.web;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.RedirectionException;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.net.URI;
+import org.example.stock.Finder;
+import org.example.stock.Item;
+import org.example.stock.Items;
+import org.example.stock.Items.ComplaintException;
+import org.example.stock.Journal;
+import org.example.stock.Warehouse;
+
+/** The body of an operation: follows a script, with no transaction of its own. */
+@ApplicationScoped
+public class Clerk {
+
+  @Inject private Items items;
+  @Inject private Instance<Warehouse> warehouse;
+  @Inject private Finder finder;
+  @Inject private Event<Journal.Seen> seen;
+
+  /** The shelf has the items {@code taken} and {@code first}, whose id is given. */
+  public Response follow(String text, String shelf, long first) throws ComplaintException {
+    Script script = Script.valueOf(text);
+    Item item = Item.copyOf(first, shelf, "first");
+    StringBuilder notes = new StringBuilder("notes");
+    for (int i = 0; i < script.steps().size(); i++) {
+      String name = "item-" + i;
+      switch (script.steps().get(i)) {
+        case ADD -> item = items.add(shelf, name);
+        case ADD_BY_EJB -> item = warehouse.get().add(shelf, name);
+        case ADD_AND_ANNOUNCE -> item = items.addAndAnnounce(shelf, name);
+        case RENAME -> item = items.rename(item.getId(), name);
+        case READ -> item = items.read(first);
+        case FIND_WITHOUT_TRANSACTION -> item = finder.find(first);
+        case COUNT_WITHOUT_TRANSACTION -> notes.append(' ').append(finder.count(shelf));
+        case HIDE_SECRET -> item.setSecret(null);
+        case SAVE -> item = items.save(item);
+        case ANNOUNCE -> seen.fire(new Journal.Seen(shelf, name));
+        case CATCH_CHECKED -> notes.append(failureOf(() -> items.addAndComplain(shelf, name)));
+        case CATCH_UNCHECKED -> notes.append(failureOf(() -> items.addAndFail(shelf, name)));
+        case CATCH_DUPLICATE -> {
+          if (!failureOf(() -> items.add(shelf, "taken")).isEmpty()) {
+            return Response.status(409).build();
+          }
+        }
+      }
+    }
+    return end(script.ending(), item, notes.toString());
+  }
+
+  private interface Work {
+    void run() throws ComplaintException;
+  }
+
+  private static String failureOf(Work work) {
+    try {
+      work.run();
+      return "";
+    } catch (Exception e) {
+      return " " + e.getClass().getSimpleName();
+    }
+  }
+
+  private static Response end(Script.Ending ending, Item item, String notes)
+      throws ComplaintException {
+    URI location = URI.create("/items/" + item.getId());
+    return switch (ending) {
+      case CREATED ->
+          Response.created(location)
+              .tag(String.valueOf(item.getVersion()))
+              .header("Notes", notes)
+              .type(MediaType.APPLICATION_JSON)
+              .entity(item)
+              .build();
+      case RETURN_402 -> Response.status(402).type(MediaType.TEXT_PLAIN).entity(notes).build();
+      case THROW_303 -> throw new RedirectionException(303, location);
+      case THROW_400 -> throw new BadRequestException(Response.status(400).entity("bad").build());
+      case THROW_MAPPED -> throw new Mappers.SoldOutException();
+      case THROW_CHECKED -> throw new ComplaintException();
+    };
+  }
+}

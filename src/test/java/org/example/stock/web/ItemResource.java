@@ -1,0 +1,108 @@
+package org.example.stock.web;
+
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.transaction.Status;
+import jakarta.transaction.UserTransaction;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.util.UUID;
+import org.example.stock.Finder;
+import org.example.stock.Item;
+import org.example.stock.Items;
+import org.justonce.idempotency.Idempotent;
+
+/** Operations with no transaction of their own, which call services. */
+@Path("items/{shelf}")
+@RequestScoped
+public class ItemResource {
+
+  @Inject private Clerk clerk;
+  @Inject private Items items;
+  @Inject private Finder finder;
+  @Resource private UserTransaction transaction;
+
+  @POST
+  @Idempotent
+  public Response follow(
+      @PathParam("shelf") String shelf, @QueryParam("first") long first, String script)
+      throws Items.ComplaintException {
+    return clerk.follow(script, shelf, first);
+  }
+
+  @POST
+  @Path("key-required")
+  @Idempotent(keyRequired = true)
+  public Response followWithAKey(
+      @PathParam("shelf") String shelf, @QueryParam("first") long first, String script)
+      throws Items.ComplaintException {
+    return clerk.follow(script, shelf, first);
+  }
+
+  /** Adds an item under a new name each time that it runs. */
+  @POST
+  @Path("new")
+  @Idempotent
+  public String add(@PathParam("shelf") String shelf) {
+    return items.add(shelf, UUID.randomUUID().toString()).getName();
+  }
+
+  @POST
+  @Path("form")
+  @Idempotent
+  public String addByForm(@PathParam("shelf") String shelf, @Context HttpServletRequest request) {
+    return items.add(shelf, request.getParameter("name")).getName();
+  }
+
+  @POST
+  @Path("own-transaction")
+  @Idempotent
+  public void addInItsOwnTransaction(@PathParam("shelf") String shelf) throws Exception {
+    transaction.begin();
+    finder.persist(new Item(shelf, "own"));
+    transaction.commit();
+  }
+
+  @POST
+  @Path("any-transaction")
+  @Idempotent
+  public void addInAnyTransaction(@PathParam("shelf") String shelf) throws Exception {
+    if (transaction.getStatus() == Status.STATUS_NO_TRANSACTION) {
+      transaction.begin();
+    }
+    finder.persist(new Item(shelf, "any"));
+    transaction.commit();
+  }
+
+  @POST
+  @Path("no-transaction")
+  @Idempotent
+  public String addAndLeaveTheTransaction(@PathParam("shelf") String shelf) {
+    items.add(shelf, "never");
+    return items.outsideAnyTransaction();
+  }
+
+  /** Counts on the transaction of the key. */
+  @POST
+  @Path("direct-insert")
+  @Idempotent
+  public void insertDirectly(@PathParam("shelf") String shelf) {
+    finder.persist(new Item(shelf, "before"));
+    items.add(shelf, "between");
+    finder.persist(new Item(shelf, "after"));
+  }
+
+  /** Counts on the transaction of the key. */
+  @POST
+  @Path("direct-update")
+  @Idempotent(keyRequired = true)
+  public void renameDirectly(@QueryParam("first") long first) {
+    finder.find(first).setName("renamed");
+  }
+}

@@ -1,0 +1,32 @@
+package org.example.stock.web;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.jms.JMSException;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import javax.naming.NamingException;
+import org.example.stock.jms.Mail;
+
+/** Lets the tests use the server's own broker. */
+@Path("mail")
+@RequestScoped
+public class MailResource {
+
+  @Inject private Mail mail;
+
+  @POST
+  @Path("{shelf}")
+  public String deliver(@PathParam("shelf") String shelf, @QueryParam("copies") int copies)
+      throws JMSException, NamingException {
+    return mail.deliver(shelf, copies);
+  }
+
+  @GET
+  public String received() {
+    return String.valueOf(mail.received());
+  }
+}

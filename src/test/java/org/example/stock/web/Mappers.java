@@ -1,0 +1,34 @@
+package org.example.stock.web;
+
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.ExceptionMapper;
+import jakarta.ws.rs.ext.Provider;
+import org.example.stock.Items;
+
+/** The application's own error responses. */
+public final class Mappers {
+
+  private Mappers() {}
+
+  /** Is 410. */
+  public static class SoldOutException extends RuntimeException {}
+
+  /** Of an unchecked exception. */
+  @Provider
+  public static class SoldOut implements ExceptionMapper<SoldOutException> {
+    @Override
+    public Response toResponse(SoldOutException thrown) {
+      return Response.status(410).type(MediaType.TEXT_PLAIN).entity("sold out").build();
+    }
+  }
+
+  /** Of a checked one. */
+  @Provider
+  public static class Complaint implements ExceptionMapper<Items.ComplaintException> {
+    @Override
+    public Response toResponse(Items.ComplaintException thrown) {
+      return Response.status(422).build();
+    }
+  }
+}

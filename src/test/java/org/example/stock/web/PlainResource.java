@@ -1,0 +1,42 @@
+package org.example.stock.web;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import org.example.stock.Items;
+import org.justonce.idempotency.Idempotent;
+
+/** The same operations on an object that is no bean, so that no interceptor reaches them. */
+@Path("plain/{shelf}")
+@RequestScoped
+public class PlainResource {
+
+  @Inject private Clerk clerk;
+
+  @Path("")
+  public Operations operations() {
+    return new Operations(clerk);
+  }
+
+  /** A sub-resource. */
+  public static final class Operations {
+
+    private final Clerk clerk;
+
+    Operations(Clerk clerk) {
+      this.clerk = clerk;
+    }
+
+    @POST
+    @Idempotent
+    public Response follow(
+        @PathParam("shelf") String shelf, @QueryParam("first") long first, String script)
+        throws Items.ComplaintException {
+      return clerk.follow(script, shelf, first);
+    }
+  }
+}

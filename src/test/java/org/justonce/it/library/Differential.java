@@ -1,0 +1,120 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.example.stock.web.Script;
+import org.example.stock.web.Script.Ending;
+import org.example.stock.web.Script.Step;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Call;
+
+/**
+ * Runs scripts of ordinary code once without a key and once with one, and compares status, headers,
+ * body and rows.
+ *
+ * @param resource which operation follows the scripts
+ * @param keyRequired whether the request with the key goes to an operation that requires one
+ */
+record Differential(Stock stock, String resource, boolean keyRequired) {
+
+  private static final Pattern ID = Pattern.compile("(?<=\"id\":|/items/)\\d+");
+  private static final Set<String> OF_THE_CONNECTION =
+      Set.of("date", "content-length", "transfer-encoding", "connection");
+  private static final Set<Ending> THROWN_ERRORS =
+      Set.of(Ending.THROW_400, Ending.THROW_MAPPED, Ending.THROW_CHECKED);
+  private static final String REJECTED = "500 idempotency-unsupported";
+
+  /** What can be seen of a request; generated ids are replaced by the names of their rows. */
+  private record Result(String summary, String response, List<String> rows) {}
+
+  Differential(Stock stock, String resource) {
+    this(stock, resource, false);
+  }
+
+  /** Each step with each ending, and each pair of steps. */
+  static Stream<Script> shortScripts() {
+    return Stream.concat(
+        Stream.of(Step.values())
+            .flatMap(step -> Stream.of(Ending.values()).map(end -> new Script(List.of(step), end))),
+        Stream.of(Step.values())
+            .flatMap(
+                first ->
+                    Stream.of(Step.values())
+                        .map(second -> new Script(List.of(first, second), Ending.CREATED))));
+  }
+
+  /** Of three to five steps; the same ones in each run. Half of them end well. */
+  static Stream<Script> longScripts(int count) {
+    Random random = new Random(1);
+    return Stream.generate(
+            () ->
+                new Script(
+                    Stream.generate(() -> Step.values()[random.nextInt(Step.values().length)])
+                        .limit(3 + random.nextInt(3))
+                        .toList(),
+                    random.nextBoolean()
+                        ? Ending.CREATED
+                        : Ending.values()[random.nextInt(Ending.values().length)]))
+        .limit(count);
+  }
+
+  /** One text for each script that a key changes in a way that is not intended. */
+  List<String> differences(Stream<Script> scripts) {
+    return scripts.flatMap(script -> difference(script).stream()).toList();
+  }
+
+  private Optional<String> difference(Script script) {
+    Result plain = run(script, false);
+    Result keyed = run(script, true);
+    Result expected =
+        endsByAThrow(script) ? new Result(plain.summary, plain.response, Stock.UNTOUCHED) : plain;
+    boolean rejected = keyed.summary.equals(REJECTED) && keyed.rows.equals(Stock.UNTOUCHED);
+    if (!plain.summary.startsWith("5")
+        && (keyed.equals(expected) || (rejected && mayBeRejected(script)))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%n%s%n  without a key: %s%n  with a key:    %s".formatted(script, plain, keyed));
+  }
+
+  /** Also if the operation turns a bean's exception into an error response. */
+  private static boolean endsByAThrow(Script script) {
+    return THROWN_ERRORS.contains(script.ending())
+        || script.steps().contains(Step.CATCH_DUPLICATE)
+        || (script.steps().contains(Step.CATCH_UNCHECKED) && script.ending() == Ending.RETURN_402);
+  }
+
+  /** It goes on in a doomed transaction, or leaves a change unsaved that may be meant to last. */
+  private boolean mayBeRejected(Script script) {
+    String steps = script.toString();
+    return steps.contains("CATCH_UNCHECKED")
+        || (keyRequired && steps.matches(".*HIDE_SECRET(?! SAVE).*"))
+        || steps.matches(
+            ".*FIND_WITHOUT_TRANSACTION ((COUNT\\w+|ANNOUNCE) )*HIDE_SECRET(?! SAVE).*");
+  }
+
+  private Result run(Script script, boolean keyed) {
+    Stock.Shelf shelf = stock.shelf();
+    Call call =
+        shelf.post(resource, keyed && keyRequired ? "/key-required" : "", script.toString());
+    Answer response = (keyed ? call.key(shelf.name()) : call).send();
+    if (keyed && response.status() < 500) {
+      Answer replay = call.send();
+      assertThat(replay.isReplay()).as("%s is replayed", script).isTrue();
+      assertThat(replay.status() + replay.text()).isEqualTo(response.status() + response.text());
+    }
+    Map<String, List<String>> headers = new TreeMap<>(response.response().headers().map());
+    headers.keySet().removeIf(name -> OF_THE_CONNECTION.contains(name.toLowerCase(Locale.ROOT)));
+    String text = ID.matcher(headers + response.text()).replaceAll(id -> shelf.nameOf(id.group()));
+    return new Result(response.summary(), text, shelf.items());
+  }
+}

@@ -1,0 +1,79 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import org.example.stock.odd.DeclaredWarehouse;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.TestBed;
+
+/** With EclipseLink. */
+@Tag("landing")
+class EarOnLibertyIT extends EarContract {
+
+  EarOnLibertyIT(TestBed bed) throws IOException {
+    super(bed, ServerKind.LIBERTY);
+  }
+
+  /** No interceptor reaches it: none of its changes is lost, and the log warns of the rest. */
+  @Override
+  void assertDeclaredBeansWork(Stock stock) {
+    Stock.Shelf shelf = stock.shelf();
+
+    shelf.post("items", "", "ADD_BY_EJB CREATED").key(shelf.name()).send();
+
+    assertThat(shelf.items()).contains("item-0 1 stored");
+    assertThat(server.log())
+        .contains("cannot see the calls of " + DeclaredWarehouse.class.getName());
+  }
+
+  /** The server runs no initializer of an EAR's {@code lib}, so the servlet filter is missing. */
+  @Test
+  void aBodyThatWouldBeLostIsRejectedUntilTheListenerIsDeclared() {
+    Stock.Shelf shelf = usual.shelf();
+
+    usual.assertRejected(shelf.postForm(), UNSUPPORTED, "org.justonce.library.WebModuleSetup");
+
+    assertThat(shelf.added()).isZero();
+  }
+
+  @Test
+  @Tag("proof")
+  @Order(OTHER_LAYOUTS)
+  void theLibraryMayBeAnEjbModule() throws IOException {
+    Stock stock = deploy(StockArchive.Ear.LIBRARY_AS_MODULE);
+
+    stock.assertProtected("items");
+    stock.assertDeduplicated();
+  }
+
+  @Test
+  @Tag("proof")
+  @Order(OTHER_LAYOUTS)
+  void aSettingNamesOneOfSeveralUnits() throws IOException {
+    deploy(StockArchive.Ear.TWO_UNITS).assertProtected("items");
+  }
+
+  @Test
+  @Tag("proof")
+  @Order(BROKEN_LAYOUTS)
+  void anEarWithoutAWarDoesItsBackgroundWork() throws IOException {
+    server.deploy(StockArchive.ear(StockArchive.Ear.LISTENERS_ONLY, ServerKind.LIBERTY));
+    await().atMost(AppServer.START).until(() -> server.status("/stock/api/front") == 404);
+
+    database
+        .rows()
+        .run(
+            """
+            INSERT INTO outbox (id, stream, sequence, type, payload, created_at)
+            VALUES ('left', 'left', 1, 'item.stocked', '{}', now())""");
+
+    String unsent = "SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL";
+    await().atMost(AppServer.START).until(() -> database.rows().count(unsent) == 0);
+  }
+}

@@ -1,0 +1,45 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.TestBed;
+
+/** With Hibernate. */
+@Tag("proof")
+class EarOnWildFlyIT extends EarContract {
+
+  EarOnWildFlyIT(TestBed bed) throws IOException {
+    super(bed, ServerKind.WILDFLY);
+  }
+
+  @Override
+  void assertDeclaredBeansWork(Stock stock) {
+    assertThat(new Differential(stock, "items").differences(Differential.longScripts(50)))
+        .isEmpty();
+  }
+
+  @Test
+  void theLibraryBringsItsServletFilterAndItsPages() {
+    assertThat(usual.shelf().postForm().send().text()).isEqualTo("tea");
+    assertThat(server.status("/stock/policy/idempotency")).isEqualTo(200);
+  }
+
+  @Test
+  @Order(OTHER_LAYOUTS)
+  void aPropertyNamesOneOfSeveralUnits() throws IOException {
+    deploy(StockArchive.Ear.TWO_UNITS).assertProtected("items");
+  }
+
+  @Test
+  @Order(BROKEN_LAYOUTS)
+  void anEarWithoutAWarIsToldToAddOne() throws IOException {
+    assertDoesNotStart(
+        StockArchive.ear(StockArchive.Ear.LISTENERS_ONLY, ServerKind.WILDFLY),
+        "an EAR needs a WAR");
+  }
+}

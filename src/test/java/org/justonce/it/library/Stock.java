@@ -1,0 +1,134 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.Rows;
+
+/**
+ * One deployment of the application {@code stock}.
+ *
+ * @param root its context root
+ */
+record Stock(AppServer server, Rows rows, String root) {
+
+  /** The rows of one test. It begins with the items {@code first} and {@code taken}. */
+  record Shelf(Stock stock, String name, String first) {
+
+    /** An operation, as {@code items} and {@code /new}. */
+    Call post(String resource, String operation, String body) {
+      return stock.post("/%s/%s%s?first=%s".formatted(resource, name, operation, first), body);
+    }
+
+    /** To an operation that reads the form from the servlet request. */
+    Call postForm() {
+      return post("items", "/form", "name=tea")
+          .key(name)
+          .replacing("Content-Type", "application/x-www-form-urlencoded");
+    }
+
+    /** Each as its name, version and secret. */
+    List<String> items() {
+      return stock.rows.run(
+          "SELECT concat_ws(' ', name, version, secret) FROM item WHERE shelf = ? ORDER BY name",
+          name);
+    }
+
+    long added() {
+      return items().size() - UNTOUCHED.size();
+    }
+
+    /** The name of the item that has this id. */
+    String nameOf(String id) {
+      return stock
+          .rows
+          .run("SELECT name FROM item WHERE shelf = ? AND id = ?::bigint", name, id)
+          .toString();
+    }
+  }
+
+  /** The items of a new shelf. */
+  static final List<String> UNTOUCHED = List.of("first 1 secret", "taken 1 secret");
+
+  Shelf shelf() {
+    String name = UUID.randomUUID().toString();
+    List<String> ids =
+        rows.run(
+            """
+            INSERT INTO item (shelf, name, version, secret)
+            VALUES (?, 'first', 1, 'secret'), (?, 'taken', 1, 'secret') RETURNING id""",
+            name,
+            name);
+    return new Shelf(this, name, ids.get(0));
+  }
+
+  Call post(String path, String body) {
+    return call("POST", path, body).header("Content-Type", "text/plain");
+  }
+
+  /** The body of the response; empty while the server does not respond. */
+  String get(String path) {
+    try {
+      return call("GET", path, "").send().text();
+    } catch (UncheckedIOException e) {
+      return "";
+    }
+  }
+
+  private Call call(String method, String path, String body) {
+    return new Call(
+        server.http(),
+        server.uri(root + "/api" + path),
+        method,
+        HttpRequest.BodyPublishers.ofString(body));
+  }
+
+  /** Sends a request that must be rejected for good, with a line in the log. */
+  void assertRejected(Call call, String summary, String logged) {
+    int before = server.log().length();
+
+    Answer response = call.send();
+
+    assertThat(response.summary()).as(response.text()).isEqualTo(summary);
+    assertThat(response.json().getBoolean("retryable")).isFalse();
+    await().untilAsserted(() -> assertThat(server.log().substring(before)).contains(logged));
+  }
+
+  /** Sends 32 equal requests at once, and asserts that they make one row and get one response. */
+  void assertProtected(String resource) {
+    Shelf shelf = shelf();
+    List<CompletableFuture<Answer>> responses =
+        Stream.generate(() -> shelf.post(resource, "/new", "").key(shelf.name()))
+            .limit(32)
+            .map(Call::sendAsync)
+            .toList();
+
+    assertThat(responses.stream().map(CompletableFuture::join).map(Answer::summary))
+        .contains("200")
+        .isSubsetOf("200", "409 idempotency-request-in-progress");
+    assertThat(shelf.added()).isEqualTo(1);
+    assertThat(shelf.post(resource, "/new", "").key(shelf.name()).send().isReplay()).isTrue();
+  }
+
+  /** Sends 32 equal messages, and asserts that they make one row and one event. */
+  void assertDeduplicated() {
+    Shelf shelf = shelf();
+    int before = Integer.parseInt(get("/mail"));
+
+    String event = post("/mail/" + shelf.name() + "?copies=32", "").send().text();
+
+    assertThat(event).contains("item.stocked");
+    await().until(() -> get("/mail").equals(String.valueOf(before + 32)));
+    assertThat(shelf.added()).isEqualTo(1);
+    assertThat(rows.events(shelf.name(), "item.stocked")).isEqualTo(1);
+  }
+}

@@ -1,0 +1,157 @@
+package org.justonce.it.library;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.example.notes.WriterFilter;
+import org.example.stock.Item;
+import org.example.stock.jms.Mail;
+import org.example.stock.odd.DeclaredListener;
+import org.example.stock.odd.DeclaredWarehouse;
+import org.example.stock.odd.ListingApplication;
+import org.example.stock.web.Clerk;
+import org.example.stock.web.StockApplication;
+import org.jboss.shrinkwrap.api.Archive;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.justonce.it.rig.ServerFolder;
+import org.justonce.it.rig.ServerKind;
+
+/** Packs the application {@code stock} and {@code justonce-layers} in several ways. */
+final class StockArchive {
+
+  static final Path SOURCE = Path.of("src/test/resources/stock");
+
+  static final String OWN_TABLE =
+      """
+      CREATE TABLE item (id BIGSERIAL PRIMARY KEY, version INTEGER, shelf VARCHAR(36),
+        name VARCHAR(64), secret VARCHAR(64), UNIQUE (shelf, name))""";
+
+  private static final String SETTINGS = "META-INF/microprofile-config.properties";
+  private static final String TOPIC = "justonce.outbox.topic=events";
+
+  /** What is inside an EAR. */
+  enum Ear {
+    /** The library in {@code lib}, the persistence unit in the EJB jar. */
+    USUAL,
+    /** The same, and no module's annotations are read. */
+    METADATA_COMPLETE,
+    /** The library is an EJB module. */
+    LIBRARY_AS_MODULE,
+    /** As usual, with a second persistence unit. */
+    TWO_UNITS,
+    /** As usual, without the WAR. */
+    LISTENERS_ONLY
+  }
+
+  private StockArchive() {}
+
+  /** Serves at {@code /stock}. */
+  static Path ear(Ear layout, ServerKind server) throws IOException {
+    boolean twoUnits = layout == Ear.TWO_UNITS;
+    JavaArchive beans =
+        ShrinkWrap.create(JavaArchive.class, "stock-ejb.jar")
+            .addPackages(false, Item.class.getPackage(), Mail.class.getPackage());
+    WebArchive web =
+        ShrinkWrap.create(WebArchive.class, "stock-web.war")
+            .addPackage(Clerk.class.getPackage())
+            .addClass(WriterFilter.Writer.class);
+    JavaArchive settings =
+        ShrinkWrap.create(JavaArchive.class, "stock-settings.jar")
+            .add(
+                settings(layout.name(), TOPIC, twoUnits ? "justonce.db.unit=stock" : ""), SETTINGS);
+    EnterpriseArchive ear =
+        ShrinkWrap.create(EnterpriseArchive.class)
+            .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new));
+    String application = text("application.xml");
+    if (server == ServerKind.WILDFLY) {
+      application = application.replace("jms/stock", "java:/JmsXA");
+    }
+    if (layout == Ear.METADATA_COMPLETE) {
+      beans.addClasses(DeclaredWarehouse.class, DeclaredListener.class);
+      beans.addAsManifestResource(new StringAsset(text("ejb-jar.xml")), "ejb-jar.xml");
+      complete(web, server, text("listener.xml"));
+    }
+    if (layout == Ear.LIBRARY_AS_MODULE) {
+      ear.addAsModule(NotesArchive.library());
+      application =
+          application.replaceFirst("<module>", "<module><ejb>justonce-layers.jar</ejb></module>$0");
+    } else {
+      ear.addAsLibrary(NotesArchive.library());
+    }
+    String units = text(twoUnits ? "persistence-of-two.xml" : "persistence.xml");
+    beans.addAsManifestResource(new StringAsset(units), "persistence.xml");
+    ear.addAsModule(beans).addAsLibrary(settings);
+    if (layout == Ear.LISTENERS_ONLY) {
+      application = application.replaceFirst("<module><web>.*", "");
+    } else {
+      ear.addAsModule(web);
+    }
+    return export(ear.setApplicationXML(new StringAsset(application)), "stock.ear");
+  }
+
+  /** All in one WAR, without listeners. */
+  static WebArchive war(String name, String... settings) throws IOException {
+    return ShrinkWrap.create(WebArchive.class, name + ".war")
+        .merge(NotesArchive.withLibrary())
+        .addPackages(false, Item.class.getPackage(), Clerk.class.getPackage())
+        .addClasses(WriterFilter.Writer.class, Mail.class)
+        .addAsResource(new StringAsset(text("persistence.xml")), "META-INF/persistence.xml")
+        .addAsResource(settings(name, settings), SETTINGS);
+  }
+
+  /** With another application in place of the one that lists nothing. */
+  static WebArchive servedBy(Class<?> application, WebArchive war) {
+    return war.deleteClass(StockApplication.class).addClass(application);
+  }
+
+  /** With a descriptor that says all, and so with a list of classes. */
+  static WebArchive complete(WebArchive war, ServerKind server, String more) {
+    String dispatcher =
+        server == ServerKind.WILDFLY
+            ? "<servlet-class>org.jboss.resteasy.plugins.server.servlet.HttpServlet30Dispatcher</servlet-class>"
+            : "";
+    String servlet =
+        """
+        <servlet><servlet-name>%1$s</servlet-name>%2$s
+          <init-param><param-name>jakarta.ws.rs.Application</param-name><param-value>%1$s</param-value></init-param>
+          <init-param><param-name>resteasy.servlet.mapping.prefix</param-name><param-value>/api</param-value></init-param>
+        </servlet>
+        <servlet-mapping><servlet-name>%1$s</servlet-name><url-pattern>/api/*</url-pattern></servlet-mapping>"""
+            .formatted(ListingApplication.class.getName(), dispatcher);
+    return servedBy(ListingApplication.class, war).setWebXML(webXml(true, servlet + more));
+  }
+
+  static StringAsset webXml(boolean complete, String elements) {
+    return new StringAsset(
+        """
+        <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0" metadata-complete="%s">
+        %s</web-app>"""
+            .formatted(complete, elements));
+  }
+
+  private static StringAsset settings(String layout, String... more) {
+    return new StringAsset("stock.layout=" + layout + "\n" + String.join("\n", more));
+  }
+
+  static String text(String file) throws IOException {
+    return Files.readString(SOURCE.resolve(file));
+  }
+
+  static Path export(Archive<?> archive) throws IOException {
+    return export(archive, archive.getName());
+  }
+
+  private static Path export(Archive<?> archive, String name) throws IOException {
+    Path folder = ServerFolder.ofTests().resolve("stock-" + UUID.randomUUID());
+    Path file = Files.createDirectories(folder).resolve(name);
+    archive.as(ZipExporter.class).exportTo(file.toFile(), true);
+    return file;
+  }
+}

@@ -1,0 +1,127 @@
+package org.justonce.it.rig;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.postgresql.Driver;
+import org.slf4j.LoggerFactory;
+import org.slf4j.jul.JULServiceProvider;
+
+/**
+ * A Payara Micro 7, which is Jakarta EE 11 and needs Java 21. It runs the application's file {@code
+ * commands.asadmin} after its start, in which {@code %name%} is a setting, {@code %servers%} the
+ * folder with the resource adapter, and {@code %war%} the application.
+ */
+public final class PayaraMicroHome implements ServerHome {
+
+  private static final String JDK = "justonce.test.jdk21";
+  private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
+
+  private final Path root;
+  private final List<String> command = new ArrayList<>();
+
+  /** Lays down a fresh folder. */
+  public PayaraMicroHome(ServerSetup setup) throws IOException {
+    root = ServerFolder.ofTests().resolve(setup.name());
+    ServerFolder.delete(root);
+    Files.createDirectories(root);
+    String commands =
+        Files.readString(
+                setup.application().configuration().stream()
+                    .filter(file -> file.endsWith("commands.asadmin"))
+                    .findFirst()
+                    .orElseThrow())
+            .replace("%servers%", BuildOutput.servers().toString())
+            .replace("%war%", setup.application().war().toString());
+    for (Map.Entry<String, String> setting : setup.settings().entrySet()) {
+      commands = commands.replace("%" + setting.getKey() + "%", setting.getValue());
+    }
+    String onLoopback =
+        "set configs.config.server-config.network-config.network-listeners.network-listener.http-listener.address=127.0.0.1";
+    command.add(jdk().resolve("bin/java").toString());
+    command.addAll(setup.jvmOptions());
+    command.addAll(
+        List.of(
+            "-Duser.timezone=UTC",
+            "-jar",
+            BuildOutput.fetched("payara-micro").resolve("payara-micro.jar").toString(),
+            "--nohazelcast",
+            "--disablephonehome",
+            "--port",
+            String.valueOf(setup.httpPort()),
+            "--rootdir",
+            root.resolve("domain").toString(),
+            "--addlibs",
+            libraries(),
+            "--prebootcommandfile",
+            Files.writeString(root.resolve("before.asadmin"), onLoopback).toString(),
+            "--postbootcommandfile",
+            Files.writeString(root.resolve("after.asadmin"), commands).toString()));
+  }
+
+  /** The server would empty the static fields of a logger that only the resource adapter has. */
+  private static String libraries() {
+    return Stream.of(Driver.class, LoggerFactory.class, JULServiceProvider.class)
+        .map(type -> TicketsArchive.jarOf(type).toString())
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** The one that is named, else the tests' own, else one beside that. */
+  private static Path jdk() throws IOException {
+    if (System.getProperty(JDK) != null) {
+      return Path.of(System.getProperty(JDK));
+    }
+    Path own = Path.of(System.getProperty("java.home"));
+    try (Stream<Path> beside = Files.list(own.getParent())) {
+      for (Path home : Stream.concat(Stream.of(own), beside.sorted()).toList()) {
+        Path release = home.resolve("release");
+        Matcher version = VERSION.matcher(Files.exists(release) ? Files.readString(release) : "");
+        if (version.find() && Integer.parseInt(version.group(1)) >= 21) {
+          return home;
+        }
+      }
+    }
+    throw new IllegalStateException("Payara Micro needs Java 21 or later: name it by -D" + JDK);
+  }
+
+  @Override
+  public List<String> command() {
+    return command;
+  }
+
+  @Override
+  public Map<String, String> environment() {
+    return Map.of();
+  }
+
+  @Override
+  public Path console() {
+    return root.resolve("console.log");
+  }
+
+  @Override
+  public Path messages() {
+    return console();
+  }
+
+  @Override
+  public String notStarted() {
+    return "Exception while loading the app";
+  }
+
+  @Override
+  public List<String> complaints() throws IOException {
+    return Files.readString(messages())
+        .lines()
+        .filter(line -> line.contains("WARNING") || line.contains("SEVERE"))
+        .toList();
+  }
+}

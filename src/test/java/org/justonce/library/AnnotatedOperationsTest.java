@@ -1,0 +1,86 @@
+package org.justonce.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import org.example.notes.NoteResource;
+import org.example.stock.odd.OrderServlet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.idempotency.Idempotent;
+
+class AnnotatedOperationsTest {
+
+  interface Crud<T> {
+    @POST
+    void create(T thing);
+
+    @GET
+    T read();
+  }
+
+  @Idempotent
+  static class Generic implements Crud<String> {
+    @Override
+    public void create(String thing) {}
+
+    @Override
+    public String read() {
+      return "";
+    }
+
+    public void create(int notAnOperation) {}
+  }
+
+  @Idempotent
+  static class BoundFilter implements ContainerRequestFilter {
+    @Override
+    public void filter(ContainerRequestContext context) {}
+  }
+
+  static class Locator {
+    @Path("below")
+    @Idempotent
+    public Object below() {
+      return this;
+    }
+  }
+
+  @Idempotent
+  static class Service {
+    public void work() {}
+  }
+
+  @Test
+  void aClassProtectsTheUnsafeOperationsThatItInherits() throws NoSuchMethodException {
+    assertThat(isProtected("create", String.class)).isTrue();
+    assertThat(isProtected("create", int.class)).isFalse();
+    assertThat(isProtected("read")).isFalse();
+  }
+
+  private static boolean isProtected(String method, Class<?>... parameters)
+      throws NoSuchMethodException {
+    return AnnotatedOperations.isProtected(
+        Generic.class, Generic.class.getMethod(method, parameters));
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Generic.class, BoundFilter.class, NoteResource.class})
+  void whatJakartaRestReadsIsInItsPlace(Class<?> type) {
+    assertThatCode(() -> AnnotatedOperations.requireNoneMisplaced(type)).doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Locator.class, Service.class, OrderServlet.class})
+  void anythingElseStopsTheStart(Class<?> type) {
+    assertThatThrownBy(() -> AnnotatedOperations.requireNoneMisplaced(type))
+        .hasMessageContainingAll(type.getName(), "would protect nothing", "gateway");
+  }
+}

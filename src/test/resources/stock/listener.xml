@@ -1,0 +1,1 @@
+<listener><listener-class>org.justonce.library.WebModuleSetup</listener-class></listener>
