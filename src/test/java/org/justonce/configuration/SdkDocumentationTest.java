@@ -30,7 +30,8 @@ class SdkDocumentationTest {
     String application =
         text("src/test/java/org/example")
             + text("src/test/resources/tickets")
-            + text("src/test/resources/notes");
+            + text("src/test/resources/notes")
+            + text("src/test/resources/stock");
     List<String> snippets = snippets();
     assertThat(snippets).hasSizeGreaterThan(5);
     assertThat(snippets)
