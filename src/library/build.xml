@@ -85,7 +85,7 @@
       </filterchain>
     </loadfile>
     <replaceregexp encoding="UTF-8" flags="g" replace="/** &lt;strong&gt;Internal:&lt;/strong&gt;"
-                   match="/\*\*(?=[^*]*+(?:\*(?!/)[^*]*+)*+\*/\s*+(?:@(?!interface)\w++(?:\(.*\))?\s*+)*+(?:(?:public|static|final|sealed|abstract) )*+(?:class|@?interface|enum|record) )">
+                   match="/\*\*(?=[^*]*+(?:\*(?!/)[^*]*+)*+\*/\s*+(?:@(?!interface)[\w.]++(?:\(.*\))?\s*+)*+(?:(?:public|static|final|sealed|abstract) )*+(?:class|@?interface|enum|record) )">
       <fileset dir="${documents}/layers-sources" excludes="${supported}"/>
     </replaceregexp>
 

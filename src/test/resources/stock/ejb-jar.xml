@@ -7,6 +7,12 @@
       <ejb-class>org.example.stock.odd.DeclaredWarehouse</ejb-class>
       <session-type>Stateless</session-type>
     </session>
+    <session>
+      <ejb-name>AuditedWarehouse</ejb-name>
+      <local-bean/>
+      <ejb-class>org.example.stock.AuditedWarehouse</ejb-class>
+      <session-type>Stateless</session-type>
+    </session>
     <message-driven>
       <ejb-name>DeliveryListener</ejb-name>
       <ejb-class>org.example.stock.odd.DeclaredListener</ejb-class>

@@ -22,7 +22,8 @@ final class InheritedOperations {
   static List<String> unprotectedIn(Class<?> type) {
     if (Modifier.isAbstract(type.getModifiers())
         || isMarked(type)
-        || ancestry(type).noneMatch(one -> one.isAnnotationPresent(Path.class))) {
+        || (ancestry(type).noneMatch(one -> one.isAnnotationPresent(Path.class))
+            && Stream.of(type.getDeclaredMethods()).noneMatch(InheritedOperations::isMarked))) {
       return List.of();
     }
     return Stream.of(type.getMethods())

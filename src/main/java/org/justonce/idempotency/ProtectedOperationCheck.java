@@ -44,6 +44,15 @@ public class ProtectedOperationCheck implements Extension {
         .forEach(fault -> refused.add(new IllegalArgumentException(fault)));
   }
 
+  /**
+   * The same for a class that CDI does not show.
+   *
+   * @return a sentence for each inherited operation that would run unprotected
+   */
+  public static List<String> unprotectedIn(Class<?> resource) {
+    return InheritedOperations.unprotectedIn(resource);
+  }
+
   <T> void readBasePath(
       @Observes @WithAnnotations(ApplicationPath.class) ProcessAnnotatedType<T> event) {
     ApplicationPath path =

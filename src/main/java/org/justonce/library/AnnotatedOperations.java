@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.idempotency.ProtectedOperationCheck;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.SetupException;
 
@@ -33,6 +34,10 @@ final class AnnotatedOperations {
   static void requireNoneMisplaced(Class<?> type) {
     if (Modifier.isAbstract(type.getModifiers())) {
       return;
+    }
+    List<String> inherited = ProtectedOperationCheck.unprotectedIn(type);
+    if (!inherited.isEmpty()) {
+      throw new SetupException("Justonce cannot start. " + String.join(". ", inherited));
     }
     for (Method method : type.getDeclaredMethods()) {
       if (isAnnotated(method) && httpMethod(type, method).isEmpty()) {

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 @Interceptor
 @RequiresTransaction
-@Priority(Interceptor.Priority.LIBRARY_BEFORE + 1)
+@Priority(Interceptor.Priority.PLATFORM_BEFORE + 201)
 class BoundaryInterceptor implements Serializable {
 
   private static final long serialVersionUID = 1L;
@@ -24,6 +24,6 @@ class BoundaryInterceptor implements Serializable {
   @AroundInvoke
   Object enclose(InvocationContext call) throws Exception {
     Optional<KeyedWork> work = transactions.current();
-    return work.isPresent() ? work.get().call(call::proceed) : call.proceed();
+    return work.isPresent() ? work.get().call(call) : call.proceed();
   }
 }

@@ -1,5 +1,6 @@
 package org.justonce.library;
 
+import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateful;
 import jakarta.ejb.Stateless;
@@ -88,7 +89,7 @@ public class HostApplication implements Extension {
     if (OwnBeans.includes(type)) {
       ownBeans.lookAt(event.getBean(), isSessionBean);
     } else if (isSessionBean) {
-      unseenBeans.lookAt(type, boundaries.isSessionBean(type));
+      unseenBeans.noteSessionBean(type, boundaries.isSessionBean(type));
     }
   }
 
@@ -106,7 +107,9 @@ public class HostApplication implements Extension {
 
   <T> void watchObserver(@Observes ProcessObserverMethod<T, ?> event, BeanManager beans) {
     ObserverMethod<T> observer = event.getObserverMethod();
-    if (observer.getTransactionPhase() == TransactionPhase.AFTER_SUCCESS) {
+    if (observer.getTransactionPhase() == TransactionPhase.BEFORE_COMPLETION) {
+      unseenBeans.noteObserverBeforeCompletion();
+    } else if (observer.getTransactionPhase() == TransactionPhase.AFTER_SUCCESS) {
       event
           .configureObserverMethod()
           .notifyWith(
@@ -124,6 +127,12 @@ public class HostApplication implements Extension {
     unit.lookAt(event.getAnnotatedType().getJavaClass());
   }
 
+  void noteReferences(@Observes @WithAnnotations(EJB.class) ProcessAnnotatedType<?> event) {
+    event.getAnnotatedType().getFields().stream()
+        .filter(field -> field.isAnnotationPresent(EJB.class))
+        .forEach(field -> unseenBeans.noteReference(field.getJavaMember().getType()));
+  }
+
   void noteApplication(@Observes ProcessAnnotatedType<? extends Application> event) {
     applications.add(event.getAnnotatedType().getJavaClass());
   }
@@ -139,6 +148,7 @@ public class HostApplication implements Extension {
   }
 
   void announce(@Observes AfterBeanDiscovery event, BeanManager beans) {
+    unseenBeans.checkReferences();
     unit.offer(event, beans);
     ownBeans.complete(event, beans);
     event.addBean().types(Guest.class).createWith(context -> new Guest() {});

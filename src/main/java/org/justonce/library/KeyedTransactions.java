@@ -29,9 +29,7 @@ class KeyedTransactions {
     if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
       return Optional.empty();
     }
-    KeyedWork work =
-        new KeyedWork(
-            transactions, new ManagedEntities(entityManager), host.unseenBeans(), keyRequired);
+    KeyedWork work = new KeyedWork(transactions, entityManager, host.unseenBeans(), keyRequired);
     transactions.putResource(KeyedWork.class, work);
     return Optional.of(work);
   }

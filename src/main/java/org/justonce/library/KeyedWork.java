@@ -1,135 +1,166 @@
 package org.justonce.library;
 
+import jakarta.interceptor.InvocationContext;
+import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.TransactionalException;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import org.justonce.library.ManagedEntities.Pending;
 
 /**
  * Makes an operation see its entities as it does without a key, although all its work joins the
  * transaction of the key. Without a key each outermost transactional bean has a persistence context
  * of its own. So that context is flushed and cleared when such a bean returns, and what is changed
- * between two of them is not saved.
- *
- * <p>An operation may also count on the transaction of the key, and write with none of its own.
- * That is left as it is where it is certain, and rejected where it is not. One that requires a key
- * may have been written that way throughout. So its entities stay managed until it changes one, and
- * such a change is rejected and not dropped.
+ * between two of them is not saved. Where such a change may be meant to last, the request is
+ * rejected.
  */
 final class KeyedWork {
+
+  /** What becomes of the entities when an outermost bean returns. */
+  private enum Mode {
+    /** They are flushed and detached. */
+    DETACH,
+    /**
+     * They are flushed and stay managed, since somebody may count on that: an operation that never
+     * runs without a key, or code that runs in the bean's transaction after the bean. A change that
+     * no bean takes up is rejected.
+     */
+    WATCH,
+    /** Nothing: the transaction of the key is the operation's own. */
+    LEAVE
+  }
 
   private final TransactionSynchronizationRegistry transactions;
   private final Object transaction;
   private final ManagedEntities entities;
+  private final EntityManager entityManager;
   private final UnseenBeans unseen;
   private final boolean keyRequired;
   private final FlushModeType flushMode;
+  private final List<DetachedChange> unsaved = new ArrayList<>();
 
-  /** Of entities that were changed outside any bean, until a bean takes one of them up. */
-  private final Set<Object> unsaved = new HashSet<>();
-
-  /** In a bean, after the end, and for an operation that counts on the transaction of the key. */
-  private boolean standsBack;
-
+  private Mode mode;
+  private boolean inABean;
   private boolean calledABean;
   private boolean calledInVain;
+  private boolean wroteBetweenBeans;
   private Exception failure;
 
   KeyedWork(
       TransactionSynchronizationRegistry transactions,
-      ManagedEntities entities,
+      EntityManager entityManager,
       UnseenBeans unseen,
       boolean keyRequired) {
     this.transactions = transactions;
     this.transaction = transactions.getTransactionKey();
-    this.entities = entities;
+    this.entityManager = entityManager;
+    this.entities = new ManagedEntities(entityManager);
     this.unseen = unseen;
     this.keyRequired = keyRequired;
-    this.standsBack = unseen.exist();
-    this.flushMode = entities.flushMode();
-    if (!keyRequired && !standsBack) {
-      flushOnlyAtTheEnd();
+    this.flushMode = entityManager.getFlushMode();
+    if (unseen.exist() || !entities.areKnown()) {
+      mode = Mode.LEAVE;
+    } else {
+      mode = keyRequired || unseen.observeBeforeCompletion() ? Mode.WATCH : Mode.DETACH;
+      if (!keyRequired) {
+        flushOnlyAtTheEnd();
+      }
     }
   }
 
   /** Calls a bean that would begin a transaction if there were none. */
-  Object call(Callable<Object> bean) throws Exception {
-    if (standsBack) {
-      return bean.call();
+  Object call(InvocationContext bean) throws Exception {
+    if (inABean) {
+      return bean.proceed();
     }
-    calledABean = true;
     if (!isActive()) {
       calledInVain = true;
-      return bean.call();
+      return bean.proceed();
     }
-    standsBack = true;
+    if (mode != Mode.LEAVE) {
+      enter(bean);
+    }
+    calledABean = true;
     failure = null;
-    entities.flushMode(flushMode);
-    Pending pending = entities.pending();
-    if (pending == Pending.INSERTS_OR_DELETES || unseen.isInOne()) {
-      return bean.call();
-    }
-    if (pending == Pending.UPDATES) {
-      unsaved.addAll(entities.identities());
-    }
-    if (pending == Pending.UPDATES || (pending == Pending.NOTHING && !keyRequired)) {
-      entities.detachAll();
-    }
-    return callAndFlush(bean);
-  }
-
-  /** The container decides later whether an exception rolls back; a checked one does not. */
-  private Object callAndFlush(Callable<Object> bean) throws Exception {
+    inABean = true;
     Object result;
     try {
-      result = bean.call();
+      result = bean.proceed();
     } catch (Exception e) {
+      // the container decides later whether it rolls back; a checked one does not
       failure = e;
-      flush().ifPresent(e::addSuppressed);
+      leave().ifPresent(e::addSuppressed);
       throw e;
     }
-    Optional<RuntimeException> notWritten = flush();
+    Optional<RuntimeException> notWritten = leave();
     if (notWritten.isPresent()) {
       failure = notWritten.get();
-      throw failedCommit(failure);
+      throw unseen.beanOf(bean.getTarget().getClass()).isPresent()
+          ? failure
+          : failedCommit(failure);
     }
     return result;
   }
 
-  private Optional<RuntimeException> flush() {
+  private void enter(InvocationContext bean) {
+    entityManager.setFlushMode(flushMode);
+    boolean wrapped = unseen.wrap(bean.getTarget().getClass(), bean.getMethod());
+    boolean writes = wroteOutsideBeans(mode);
+    if ((writes && !calledABean && !wrapped) || unseen.isInOne()) {
+      mode = Mode.LEAVE;
+      return;
+    }
+    List<Object> changed = entities.changed();
+    if (writes) {
+      wroteBetweenBeans |= !changed.isEmpty() || (mode == Mode.DETACH && !wrapped);
+    } else if (!changed.isEmpty()) {
+      entityManager.clear();
+      changed.forEach(entity -> unsaved.add(DetachedChange.of(entity, entities)));
+      entityManager.clear();
+    } else if (mode == Mode.DETACH) {
+      entityManager.clear();
+    }
+    if (wrapped) {
+      mode = Mode.WATCH;
+    }
+  }
+
+  /** What a bean has written is still there unless it was detached. */
+  private boolean wroteOutsideBeans(Mode since) {
+    return entities.haveInsertsOrDeletes()
+        || ((since == Mode.DETACH || !calledABean) && entities.includeAWrittenOne());
+  }
+
+  private Optional<RuntimeException> leave() {
+    inABean = false;
+    if (mode == Mode.LEAVE || !isActive()) {
+      return Optional.empty();
+    }
     try {
-      if (isActive()) {
-        if (!unsaved.isEmpty() && entities.identities().stream().anyMatch(unsaved::contains)) {
-          unsaved.clear();
-        }
-        entities.flush();
-        if (!keyRequired) {
-          entities.detachAll();
-        }
-        flushOnlyAtTheEnd();
+      unsaved.removeIf(change -> change.isTakenUp(entities));
+      entityManager.flush();
+      if (mode == Mode.DETACH) {
+        entityManager.clear();
       }
+      flushOnlyAtTheEnd();
       return Optional.empty();
     } catch (RuntimeException e) {
       transactions.setRollbackOnly();
       return Optional.of(e);
-    } finally {
-      standsBack = false;
     }
   }
 
   /** Or a query between two beans would save what the operation has changed there. */
   private void flushOnlyAtTheEnd() {
-    entities.flushMode(FlushModeType.COMMIT);
+    entityManager.setFlushMode(FlushModeType.COMMIT);
   }
 
-  /** As the container reports it without a key, when the flush is part of its commit. */
+  /** As CDI reports it without a key. An EJB container wraps the cause by itself. */
   private static TransactionalException failedCommit(Exception cause) {
     Throwable rollback = new RollbackException("The flush failed").initCause(cause);
     return new TransactionalException("The commit failed", rollback);
@@ -154,34 +185,32 @@ final class KeyedWork {
    * Ends the operation, before its response is recorded.
    *
    * @param thrown whether the response is an error that stands for an exception
-   * @return why the response must not be sent
+   * @return whether it has left a change that may or may not be meant to last
    */
-  Optional<Remedy> end(int status, boolean thrown) {
-    boolean countsOnTheKey = standsBack;
-    standsBack = true;
+  boolean endsInDoubt(int status, boolean thrown) {
+    Mode last = mode;
+    mode = Mode.LEAVE;
     if (!isActive()) {
-      return Optional.empty();
+      return false;
     }
     if (status >= 500 || thrown) {
       transactions.setRollbackOnly();
-      return Optional.empty();
+      return false;
     }
-    entities.flushMode(flushMode);
-    return countsOnTheKey ? Optional.empty() : dropChanges(status < 400);
-  }
-
-  private Optional<Remedy> dropChanges(boolean success) {
-    Pending pending = entities.pending();
-    if (pending == Pending.INSERTS_OR_DELETES
-        || pending == Pending.UNKNOWN
-        || (keyRequired && !calledABean)) {
-      return Optional.empty();
+    if (last == Mode.LEAVE) {
+      return !unsaved.isEmpty() || wroteBetweenBeans;
     }
-    if (pending == Pending.UPDATES || !keyRequired) {
-      entities.detachAll();
+    entityManager.setFlushMode(flushMode);
+    boolean writes = wroteOutsideBeans(last);
+    if (!calledABean && (writes || keyRequired)) {
+      return false;
     }
-    return Optional.of(Remedy.UNSAVED_CHANGE)
-        .filter(any -> success && (pending == Pending.UPDATES || !unsaved.isEmpty()));
+    boolean changes = !unsaved.isEmpty() || !entities.changed().isEmpty();
+    if (last == Mode.WATCH) {
+      return changes || wroteBetweenBeans;
+    }
+    entityManager.clear();
+    return writes || wroteBetweenBeans || (changes && status < 400);
   }
 
   private boolean isActive() {

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.platform.Log;
 
 /**
@@ -28,7 +30,8 @@ final class ListedClasses {
   }
 
   private static List<String> missingIn(Class<?> application) {
-    Set<Class<?>> listed = listOf(application);
+    Set<Class<?>> listed =
+        read(application, "getProperties", one -> loadsNoServices(one) ? listOf(one) : Set.of());
     if (listed.contains(LibraryFeature.class)
         || listed.stream().noneMatch(ListedClasses::isProtected)) {
       return List.of();
@@ -39,28 +42,39 @@ final class ListedClasses {
         .toList();
   }
 
-  /** Empty if the server loads services. Makes an instance only if it may forbid that. */
-  @SuppressWarnings("deprecation") // servers still serve singletons
-  private static Set<Class<?>> listOf(Class<?> application) {
+  /** Whether its own list has the filter, or the feature that brings it. */
+  static boolean hasTheFilter(Class<?> application) {
+    Set<Class<?>> listed = read(application, "getClasses", ListedClasses::listOf);
+    return listed.contains(LibraryFeature.class) || listed.contains(IdempotencyFilter.class);
+  }
+
+  /** Makes an instance only of an application that overrides the method. */
+  private static Set<Class<?>> read(
+      Class<?> application, String method, Function<Application, Set<Class<?>>> reader) {
     try {
       if (Modifier.isAbstract(application.getModifiers())
-          || application.getMethod("getProperties").getDeclaringClass() == Application.class) {
+          || application.getMethod(method).getDeclaringClass() == Application.class) {
         return Set.of();
       }
-      Application lists = application.asSubclass(Application.class).getConstructor().newInstance();
-      Map<String, Object> properties = lists.getProperties();
-      if (properties == null || !isOff(properties.get(LOAD_SERVICES))) {
-        return Set.of();
-      }
-      Set<Class<?>> listed = new HashSet<>();
-      Optional.ofNullable(lists.getClasses()).ifPresent(listed::addAll);
-      Optional.ofNullable(lists.getSingletons())
-          .ifPresent(all -> all.forEach(one -> listed.add(one.getClass())));
-      return listed;
+      return reader.apply(application.asSubclass(Application.class).getConstructor().newInstance());
     } catch (ReflectiveOperationException | RuntimeException e) {
       LOG.warn("Cannot check that " + application.getName() + " gets the filters of Justonce", e);
       return Set.of();
     }
+  }
+
+  private static boolean loadsNoServices(Application application) {
+    Map<String, Object> properties = application.getProperties();
+    return properties != null && isOff(properties.get(LOAD_SERVICES));
+  }
+
+  @SuppressWarnings("deprecation") // servers still serve singletons
+  private static Set<Class<?>> listOf(Application application) {
+    Set<Class<?>> listed = new HashSet<>();
+    Optional.ofNullable(application.getClasses()).ifPresent(listed::addAll);
+    Optional.ofNullable(application.getSingletons())
+        .ifPresent(all -> all.forEach(one -> listed.add(one.getClass())));
+    return listed;
   }
 
   static boolean isOff(Object loadServices) {

@@ -37,6 +37,9 @@ public class OperationFilter implements ContainerRequestFilter, ContainerRespons
 
   @Override
   public void filter(ContainerRequestContext context, ContainerResponseContext response) {
+    if (KeyHeader.isSafe(context.getMethod())) {
+      return;
+    }
     routed
         .ends(() -> Caller.of(context, request), response.getStatus(), () -> isMapped(response))
         .ifPresent(

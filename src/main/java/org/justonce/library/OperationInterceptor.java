@@ -12,6 +12,7 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,9 @@ class OperationInterceptor implements Serializable {
 
   private static final StackWalker STACK =
       StackWalker.getInstance(Set.of(Option.RETAIN_CLASS_REFERENCE, Option.SHOW_REFLECT_FRAMES));
+
+  /** In the names of the proxies that Weld and the servers make. */
+  private static final Pattern GENERATED = Pattern.compile("\\$\\$|\\$Proxy|\\.EJS|_Generated_");
 
   @Inject private RoutedOperation routed;
 
@@ -61,7 +65,7 @@ class OperationInterceptor implements Serializable {
   private static boolean isCalledByAFramework(InvocationContext call) {
     List<StackFrame> frames = STACK.walk(Stream::toList);
     for (int i = frames.size() - 2; i >= 0; i--) {
-      if (isOfTheOperationOrItsProxy(frames.get(i), call)) {
+      if (isOfItsProxy(frames.get(i), call)) {
         String caller = frames.get(i + 1).getClassName();
         return caller.startsWith("jdk.internal.reflect.")
             || caller.startsWith("java.lang.reflect.");
@@ -70,12 +74,13 @@ class OperationInterceptor implements Serializable {
     return true;
   }
 
-  private static boolean isOfTheOperationOrItsProxy(StackFrame frame, InvocationContext call) {
+  private static boolean isOfItsProxy(StackFrame frame, InvocationContext call) {
     Method operation = call.getMethod();
     Class<?> type = frame.getDeclaringClass();
+    Class<?> resource = operation.getDeclaringClass();
     return frame.getMethodName().equals(operation.getName())
-        && (operation.getDeclaringClass().isAssignableFrom(type)
-            || Stream.of(operation.getDeclaringClass().getInterfaces())
-                .anyMatch(view -> view.isAssignableFrom(type)));
+        && GENERATED.matcher(type.getName()).find()
+        && Stream.concat(Stream.of(resource), Stream.of(resource.getInterfaces()))
+            .anyMatch(view -> view.isAssignableFrom(type));
   }
 }

@@ -26,7 +26,7 @@ enum Remedy {
           + " the exception end the operation, or declare it harmless by"
           + " @Transactional(dontRollbackOn = ...) or @ApplicationException."),
   UNSAVED_CHANGE(
-      "it changed an entity outside its own transactions, and the transaction of the key would save"
+      "it changed or persisted an entity outside its own transactions, and the transaction of the key would save"
           + " that. To save the change, put @Transactional on the operation. Otherwise change a"
           + " copy.");
 

@@ -122,7 +122,9 @@ class RoutedOperation {
     if (!leavesToTheLibrary(called, thrown)) {
       return thrown;
     }
-    unmapped = true;
+    unmapped =
+        causes()
+            .noneMatch(t -> t instanceof ProblemException || t instanceof WebApplicationException);
     return new AnswerException(new FailureAnswer(request, database, effect, LOG).to(thrown));
   }
 
@@ -143,8 +145,9 @@ class RoutedOperation {
     }
     boolean wentOn =
         hasCaughtAFatalFailure(ended) && (status < 400 || unmapped || ended.calledABeanInVain());
+    boolean thrown = status >= 400 && (failure != null || mapped.getAsBoolean());
     Optional<Remedy> remedy =
-        ended.end(status, status >= 400 && (failure != null || mapped.getAsBoolean()));
+        ended.endsInDoubt(status, thrown) ? Optional.of(Remedy.UNSAVED_CHANGE) : Optional.empty();
     if (caller.wasReplacedBy(now.get())) {
       remedy = Optional.of(Remedy.LATE_LOGIN);
     } else if (wantedNoTransaction()) {

@@ -8,16 +8,15 @@ import jakarta.servlet.ServletContainerInitializer;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
-import jakarta.servlet.ServletRegistration;
 import jakarta.servlet.annotation.HandlesTypes;
 import jakarta.servlet.annotation.WebServlet;
+import jakarta.ws.rs.Path;
 import java.util.Map;
 import java.util.Set;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.PolicyPage;
 import org.justonce.idempotency.ProtectedCallGuard;
 import org.justonce.platform.ProblemPage;
-import org.justonce.platform.SetupException;
 
 /**
  * Gives a web module the library's servlet filter and pages where the server does not scan for
@@ -25,7 +24,7 @@ import org.justonce.platform.SetupException;
  * no initializer of an EAR's {@code lib}; there, declare this class as a listener in {@code
  * web.xml}.
  */
-@HandlesTypes(Idempotent.class)
+@HandlesTypes({Idempotent.class, Path.class})
 public class WebModuleSetup implements ServletContainerInitializer, ServletContextListener {
 
   private static volatile boolean inUse;
@@ -49,7 +48,6 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
     ContainerCheck.requireContainer();
     if (annotated != null) {
       annotated.forEach(AnnotatedOperations::requireNoneMisplaced);
-      requireServices(module);
     }
     setUp(module);
     module.addListener(new Start());
@@ -58,22 +56,6 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
   @Override
   public void contextInitialized(ServletContextEvent event) {
     setUp(event.getServletContext());
-  }
-
-  /** Nothing would stop an operation that is no CDI bean from running without the filter. */
-  private static void requireServices(ServletContext module) {
-    for (ServletRegistration servlet : module.getServletRegistrations().values()) {
-      if (ListedClasses.isOff(servlet.getInitParameter(ListedClasses.LOAD_SERVICES))
-          && servlet.getInitParameters().values().stream()
-              .noneMatch(value -> value.contains("org.justonce"))) {
-        throw new SetupException(
-            "Justonce cannot start. The servlet %s sets %s to false. Remove that, or let it register %s."
-                .formatted(
-                    servlet.getName(),
-                    ListedClasses.LOAD_SERVICES,
-                    LibraryFeature.class.getName()));
-      }
-    }
   }
 
   private static void setUp(ServletContext module) {

@@ -22,7 +22,8 @@ public final class CallerTenant {
   /** What {@link #of} makes of a long name. */
   private static final Pattern OF_LONG_PRINCIPAL = Pattern.compile("[0-9a-f]{64}");
 
-  private static final Object NONE = new Object();
+  /** Stands in the place of a tenant, with the caller if the server does not know it. */
+  private record NoTenant(Principal caller) {}
 
   private CallerTenant() {}
 
@@ -42,7 +43,7 @@ public final class CallerTenant {
 
   /** Says that the caller belongs to no tenant, whoever it is; its keys are its own. */
   public static void setNone(HttpServletRequest request) {
-    request.setAttribute(ATTRIBUTE, NONE);
+    request.setAttribute(ATTRIBUTE, new NoTenant(null));
   }
 
   /**
@@ -52,6 +53,9 @@ public final class CallerTenant {
    *     for none. All callers without any principal share one tenant
    */
   public static void setIfUnknown(HttpServletRequest request, Principal principal) {
+    if (request.getAttribute(ATTRIBUTE) instanceof NoTenant && isNamed(principal)) {
+      request.setAttribute(ATTRIBUTE, new NoTenant(principal));
+    }
     if (request.getAttribute(ATTRIBUTE) != null) {
       return;
     }
@@ -75,7 +79,7 @@ public final class CallerTenant {
    *     said so, or nothing was set and nobody is logged in
    */
   public static String require(HttpServletRequest request) {
-    if (request.getAttribute(ATTRIBUTE) == NONE) {
+    if (request.getAttribute(ATTRIBUTE) instanceof NoTenant) {
       throw noTenant();
     }
     return keyScope(request);
@@ -92,7 +96,10 @@ public final class CallerTenant {
     if (request.getAttribute(ATTRIBUTE) instanceof String tenant) {
       return tenant;
     }
-    Principal caller = request.getUserPrincipal();
+    Principal caller =
+        request.getAttribute(ATTRIBUTE) instanceof NoTenant none && none.caller() != null
+            ? none.caller()
+            : request.getUserPrincipal();
     if (!isNamed(caller)) {
       throw noTenant();
     }

@@ -27,8 +27,9 @@ public class Items {
   }
 
   public Item addAndAnnounce(String shelf, String name) {
-    added.fire(new Journal.Added(shelf, name));
-    return add(shelf, name);
+    Item item = add(shelf, name);
+    added.fire(new Journal.Added(shelf, name, item));
+    return item;
   }
 
   public void addAndComplain(String shelf, String name) throws ComplaintException {

@@ -13,7 +13,7 @@ import jakarta.transaction.Transactional;
 public class Journal {
 
   /** Fired in a transaction. */
-  public record Added(String shelf, String name) {}
+  public record Added(String shelf, String name, Item item) {}
 
   /** Fired outside any, and so observed at once. */
   public record Seen(String shelf, String name) {}

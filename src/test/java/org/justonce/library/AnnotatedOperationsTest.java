@@ -58,6 +58,23 @@ class AnnotatedOperationsTest {
     public void work() {}
   }
 
+  interface Orders {
+    @POST
+    void place();
+  }
+
+  static class SubResource implements Orders {
+    @Override
+    @Idempotent
+    public void place() {}
+  }
+
+  @Test
+  void anAnnotationBesideAnInheritedHttpMethodStopsTheStart() {
+    assertThatThrownBy(() -> AnnotatedOperations.requireNoneMisplaced(SubResource.class))
+        .hasMessageContaining("SubResource.place would run unprotected");
+  }
+
   @Test
   void aClassProtectsTheUnsafeOperationsThatItInherits() throws NoSuchMethodException {
     assertThat(isProtected("create", String.class)).isTrue();

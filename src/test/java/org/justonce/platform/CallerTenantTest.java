@@ -64,6 +64,17 @@ class CallerTenantTest {
   }
 
   @Test
+  void norDoTheyIfTheyHaveNoTenant() {
+    HttpServletRequest request = of("portal");
+
+    CallerTenant.setNone(request);
+    CallerTenant.setIfUnknown(request, () -> "ann");
+
+    assertThat(CallerTenant.keyScope(request)).isEqualTo(CallerTenant.keyScope(of("ann")));
+    assertIsForbidden(request);
+  }
+
+  @Test
   void aCallerIsNotTheTenantOfItsName() {
     HttpServletRequest request = of("bob");
     CallerTenant.set(request, "alice");

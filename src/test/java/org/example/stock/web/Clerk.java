@@ -9,12 +9,15 @@ import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
+import org.example.stock.AuditedWarehouse;
 import org.example.stock.Finder;
 import org.example.stock.Item;
 import org.example.stock.Items;
 import org.example.stock.Items.ComplaintException;
 import org.example.stock.Journal;
 import org.example.stock.Warehouse;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.ProblemException;
 
 /** The body of an operation: follows a script, with no transaction of its own. */
 @ApplicationScoped
@@ -22,6 +25,7 @@ public class Clerk {
 
   @Inject private Items items;
   @Inject private Instance<Warehouse> warehouse;
+  @Inject private Instance<AuditedWarehouse> audited;
   @Inject private Finder finder;
   @Inject private Event<Journal.Seen> seen;
 
@@ -35,6 +39,7 @@ public class Clerk {
       switch (script.steps().get(i)) {
         case ADD -> item = items.add(shelf, name);
         case ADD_BY_EJB -> item = warehouse.get().add(shelf, name);
+        case ADD_BY_AUDITED_EJB -> item = audited.get().add(shelf, name);
         case ADD_AND_ANNOUNCE -> item = items.addAndAnnounce(shelf, name);
         case RENAME -> item = items.rename(item.getId(), name);
         case READ -> item = items.read(first);
@@ -45,6 +50,9 @@ public class Clerk {
         case ANNOUNCE -> seen.fire(new Journal.Seen(shelf, name));
         case CATCH_CHECKED -> notes.append(failureOf(() -> items.addAndComplain(shelf, name)));
         case CATCH_UNCHECKED -> notes.append(failureOf(() -> items.addAndFail(shelf, name)));
+        case TRANSLATE_UNCHECKED ->
+            throw new ProblemException(
+                CommonProblem.MALFORMED_REQUEST, failureOf(() -> items.addAndFail(shelf, name)));
         case CATCH_DUPLICATE -> {
           if (!failureOf(() -> items.add(shelf, "taken")).isEmpty()) {
             return Response.status(409).build();

@@ -98,6 +98,15 @@ public class ItemResource {
     finder.persist(new Item(shelf, "after"));
   }
 
+  /** Counts on the transaction of the key, after a bean's entities were detached. */
+  @POST
+  @Path("late-insert")
+  @Idempotent
+  public void insertLate(@PathParam("shelf") String shelf) {
+    items.add(shelf, "before").setSecret("changed");
+    finder.persist(new Item(shelf, "after"));
+  }
+
   /** Counts on the transaction of the key. */
   @POST
   @Path("direct-update")

@@ -15,6 +15,7 @@ public record Script(List<Step> steps, Ending ending) {
   public enum Step {
     ADD,
     ADD_BY_EJB,
+    ADD_BY_AUDITED_EJB,
     ADD_AND_ANNOUNCE,
     RENAME,
     READ,
@@ -26,7 +27,9 @@ public record Script(List<Step> steps, Ending ending) {
     CATCH_CHECKED,
     CATCH_UNCHECKED,
     /** Ends the operation with 409. */
-    CATCH_DUPLICATE
+    CATCH_DUPLICATE,
+    /** Ends the operation with a problem, for a bean's exception that is not its cause. */
+    TRANSLATE_UNCHECKED
   }
 
   /** Each has a status of its own. */

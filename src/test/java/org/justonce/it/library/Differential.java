@@ -27,6 +27,8 @@ import org.justonce.it.rig.Call;
 record Differential(Stock stock, String resource, boolean keyRequired) {
 
   private static final Pattern ID = Pattern.compile("(?<=\"id\":|/items/)\\d+");
+  private static final Pattern OF_THE_OCCURRENCE =
+      Pattern.compile(",\"(instance|keyAction)\":\"[^\"]*\"");
   private static final Set<String> OF_THE_CONNECTION =
       Set.of("date", "content-length", "transfer-encoding", "connection");
   private static final Set<Ending> THROWN_ERRORS =
@@ -90,6 +92,7 @@ record Differential(Stock stock, String resource, boolean keyRequired) {
   private static boolean endsByAThrow(Script script) {
     return THROWN_ERRORS.contains(script.ending())
         || script.steps().contains(Step.CATCH_DUPLICATE)
+        || script.steps().contains(Step.TRANSLATE_UNCHECKED)
         || (script.steps().contains(Step.CATCH_UNCHECKED) && script.ending() == Ending.RETURN_402);
   }
 
@@ -97,6 +100,7 @@ record Differential(Stock stock, String resource, boolean keyRequired) {
   private boolean mayBeRejected(Script script) {
     String steps = script.toString();
     return steps.contains("CATCH_UNCHECKED")
+        || steps.matches(".*AUDITED_EJB.*HIDE_SECRET.*")
         || (keyRequired && steps.matches(".*HIDE_SECRET(?! SAVE).*"))
         || steps.matches(
             ".*FIND_WITHOUT_TRANSACTION ((COUNT\\w+|ANNOUNCE) )*HIDE_SECRET(?! SAVE).*");
@@ -114,7 +118,8 @@ record Differential(Stock stock, String resource, boolean keyRequired) {
     }
     Map<String, List<String>> headers = new TreeMap<>(response.response().headers().map());
     headers.keySet().removeIf(name -> OF_THE_CONNECTION.contains(name.toLowerCase(Locale.ROOT)));
-    String text = ID.matcher(headers + response.text()).replaceAll(id -> shelf.nameOf(id.group()));
+    String body = OF_THE_OCCURRENCE.matcher(response.text()).replaceAll("");
+    String text = ID.matcher(headers + body).replaceAll(id -> shelf.nameOf(id.group()));
     return new Result(response.summary(), text, shelf.items());
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.example.stock.odd.DeafApplication;
 import org.example.stock.odd.OrderServlet;
+import org.example.stock.odd.Stamp;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -97,6 +98,17 @@ abstract class EarContract extends StockContract {
     assertThat(new Differential(stock, "items").differences(Differential.longScripts(50)))
         .isEmpty();
     assertThat(server.log()).doesNotContain("already registered");
+  }
+
+  @Test
+  @Tag("proof")
+  @Order(OTHER_LAYOUTS)
+  void whatAnObserverChangesBeforeTheCommitIsSaved() throws IOException {
+    Stock.Shelf shelf = deploy(StockArchive.war("stamped").addClass(Stamp.class)).shelf();
+
+    shelf.post("items", "", "ADD_AND_ANNOUNCE CREATED").key(shelf.name()).send();
+
+    assertThat(shelf.items()).anyMatch(item -> item.matches("item-0 \\d stamped"));
   }
 
   /** The check at the start would find this way to lose the filter, but it knows not all. */

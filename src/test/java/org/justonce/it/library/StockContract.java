@@ -99,6 +99,7 @@ abstract class StockContract {
   @Test
   void aKeyChangesNothingButTheRepetition() {
     assertThat(new Differential(usual, "items").differences(Differential.shortScripts())).isEmpty();
+    assertThat(server.log()).doesNotContain("cannot see the calls");
   }
 
   @Test
@@ -120,10 +121,17 @@ abstract class StockContract {
     assertThat(new Differential(usual, "items", true).differences(scripts)).isEmpty();
   }
 
-  @Test
-  void anOperationThatRequiresAKeyLosesNoChangeSilently() {
+  @ParameterizedTest
+  @CsvSource({
+    "/key-required, ADD HIDE_SECRET CREATED",
+    "/key-required, ADD HIDE_SECRET RETURN_402",
+    "/key-required, FIND_WITHOUT_TRANSACTION HIDE_SECRET READ CREATED",
+    "/late-insert, ''"
+  })
+  void anOperationThatMayCountOnTheTransactionOfTheKeyLosesNoChangeSilently(
+      String operation, String script) {
     Stock.Shelf shelf = usual.shelf();
-    Call call = shelf.post("items", "/key-required", "ADD HIDE_SECRET CREATED").key(shelf.name());
+    Call call = shelf.post("items", operation, script).key(shelf.name());
 
     usual.assertRejected(call, UNSUPPORTED, "put @Transactional on the operation");
 

@@ -1,0 +1,33 @@
+package org.example.stock;
+
+import jakarta.ejb.Stateless;
+import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptors;
+import jakarta.interceptor.InvocationContext;
+
+/** An enterprise bean whose own interceptor writes in its transaction, after it has returned. */
+@Stateless
+@Interceptors(AuditedWarehouse.Audit.class)
+public class AuditedWarehouse {
+
+  @Inject private Items items;
+
+  public Item add(String shelf, String name) {
+    return items.add(shelf, name);
+  }
+
+  /** Writes a row for each call. */
+  public static class Audit {
+
+    @Inject private Finder finder;
+
+    @AroundInvoke
+    Object note(InvocationContext call) throws Exception {
+      Object result = call.proceed();
+      finder.persist(
+          new Item((String) call.getParameters()[0], "journal " + call.getParameters()[1]));
+      return result;
+    }
+  }
+}
