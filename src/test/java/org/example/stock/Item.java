@@ -18,7 +18,9 @@ public class Item {
 
   @Version private Integer version;
 
+  @SuppressWarnings("UnusedVariable") // only queries read it
   private String shelf;
+
   private String name;
   private String secret = "secret";
 

@@ -60,13 +60,15 @@ record Differential(Stock stock, String resource, boolean keyRequired) {
     return Stream.generate(
             () ->
                 new Script(
-                    Stream.generate(() -> Step.values()[random.nextInt(Step.values().length)])
+                    Stream.generate(() -> anyOf(random, Step.values()))
                         .limit(3 + random.nextInt(3))
                         .toList(),
-                    random.nextBoolean()
-                        ? Ending.CREATED
-                        : Ending.values()[random.nextInt(Ending.values().length)]))
+                    random.nextBoolean() ? Ending.CREATED : anyOf(random, Ending.values())))
         .limit(count);
+  }
+
+  private static <T> T anyOf(Random random, T[] values) {
+    return values[random.nextInt(values.length)];
   }
 
   /** One text for each script that a key changes in a way that is not intended. */

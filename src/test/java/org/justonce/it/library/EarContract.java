@@ -111,6 +111,14 @@ abstract class EarContract extends StockContract {
     assertThat(shelf.items()).anyMatch(item -> item.matches("item-0 \\d stamped"));
   }
 
+  @Test
+  @Tag("proof")
+  @Order(OTHER_LAYOUTS)
+  void twoWarsOfAnEarShareTheLibrary() throws IOException {
+    deploy(StockArchive.Ear.TWO_WARS).assertProtected("items");
+    awaitServing("/second", "TWO_WARS").assertProtected("items");
+  }
+
   /** The check at the start would find this way to lose the filter, but it knows not all. */
   @Test
   @Order(OTHER_LAYOUTS)

@@ -43,7 +43,7 @@ record Stock(AppServer server, Rows rows, String root) {
           name);
     }
 
-    long added() {
+    int added() {
       return items().size() - UNTOUCHED.size();
     }
 

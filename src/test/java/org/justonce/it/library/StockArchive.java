@@ -46,6 +46,8 @@ final class StockArchive {
     LIBRARY_AS_MODULE,
     /** As usual, with a second persistence unit. */
     TWO_UNITS,
+    /** As usual, with a second WAR at {@code /second}. */
+    TWO_WARS,
     /** As usual, without the WAR. */
     LISTENERS_ONLY
   }
@@ -88,6 +90,12 @@ final class StockArchive {
     String units = text(twoUnits ? "persistence-of-two.xml" : "persistence.xml");
     beans.addAsManifestResource(new StringAsset(units), "persistence.xml");
     ear.addAsModule(beans).addAsLibrary(settings);
+    if (layout == Ear.TWO_WARS) {
+      ear.addAsModule(ShrinkWrap.create(WebArchive.class, "second.war").merge(web));
+      String module =
+          "<web><web-uri>second.war</web-uri><context-root>/second</context-root></web>";
+      application = application.replaceFirst("<module>", "<module>" + module + "</module>$0");
+    }
     if (layout == Ear.LISTENERS_ONLY) {
       application = application.replaceFirst("<module><web>.*", "");
     } else {
