@@ -143,12 +143,12 @@ class ArchitectureTest {
                   "platform")));
 
   /**
-   * Of this package others may use the annotation only, but for those who operate it, and the
-   * gateway.
+   * Of this package others may use the annotation only, but for those who operate it, the gateway,
+   * and the library, which sets it up.
    */
   private static final String ANNOTATION_ONLY = "idempotency";
 
-  private static final Set<String> OPERATORS = Set.of("admin", "console", "gateway");
+  private static final Set<String> OPERATORS = Set.of("admin", "console", "gateway", "library");
 
   private static final String JSON = "jakarta.json.Json";
 

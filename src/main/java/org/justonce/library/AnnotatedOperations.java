@@ -1,6 +1,7 @@
 package org.justonce.library;
 
 import jakarta.ws.rs.HttpMethod;
+import jakarta.ws.rs.Path;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -23,6 +24,11 @@ final class AnnotatedOperations {
   static boolean isProtected(Class<?> type, Method method) {
     return (isAnnotated(method) || isAnnotated(type))
         && httpMethod(type, method).filter(name -> !KeyHeader.isSafe(name)).isPresent();
+  }
+
+  /** Whether the method hands the request on to a sub-resource. */
+  static boolean isLocator(Class<?> type, Method method) {
+    return method.isAnnotationPresent(Path.class) && httpMethod(type, method).isEmpty();
   }
 
   /**

@@ -67,7 +67,7 @@ final class BorrowedUnit {
 
   /** Takes the place of the library's own reference, where that is needed and the unit is clear. */
   void offer(AfterBeanDiscovery event, BeanManager beans) {
-    if (!HostApplication.isOnLiberty() || isInAWar()) {
+    if (!HostApplication.isOnLiberty() || HostApplication.isInAWar()) {
       return;
     }
     choose()
@@ -80,11 +80,6 @@ final class BorrowedUnit {
                     .alternative(true)
                     .priority(Interceptor.Priority.LIBRARY_BEFORE)
                     .createWith(context -> borrow(chosen.bean(), chosen.field(), beans)));
-  }
-
-  private static boolean isInAWar() {
-    return String.valueOf(BorrowedUnit.class.getProtectionDomain().getCodeSource())
-        .contains("WEB-INF");
   }
 
   private Optional<Candidate> choose() {

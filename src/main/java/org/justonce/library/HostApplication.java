@@ -97,6 +97,12 @@ public class HostApplication implements Extension {
     return unseenBeans;
   }
 
+  /** Whether the library's jar is in a WAR, and not in the EAR around it. */
+  static boolean isInAWar() {
+    return String.valueOf(HostApplication.class.getProtectionDomain().getCodeSource())
+        .contains("WEB-INF");
+  }
+
   static boolean isOnLiberty() {
     return System.getProperty("wlp.install.dir") != null;
   }

@@ -14,7 +14,7 @@ import org.justonce.platform.Log;
 
 /**
  * Finds the providers that an {@link Application} lacks because it keeps the server from loading
- * {@link LibraryFeature}, and has a list of classes without them.
+ * {@link LibraryFeature}.
  */
 final class ListedClasses {
 
@@ -24,16 +24,26 @@ final class ListedClasses {
 
   private ListedClasses() {}
 
-  /** The class names of those that any of them lacks while it lists a protected resource. */
+  /** The class names of those that any of them lacks while it may serve a protected operation. */
   static List<String> missingIn(Set<Class<?>> applications) {
     return applications.stream().flatMap(one -> missingIn(one).stream()).distinct().toList();
   }
 
   private static List<String> missingIn(Class<?> application) {
-    Set<Class<?>> listed =
-        read(application, "getProperties", one -> loadsNoServices(one) ? listOf(one) : Set.of());
-    if (listed.contains(LibraryFeature.class)
-        || listed.stream().noneMatch(ListedClasses::isProtected)) {
+    return read(
+            application,
+            "getProperties",
+            one -> loadsNoServices(one) ? lacking(listOf(one)) : List.<String>of())
+        .orElse(List.of());
+  }
+
+  /** Without a list the server scans, which finds the library in a WAR alone. */
+  private static List<String> lacking(Set<Class<?>> listed) {
+    boolean needed =
+        listed.isEmpty()
+            ? !HostApplication.isInAWar()
+            : listed.stream().anyMatch(ListedClasses::mayLeadToAProtectedOperation);
+    if (!needed || listed.contains(LibraryFeature.class)) {
       return List.of();
     }
     return LibraryFeature.PROVIDERS.stream()
@@ -44,22 +54,23 @@ final class ListedClasses {
 
   /** Whether its own list has the filter, or the feature that brings it. */
   static boolean hasTheFilter(Class<?> application) {
-    Set<Class<?>> listed = read(application, "getClasses", ListedClasses::listOf);
+    Set<Class<?>> listed = read(application, "getClasses", ListedClasses::listOf).orElse(Set.of());
     return listed.contains(LibraryFeature.class) || listed.contains(IdempotencyFilter.class);
   }
 
   /** Makes an instance only of an application that overrides the method. */
-  private static Set<Class<?>> read(
-      Class<?> application, String method, Function<Application, Set<Class<?>>> reader) {
+  private static <T> Optional<T> read(
+      Class<?> application, String method, Function<Application, T> reader) {
     try {
       if (Modifier.isAbstract(application.getModifiers())
           || application.getMethod(method).getDeclaringClass() == Application.class) {
-        return Set.of();
+        return Optional.empty();
       }
-      return reader.apply(application.asSubclass(Application.class).getConstructor().newInstance());
+      return Optional.of(application.asSubclass(Application.class).getConstructor().newInstance())
+          .map(reader);
     } catch (ReflectiveOperationException | RuntimeException e) {
       LOG.warn("Cannot check that " + application.getName() + " gets the filters of Justonce", e);
-      return Set.of();
+      return Optional.empty();
     }
   }
 
@@ -81,8 +92,11 @@ final class ListedClasses {
     return "false".equalsIgnoreCase(String.valueOf(loadServices));
   }
 
-  private static boolean isProtected(Class<?> type) {
+  private static boolean mayLeadToAProtectedOperation(Class<?> type) {
     return Stream.of(type.getMethods())
-        .anyMatch(method -> AnnotatedOperations.isProtected(type, method));
+        .anyMatch(
+            method ->
+                AnnotatedOperations.isProtected(type, method)
+                    || AnnotatedOperations.isLocator(type, method));
   }
 }

@@ -42,7 +42,7 @@ record StartReport(
     gaps.forEach(gap -> text.append("- ").append(gap.what()).append('\n'));
     if (!missingProviders.isEmpty()) {
       text.append(
-              "- An Application lists a protected resource and loads no services. Add these to its getClasses(): ")
+              "- An Application loads no services (jakarta.ws.rs.loadServices). Add these to its getClasses(): ")
           .append(String.join(", ", missingProviders))
           .append('\n');
     }

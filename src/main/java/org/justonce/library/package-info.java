@@ -1,6 +1,6 @@
 /**
- * What the layers need as a guest in another application, and only {@code justonce-layers} has: the
- * check at the start, a tenant for callers without one, and error answers for protected operations
- * alone. No part of the archive. Uses {@code platform}, {@code messaging} and {@code @Idempotent}.
+ * What the layers need as a guest in another application, and only {@code justonce-layers} has:
+ * their set-up and its checks, a scope for the keys of each caller, what keeps ordinary code as it
+ * is under a key, and error responses for protected operations alone. No part of the archive.
  */
 package org.justonce.library;

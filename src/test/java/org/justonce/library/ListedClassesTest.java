@@ -15,6 +15,7 @@ import org.example.notes.NotesApplication;
 import org.example.notes.listing.ForgetfulApplication;
 import org.example.notes.mail.MailResource;
 import org.example.stock.odd.ListingApplication;
+import org.example.stock.web.PlainResource;
 import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.platform.ThrowableMapper;
@@ -39,6 +40,17 @@ class ListedClassesTest {
     }
   }
 
+  /** Counts on a scan, which does not reach the library outside a WAR. */
+  public static class Scanning extends WithoutServices {}
+
+  /** Lists a resource whose sub-resource is protected. */
+  public static class WithLocator extends WithoutServices {
+    @Override
+    public Set<Class<?>> getClasses() {
+      return Set.of(PlainResource.class);
+    }
+  }
+
   /** Its provider is annotated like a protected resource, and is none. */
   public static class Unprotected extends WithoutServices {
     @Override
@@ -59,6 +71,12 @@ class ListedClassesTest {
   @Test
   void aListOfInstancesLacksThemToo() {
     assertThat(ListedClasses.missingIn(Set.of(WithSingleton.class))).isEqualTo(PROVIDERS);
+  }
+
+  @Test
+  void soDoesOneWhoseProtectedOperationsAreInNoList() {
+    assertThat(ListedClasses.missingIn(Set.of(Scanning.class))).isEqualTo(PROVIDERS);
+    assertThat(ListedClasses.missingIn(Set.of(WithLocator.class))).isEqualTo(PROVIDERS);
   }
 
   @Test
