@@ -1,5 +1,6 @@
 package org.justonce.library;
 
+import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Stateful;
@@ -7,6 +8,7 @@ import jakarta.ejb.Stateless;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.AnnotatedField;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
@@ -19,8 +21,10 @@ import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessSessionBean;
 import jakarta.enterprise.inject.spi.WithAnnotations;
+import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.UserTransaction;
 import jakarta.ws.rs.core.Application;
 import java.lang.reflect.Modifier;
 import java.util.Set;
@@ -61,7 +65,7 @@ public class HostApplication implements Extension {
               method ->
                   !Modifier.isFinal(method.getJavaMember().getModifiers())
                       && AnnotatedOperations.isProtected(type, method.getJavaMember()))
-          .forEach(method -> method.add(Guarded.Literal.INSTANCE));
+          .forEach(method -> method.add(AnswersFailures.Literal.INSTANCE));
     }
   }
 
@@ -133,10 +137,17 @@ public class HostApplication implements Extension {
     unit.lookAt(event.getAnnotatedType().getJavaClass());
   }
 
-  void noteReferences(@Observes @WithAnnotations(EJB.class) ProcessAnnotatedType<?> event) {
-    event.getAnnotatedType().getFields().stream()
-        .filter(field -> field.isAnnotationPresent(EJB.class))
-        .forEach(field -> unseenBeans.noteReference(field.getJavaMember().getType()));
+  void noteReferences(
+      @Observes @WithAnnotations({EJB.class, Resource.class, Inject.class})
+          ProcessAnnotatedType<?> event) {
+    for (AnnotatedField<?> field : event.getAnnotatedType().getFields()) {
+      Class<?> type = field.getJavaMember().getType();
+      if (field.isAnnotationPresent(EJB.class)) {
+        unseenBeans.noteReference(type);
+      } else if (type == UserTransaction.class) {
+        unseenBeans.noteUserTransaction(field.getJavaMember().getDeclaringClass());
+      }
+    }
   }
 
   void noteApplication(@Observes ProcessAnnotatedType<? extends Application> event) {

@@ -125,7 +125,7 @@ final class KeyedWork {
     } else if (mode == Mode.DETACH) {
       entityManager.clear();
     }
-    if (wrapped) {
+    if (wrapped || unseen.mayHaveJoined()) {
       mode = Mode.WATCH;
     }
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * operations too. Stands outside the operation's transaction.
  */
 @Interceptor
-@Guarded
+@AnswersFailures
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 1)
 class OperationInterceptor implements Serializable {
 

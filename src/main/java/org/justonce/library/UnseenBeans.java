@@ -26,6 +26,7 @@ final class UnseenBeans {
   private final Set<Class<?>> sessionBeans = ConcurrentHashMap.newKeySet();
   private final Set<Class<?>> wrappedByDescriptor = ConcurrentHashMap.newKeySet();
   private final Set<Class<?>> referenced = ConcurrentHashMap.newKeySet();
+  private final Set<Class<?>> withUserTransaction = ConcurrentHashMap.newKeySet();
   private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
   private volatile boolean exist;
   private volatile boolean observeBeforeCompletion;
@@ -65,6 +66,18 @@ final class UnseenBeans {
         report(view);
       }
     }
+  }
+
+  void noteUserTransaction(Class<?> holder) {
+    withUserTransaction.add(holder);
+  }
+
+  /** Whether a caller may take the transaction of the key for one that it would begin itself. */
+  boolean mayHaveJoined() {
+    return !withUserTransaction.isEmpty()
+        && STACK.walk(
+            frames ->
+                frames.anyMatch(one -> withUserTransaction.contains(one.getDeclaringClass())));
   }
 
   void noteObserverBeforeCompletion() {

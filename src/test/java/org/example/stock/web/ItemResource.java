@@ -1,11 +1,8 @@
 package org.example.stock.web;
 
-import jakarta.annotation.Resource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.transaction.Status;
-import jakarta.transaction.UserTransaction;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -26,7 +23,6 @@ public class ItemResource {
   @Inject private Clerk clerk;
   @Inject private Items items;
   @Inject private Finder finder;
-  @Resource private UserTransaction transaction;
 
   @POST
   @Idempotent
@@ -58,26 +54,6 @@ public class ItemResource {
   @Idempotent
   public String addByForm(@PathParam("shelf") String shelf, @Context HttpServletRequest request) {
     return items.add(shelf, request.getParameter("name")).getName();
-  }
-
-  @POST
-  @Path("own-transaction")
-  @Idempotent
-  public void addInItsOwnTransaction(@PathParam("shelf") String shelf) throws Exception {
-    transaction.begin();
-    finder.persist(new Item(shelf, "own"));
-    transaction.commit();
-  }
-
-  @POST
-  @Path("any-transaction")
-  @Idempotent
-  public void addInAnyTransaction(@PathParam("shelf") String shelf) throws Exception {
-    if (transaction.getStatus() == Status.STATUS_NO_TRANSACTION) {
-      transaction.begin();
-    }
-    finder.persist(new Item(shelf, "any"));
-    transaction.commit();
   }
 
   @POST

@@ -149,27 +149,28 @@ abstract class StockContract {
 
   @ParameterizedTest
   @CsvSource({
-    "'', ADD CATCH_UNCHECKED ADD CREATED, Let the exception end the operation",
-    "'', FIND_WITHOUT_TRANSACTION HIDE_SECRET CREATED, change a copy",
-    "'', FIND_WITHOUT_TRANSACTION HIDE_SECRET ADD CREATED, change a copy",
-    "/own-transaction, '', it uses a UserTransaction",
-    "/no-transaction, '', forbids a transaction"
+    "items, '', ADD CATCH_UNCHECKED ADD CREATED, Let the exception end the operation",
+    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET CREATED, change a copy",
+    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET ADD CREATED, change a copy",
+    "manual, /own-transaction, '', it uses a UserTransaction",
+    "manual, /joined-transaction, '', put @Transactional on the operation",
+    "items, /no-transaction, '', forbids a transaction"
   })
   void whatAKeyWouldChangeIsRejectedAndTheLogSaysWhatToChange(
-      String operation, String script, String logged) {
+      String resource, String operation, String script, String logged) {
     Stock.Shelf shelf = usual.shelf();
 
     usual.assertRejected(
-        shelf.post("items", operation, script).key(shelf.name()), UNSUPPORTED, logged);
+        shelf.post(resource, operation, script).key(shelf.name()), UNSUPPORTED, logged);
 
     assertThat(shelf.items()).isEqualTo(Stock.UNTOUCHED);
-    assertThat(shelf.post("items", operation, script).send().status()).isBetween(200, 204);
+    assertThat(shelf.post(resource, operation, script).send().status()).isBetween(200, 204);
   }
 
   @Test
   void anOperationThatCommitsTheTransactionOfTheKeyIsNotToBeSentAgain() {
     Stock.Shelf shelf = usual.shelf();
-    Call call = shelf.post("items", "/any-transaction", "").key(shelf.name());
+    Call call = shelf.post("manual", "/any-transaction", "").key(shelf.name());
 
     usual.assertRejected(call, "503 effect-unknown", "it uses a UserTransaction");
 

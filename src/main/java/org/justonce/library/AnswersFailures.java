@@ -11,10 +11,10 @@ import java.lang.annotation.Target;
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@interface Guarded {
+@interface AnswersFailures {
 
   /** The annotation itself. */
-  final class Literal extends AnnotationLiteral<Guarded> implements Guarded {
+  final class Literal extends AnnotationLiteral<AnswersFailures> implements AnswersFailures {
     static final Literal INSTANCE = new Literal();
     private static final long serialVersionUID = 1L;
   }
