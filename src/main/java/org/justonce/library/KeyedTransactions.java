@@ -2,6 +2,7 @@ package org.justonce.library;
 
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Status;
@@ -17,7 +18,9 @@ class KeyedTransactions {
 
   @Resource private TransactionSynchronizationRegistry transactions;
 
-  @Inject private HostApplication host;
+  /** Has none under {@code liberty:run}, which deploys these classes without their extension. */
+  @Inject private Instance<HostApplication> host;
+
   @Inject @LayersUnit private EntityManager entityManager;
 
   /**
@@ -26,10 +29,11 @@ class KeyedTransactions {
    * @return empty unless the layer has begun a transaction for it
    */
   Optional<KeyedWork> begin(boolean keyRequired) {
-    if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
+    if (!host.isResolvable() || transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
       return Optional.empty();
     }
-    KeyedWork work = new KeyedWork(transactions, entityManager, host.unseenBeans(), keyRequired);
+    KeyedWork work =
+        new KeyedWork(transactions, entityManager, host.get().unseenBeans(), keyRequired);
     transactions.putResource(KeyedWork.class, work);
     return Optional.of(work);
   }

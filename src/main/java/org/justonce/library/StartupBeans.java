@@ -4,9 +4,11 @@ import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.naming.InitialContext;
@@ -24,14 +26,14 @@ import org.justonce.platform.SetupException;
 @ApplicationScoped
 class StartupBeans {
 
-  @Inject private HostApplication host;
+  @Inject private Instance<HostApplication> host;
   @Inject private BeanManager beans;
 
   private boolean due;
   private Executor inAWebModule;
 
   synchronized void onStartup(@Observes Startup event) {
-    if (host.ownBeans().unstarted().isEmpty()) {
+    if (unstarted().isEmpty()) {
       return;
     }
     if (contextService().isPresent()) {
@@ -52,7 +54,7 @@ class StartupBeans {
     if (due) {
       due = false;
       start();
-    } else if (!host.ownBeans().unstarted().isEmpty()) {
+    } else if (!unstarted().isEmpty()) {
       inAWebModule = contextService().map(ContextService::currentContextExecutor).orElse(null);
     }
   }
@@ -66,8 +68,13 @@ class StartupBeans {
     }
   }
 
+  /** None under {@code liberty:run}, which deploys this class without its extension. */
+  private List<Class<?>> unstarted() {
+    return host.isResolvable() ? host.get().ownBeans().unstarted() : List.of();
+  }
+
   private void start() {
-    host.ownBeans().unstarted().forEach(type -> create(beans.resolve(beans.getBeans(type))));
+    unstarted().forEach(type -> create(beans.resolve(beans.getBeans(type))));
   }
 
   private <T> void create(Bean<T> bean) {
