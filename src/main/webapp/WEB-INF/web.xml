@@ -134,7 +134,7 @@
   </context-param>
   <filter>
     <filter-name>path</filter-name>
-    <filter-class>org.justonce.application.EncodedPathFilter</filter-class>
+    <filter-class>org.justonce.application.http.EncodedPathFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
@@ -176,7 +176,7 @@
   <!-- before whatever is led by the URL -->
   <filter>
     <filter-name>host</filter-name>
-    <filter-class>org.justonce.application.HostFilter</filter-class>
+    <filter-class>org.justonce.application.http.HostFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
@@ -186,7 +186,7 @@
   <!-- before whatever reads a body -->
   <filter>
     <filter-name>length</filter-name>
-    <filter-class>org.justonce.application.LengthFilter</filter-class>
+    <filter-class>org.justonce.application.http.LengthFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>

@@ -1,6 +1,6 @@
 package org.justonce.admin;
 
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.endpoint.EventChoice;
 import org.justonce.platform.ProblemException;
 

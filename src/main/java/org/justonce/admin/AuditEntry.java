@@ -9,7 +9,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;

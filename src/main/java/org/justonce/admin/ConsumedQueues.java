@@ -9,7 +9,7 @@ import org.justonce.messaging.Destinations;
 import org.justonce.order.api.OrdersListener;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.provider.PaymentResultsListener;
+import org.justonce.provider.inbound.PaymentResultsListener;
 
 /** The queues that this application takes its messages from. */
 public final class ConsumedQueues {

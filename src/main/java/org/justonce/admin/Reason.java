@@ -2,8 +2,8 @@ package org.justonce.admin;
 
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
-import org.justonce.application.RequestDocument;
-import org.justonce.application.RequestDocumentReader;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.application.json.RequestDocumentReader;
 import org.justonce.platform.StoredText;
 
 /** Why an operator does something, where the request says nothing else. */

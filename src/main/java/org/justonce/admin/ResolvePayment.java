@@ -5,7 +5,7 @@ import jakarta.validation.constraints.Size;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.ResolutionAction;

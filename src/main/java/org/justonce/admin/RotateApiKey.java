@@ -3,8 +3,8 @@ package org.justonce.admin;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
-import org.justonce.application.Overlap;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.Overlap;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 

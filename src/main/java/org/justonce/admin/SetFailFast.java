@@ -3,7 +3,7 @@ package org.justonce.admin;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.Locale;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.FailFastMode;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;

@@ -4,8 +4,8 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
-import org.justonce.application.ComposedText;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
@@ -37,7 +37,7 @@ public record MoveStock(
         new MoveStock(
             sku,
             document.int32("quantity"),
-            ComposedText.of(document.text("reference")),
+            Nfc.of(document.text("reference")),
             document.optionalText("reason"));
     document.check(command);
     if (document.errors().isEmpty() && command.quantity() == 0) {

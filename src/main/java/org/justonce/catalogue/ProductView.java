@@ -3,7 +3,7 @@ package org.justonce.catalogue;
 import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 
 /**
  * A product as the API shows it.

@@ -5,9 +5,9 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.regex.Pattern;
-import org.justonce.application.Currencies;
-import org.justonce.application.CurrencyCode;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.Currencies;
+import org.justonce.application.json.CurrencyCode;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 

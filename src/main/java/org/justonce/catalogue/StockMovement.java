@@ -11,7 +11,7 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 import org.justonce.platform.Identifiers;
 
 /** Pieces that came or went otherwise than by an order. Written once. */

@@ -31,7 +31,7 @@ import org.justonce.platform.StoreFailure;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.WorkItems;
+import org.justonce.provider.reconcile.WorkItems;
 
 /** Finds what needs an operator, the most urgent first. */
 @ApplicationScoped

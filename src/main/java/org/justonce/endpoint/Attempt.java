@@ -7,7 +7,7 @@ import jakarta.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 
 /**
  * One try to deliver an event.

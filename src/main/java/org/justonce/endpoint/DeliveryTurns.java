@@ -80,7 +80,7 @@ class DeliveryTurns {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   Optional<List<Sending>> turn(
-      String endpointId, List<Sending.Done> done, Room room, DeliveryRules rules) {
+      String endpointId, List<Sending.Done> done, DeliveryWindow room, DeliveryRules rules) {
     EndpointRows endpoints = new EndpointRows(database);
     Optional<EndpointRows.Locked> locked = endpoints.lockIfFree(endpointId);
     if (locked.isEmpty() && endpoints.where("e.id = ?", endpointId).isEmpty()) {
@@ -93,7 +93,7 @@ class DeliveryTurns {
       EndpointRows endpoints,
       EndpointRows.Locked locked,
       List<Sending.Done> done,
-      Room room,
+      DeliveryWindow room,
       DeliveryRules rules) {
     Endpoint endpoint = locked.endpoint();
     DeliveryRows rows = new DeliveryRows(database, endpoint.id());
@@ -156,7 +156,7 @@ class DeliveryTurns {
 
   /** An endpoint that seems down gets its newest event: perhaps it only fails on the older ones. */
   private static List<Delivery> claim(
-      DeliveryRows rows, Room room, boolean isDown, DeliveryRules rules) {
+      DeliveryRows rows, DeliveryWindow room, boolean isDown, DeliveryRules rules) {
     List<Delivery> claimed = new ArrayList<>();
     if (room.forRetries(isDown) > 0) {
       claimUpTo(room.forRetries(isDown), rows.due(rules.maxConcurrent()), rows, rules, claimed);

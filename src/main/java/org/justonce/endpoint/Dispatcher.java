@@ -44,7 +44,7 @@ final class Dispatcher {
 
   /** As {@link DeliveryTurns#turn}. */
   interface Turns {
-    Optional<List<Sending>> turn(String endpointId, List<Sending.Done> done, Room room);
+    Optional<List<Sending>> turn(String endpointId, List<Sending.Done> done, DeliveryWindow room);
   }
 
   /**
@@ -101,7 +101,7 @@ final class Dispatcher {
     }
 
     synchronized void offer(DeliveryTurns.Work work) {
-      Room room = room();
+      DeliveryWindow room = room();
       if ((work.hasFresh() && room.inAll(work.isDown()) > 0)
           || (work.hasRetries() && room.forRetries(work.isDown()) > 0)) {
         long failures =
@@ -130,8 +130,8 @@ final class Dispatcher {
       }
     }
 
-    private synchronized Room room() {
-      return new Room(
+    private synchronized DeliveryWindow room() {
+      return new DeliveryWindow(
           requests.get() < MANY_REQUESTS ? window : SMALLEST_WINDOW,
           running.size(),
           (int) running.stream().filter(Sending::isRetry).count());
@@ -139,7 +139,7 @@ final class Dispatcher {
 
     private void takeTurn(Turn queued) {
       List<Sending.Done> recorded;
-      Room room;
+      DeliveryWindow room;
       synchronized (this) {
         isQueuedAmongFailing &= queued != Turn.AMONG_FAILING;
         if (turn != queued) {

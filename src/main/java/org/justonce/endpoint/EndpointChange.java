@@ -1,8 +1,8 @@
 package org.justonce.endpoint;
 
 import java.util.List;
-import org.justonce.application.RequestDocument;
-import org.justonce.order.EventAudience;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.EventAudience;
 import org.justonce.platform.ProblemException;
 
 /**

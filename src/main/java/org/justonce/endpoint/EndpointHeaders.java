@@ -7,7 +7,7 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 
 /**
  * The headers that an endpoint gets with each event. Their values are secrets.

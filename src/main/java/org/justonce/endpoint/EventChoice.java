@@ -1,8 +1,8 @@
 package org.justonce.endpoint;
 
 import java.time.Instant;
-import org.justonce.application.RequestDocument;
-import org.justonce.application.TimeMember;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.application.json.TimeMember;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 

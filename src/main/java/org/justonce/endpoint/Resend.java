@@ -6,7 +6,7 @@ import jakarta.json.JsonObject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 
 /**
  * Events that are sent again.

@@ -1,7 +1,7 @@
 package org.justonce.endpoint;
 
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.order.EventAudience;
+import org.justonce.order.value.EventAudience;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 

@@ -34,14 +34,14 @@ final class GatewayCall {
 
   private final KeyRules rules;
   private final HeldKeys keys;
-  private final Passage passage;
+  private final ResponseStreamer passage;
   private final Route route;
   private final HttpServletRequest request;
 
   /** Whether the key is this call's to complete or give back. */
   private boolean holdsKey;
 
-  GatewayCall(KeyRules rules, HeldKeys keys, Passage passage, HttpServletRequest request) {
+  GatewayCall(KeyRules rules, HeldKeys keys, ResponseStreamer passage, HttpServletRequest request) {
     this.rules = rules;
     this.keys = keys;
     this.passage = passage;

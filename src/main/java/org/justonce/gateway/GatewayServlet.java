@@ -26,7 +26,7 @@ import org.justonce.platform.RequestBody;
 
 /**
  * The way through the gateway: route, caller, fail-fast switch, body, key; then {@link
- * GatewayCall}, or without a key {@link Passage}.
+ * GatewayCall}, or without a key {@link ResponseStreamer}.
  */
 @WebServlet("/gateway/*")
 public class GatewayServlet extends HttpServlet {
@@ -119,7 +119,8 @@ public class GatewayServlet extends HttpServlet {
           isSafe ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
       ServiceRequest forService = forwarding.request(caller.get(), claim.map(KeyClaim::id), body);
       try (Service.Place place = service.admit()) {
-        Passage passage = new Passage(service, place, response, request.getMethod());
+        ResponseStreamer passage =
+            new ResponseStreamer(service, place, response, request.getMethod());
         return claim.isPresent()
             ? new GatewayCall(rules, gateway.keys(), passage, request)
                 .respond(claim.get(), forService)

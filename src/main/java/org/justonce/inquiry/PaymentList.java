@@ -8,7 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.application.ComposedText;
+import org.justonce.application.json.Nfc;
 import org.justonce.order.Payment;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -83,7 +83,7 @@ public class PaymentList {
                 WHERE r.reference = ? AND p.order_id = r.order_id
               UNION SELECT p.id FROM order_reference r, payment p
                 WHERE r.reference = ? AND p.claimed_order_id = r.order_id)""",
-            Identifiers.inSmallLetters(ComposedText.of(filter.order())))
+            Identifiers.inSmallLetters(Nfc.of(filter.order())))
         .andAmount(filter.amount())
         .within(filter.span())
         .read(database, page, PaymentList::row);

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.ComposedText;
+import org.justonce.application.json.Nfc;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
@@ -68,7 +68,7 @@ public class Search {
       return new Result(List.of(), false);
     }
     String bare = AROUND.matcher(pasted).replaceAll("");
-    String small = ComposedText.of(bare).toLowerCase(Locale.ROOT);
+    String small = Nfc.of(bare).toLowerCase(Locale.ROOT);
     List<Hit> hits = inAll(table -> whole(table, pasted));
     if (hits.isEmpty() && !bare.equals(pasted)) {
       hits = inAll(table -> whole(table, bare));
@@ -108,7 +108,7 @@ public class Search {
   }
 
   private Stream<Hit> whole(Searched table, String text) {
-    Set<String> forms = new LinkedHashSet<>(ComposedText.stored(text));
+    Set<String> forms = new LinkedHashSet<>(Nfc.stored(text));
     forms.add(Identifiers.inSmallLetters(text));
     return table.whole().stream()
         .flatMap(

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import org.justonce.application.ComposedText;
-import org.justonce.application.QueryParameter;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.SqlQuery;
@@ -51,7 +51,7 @@ final class Selection {
   /** Narrows it to a text in any of its stored forms, which stand at {@code %s}; null for any. */
   Selection andText(String condition, String text) {
     if (text != null) {
-      List<String> forms = ComposedText.stored(text);
+      List<String> forms = Nfc.stored(text);
       sql.append(" AND ")
           .append(condition.formatted(String.join(", ", Collections.nCopies(forms.size(), "?"))));
       values.addAll(forms);

@@ -53,7 +53,7 @@ final class Migration {
     try {
       return (String)
           application
-              .loadClass("org.justonce.application.MigrateCommand")
+              .loadClass("org.justonce.application.schema.MigrateCommand")
               .getMethod("run", String.class, String.class, String.class, boolean.class)
               .invoke(
                   null,

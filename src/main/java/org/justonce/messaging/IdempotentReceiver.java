@@ -50,7 +50,7 @@ public class IdempotentReceiver {
   private static final int TRIES_OF_AN_EFFECT = 3;
 
   @Inject private Inbox inbox;
-  @Inject private MessagesAtWork atWork;
+  @Inject private ConsumerBulkhead atWork;
   @Inject private MessageFailures failures;
   @Inject private StoreOutage outage;
   @Inject private Database database;
@@ -61,7 +61,7 @@ public class IdempotentReceiver {
   public IdempotentReceiver() {}
 
   /** With what {@link #take} needs. */
-  IdempotentReceiver(Inbox inbox, MessagesAtWork atWork, StoreOutage outage, Database database) {
+  IdempotentReceiver(Inbox inbox, ConsumerBulkhead atWork, StoreOutage outage, Database database) {
     this.inbox = inbox;
     this.atWork = atWork;
     this.outage = outage;
@@ -147,7 +147,7 @@ public class IdempotentReceiver {
           Delivery delivery =
               new Delivery(
                   consumer,
-                  UsableParts.id(id.read(message)),
+                  MessageValidator.id(id.read(message)),
                   Objects.requireNonNull(fingerprint.read(message), "The fingerprint is null."));
           CallContext.current().message(delivery.messageId());
           List<SqlChange> forgetting =
@@ -163,8 +163,8 @@ public class IdempotentReceiver {
 
   private void receiving(String consumer, Message message, Reception reception) {
     CallContext.ofMessage(
-            UsableParts.traceField(message, TraceContext.PARENT),
-            UsableParts.traceField(message, TraceContext.STATE))
+            MessageValidator.traceField(message, TraceContext.PARENT),
+            MessageValidator.traceField(message, TraceContext.STATE))
         .run(
             () -> {
               int deliveryCount = 1;
@@ -261,14 +261,15 @@ public class IdempotentReceiver {
    * @throws JMSException or a {@link RuntimeException} when it has no usable id or no text
    */
   static Delivery read(String consumer, Message message) throws JMSException {
-    return new Delivery(consumer, UsableParts.messageId(message), UsableParts.text(message));
+    return new Delivery(
+        consumer, MessageValidator.messageId(message), MessageValidator.text(message));
   }
 
   /** Why a message cannot be received at all; empty if it has a usable id and a text. */
   public static Optional<String> faultOf(Message message) {
     try {
-      UsableParts.messageId(message);
-      UsableParts.text(message);
+      MessageValidator.messageId(message);
+      MessageValidator.text(message);
       return Optional.empty();
     } catch (JMSException | RuntimeException e) {
       return Optional.of(FailureReport.reason(e));

@@ -32,7 +32,7 @@ final class Relay {
 
   private static final Log LOG = Log.of(Relay.class);
 
-  private final LookStart start = new LookStart();
+  private final OutboxScanCursor start = new OutboxScanCursor();
   private final String owner;
   private final OutboxClaims claims;
 

@@ -64,8 +64,8 @@ class RelayWakeUp {
   }
 
   /** A pause that ends when no more events are committed here. */
-  Gathering gathering() {
-    return new Gathering(events::get, System::nanoTime, TimeUnit.NANOSECONDS::sleep);
+  BatchLinger gathering() {
+    return new BatchLinger(events::get, System::nanoTime, TimeUnit.NANOSECONDS::sleep);
   }
 
   WakeUp wakeUp() {

@@ -1,5 +1,7 @@
 package org.justonce.order;
 
+import org.justonce.order.value.Refusal;
+
 /** How a cancellation ended. */
 public sealed interface CancelResult {
 

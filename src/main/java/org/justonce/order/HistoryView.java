@@ -21,7 +21,7 @@ public record HistoryView(String entryId, JsonObject json) {
    *
    * @param forOperators whether the reader is one: who of them decided, and why, is not for tenants
    */
-  static List<HistoryView> of(
+  public static List<HistoryView> of(
       Order order, List<HistoryEntry> entries, boolean firstPage, boolean forOperators) {
     List<HistoryView> views = new ArrayList<>();
     if (firstPage) {

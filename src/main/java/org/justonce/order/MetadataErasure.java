@@ -12,7 +12,7 @@ import jakarta.transaction.Transactional;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.justonce.application.ComposedText;
+import org.justonce.application.json.Nfc;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StrictJson;
@@ -108,7 +108,7 @@ public class MetadataErasure {
   }
 
   private static boolean has(JsonObject object, String member, String text) {
-    return text.equals(ComposedText.of(object.getString(member, null)));
+    return text.equals(Nfc.of(object.getString(member, null)));
   }
 
   /** Empty if there is nothing to erase in it. */

@@ -34,6 +34,8 @@ import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.ProviderWait;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.SqlChange;
 
 /**
@@ -357,7 +359,7 @@ public class Order {
     return tenant.equals(someTenant);
   }
 
-  String id() {
+  public String id() {
     return id;
   }
 

@@ -9,6 +9,7 @@ import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;

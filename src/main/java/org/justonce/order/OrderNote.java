@@ -77,7 +77,7 @@ public class OrderNote {
   }
 
   /** As a part of the order's history. */
-  HistoryView view(boolean forOperators) {
+  public HistoryView view(boolean forOperators) {
     JsonObjectBuilder json =
         JSON.createObjectBuilder().add("type", type).add("at", occurredAt.toString());
     HistoryView.addIfKnown(json, "door", door == null ? null : door.name());

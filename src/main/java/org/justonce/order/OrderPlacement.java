@@ -12,8 +12,11 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
+import org.justonce.order.reference.OrderReference;
+import org.justonce.order.reference.OrderReferenceStore;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Identifiers;
@@ -50,7 +53,7 @@ class OrderPlacement {
   }
 
   private final Inventory inventory;
-  private final ShopNumbers numbers;
+  private final OrderReferenceStore numbers;
   private final OrderStore orders;
   private final Duration reservation;
   private final Duration longestReservation;
@@ -59,7 +62,7 @@ class OrderPlacement {
   @Inject
   OrderPlacement(
       Inventory inventory,
-      ShopNumbers numbers,
+      OrderReferenceStore numbers,
       OrderStore orders,
       @ConfigProperty(name = "justonce.order.reservation", defaultValue = "PT30M")
           Duration reservation,

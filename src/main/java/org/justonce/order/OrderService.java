@@ -11,9 +11,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.catalogue.Inventory;
 import org.justonce.order.value.Arrival;
+import org.justonce.order.value.DueResult;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.ProviderWait;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.Database;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.SqlChange;
@@ -34,9 +37,9 @@ public class OrderService {
   private OrderPlacement placement;
   private OrderSettlement settlement;
   private Inventory inventory;
-  private ReservedPieces pieces;
+  private Reservations pieces;
   private PaymentLedger payments;
-  private MoneyBackLedger moneyBack;
+  private PaymentReversalLedger moneyBack;
   private OrderHistory history;
   private Database database;
   private Event<Outcome> outcomes;
@@ -50,9 +53,9 @@ public class OrderService {
       OrderPlacement placement,
       OrderSettlement settlement,
       Inventory inventory,
-      ReservedPieces pieces,
+      Reservations pieces,
       PaymentLedger payments,
-      MoneyBackLedger moneyBack,
+      PaymentReversalLedger moneyBack,
       OrderHistory history,
       Database database,
       Event<Outcome> outcomes) {

@@ -9,6 +9,7 @@ import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
@@ -22,7 +23,7 @@ class OrderSettlement {
 
   private final OrderStore orders;
   private final PaymentLedger payments;
-  private final MoneyBackLedger moneyBack;
+  private final PaymentReversalLedger moneyBack;
   private final OrderHistory history;
   private final ProviderTenants accounts;
 
@@ -30,7 +31,7 @@ class OrderSettlement {
   OrderSettlement(
       OrderStore orders,
       PaymentLedger payments,
-      MoneyBackLedger moneyBack,
+      PaymentReversalLedger moneyBack,
       OrderHistory history,
       ProviderTenants accounts) {
     this.orders = orders;

@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
+import org.justonce.order.value.EventAudience;
 import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.Overdue;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -27,7 +30,7 @@ import org.justonce.platform.SqlChange;
  * log names the order that was asked for or added last.
  */
 @NodeSingleton
-class OrderStore {
+public class OrderStore {
 
   /** Of statements: an order of six products needs as many. */
   private static final int MOST_TOGETHER = 9;
@@ -102,14 +105,14 @@ class OrderStore {
   }
 
   /** The order as it is committed, or as this transaction has changed it. */
-  Optional<Order> find(String tenant, String orderId) {
+  public Optional<Order> find(String tenant, String orderId) {
     return known(orderId)
         .map(id -> entityManager.find(Order.class, id))
         .filter(order -> tenant == null || order.belongsTo(tenant));
   }
 
   /** As {@link #find}, with its lines, in one question. */
-  Optional<Order> read(String tenant, String orderId) {
+  public Optional<Order> read(String tenant, String orderId) {
     return known(orderId)
         .flatMap(
             id ->
@@ -161,7 +164,7 @@ class OrderStore {
   }
 
   /** As {@link #tell}, with the refund or dispute that it is about. */
-  void tellMoneyBack(Order order, MoneyBackFact fact, Instant occurredAt) {
+  void tellMoneyBack(Order order, PaymentReversalFact fact, Instant occurredAt) {
     tell(order, "order." + fact.change().code(), occurredAt, money(order).addAll(fact.json()));
   }
 
@@ -232,12 +235,12 @@ class OrderStore {
    *
    * @param after the last of those seen before; null for the first
    */
-  List<Overdue> overdue(Overdue after, int limit) {
+  public List<Overdue> overdue(Overdue after, int limit) {
     var query =
         entityManager
             .createQuery(
                 """
-                SELECT NEW org.justonce.order.Overdue(o.id, o.expiresAt) FROM Order o
+                SELECT NEW org.justonce.order.value.Overdue(o.id, o.expiresAt) FROM Order o
                 WHERE o.status = :waiting AND o.expiresAt <= CURRENT_TIMESTAMP
                 AND (o.heldUntil IS NULL OR o.heldUntil <= CURRENT_TIMESTAMP)
                 AND (o.expiresAt > :at OR (o.expiresAt = :at AND o.id > :id))

@@ -6,8 +6,8 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.List;
-import org.justonce.application.ListCursor;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.Adjustment;
 import org.justonce.order.value.OrderStatus;
 
@@ -24,7 +24,7 @@ public record OrderView(
     String id, String tenant, JsonObject json, String version, ListCursor cursor) {
 
   /** The order with its payments, the first ones first. */
-  static OrderView of(Order order, List<Payment> payments) {
+  public static OrderView of(Order order, List<Payment> payments) {
     return of(order, order.lines(), payments);
   }
 

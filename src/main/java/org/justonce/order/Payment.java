@@ -14,12 +14,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
-import org.justonce.application.ComposedText;
+import org.justonce.application.json.Nfc;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredInstant;
 
@@ -165,7 +166,7 @@ public class Payment {
   }
 
   /** Whether the money can be read from it. */
-  boolean isReadable() {
+  public boolean isReadable() {
     return !PaymentLedger.UNREADABLE_DATA.equals(reason);
   }
 
@@ -216,7 +217,7 @@ public class Payment {
   /** Whether an operator has applied it as this fact. */
   boolean isResolvedAs(PaymentFact fact) {
     Payment settled = settledAs == null ? this : settledAs;
-    String reference = ComposedText.of(settled.providerRef);
+    String reference = Nfc.of(settled.providerRef);
     return isResolvedBy(ResolutionAction.APPLY)
         && fact.orderId().equals(settled.orderId)
         && (fact.providerRef().equals(reference)
@@ -309,11 +310,11 @@ public class Payment {
   }
 
   /** Null when it is not readable. */
-  Long amountMinor() {
+  public Long amountMinor() {
     return amountMinor;
   }
 
-  String currency() {
+  public String currency() {
     return currency;
   }
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.ComposedText;
-import org.justonce.application.ListCursor;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
@@ -26,7 +26,7 @@ import org.justonce.platform.SqlChange;
 
 /** The payment rows, one for each settled fact. All methods join the caller's transaction. */
 @ApplicationScoped
-class PaymentLedger {
+public class PaymentLedger {
 
   /** Why an event without readable data is unapplied. */
   static final String UNREADABLE_DATA = "unreadable-data";
@@ -61,7 +61,7 @@ class PaymentLedger {
             "SELECT p FROM Payment p WHERE p.provider = :provider AND p.providerRef IN :references",
             Payment.class)
         .setParameter("provider", provider)
-        .setParameter("references", ComposedText.stored(providerRef))
+        .setParameter("references", Nfc.stored(providerRef))
         .getResultStream()
         .findFirst();
   }
@@ -83,13 +83,13 @@ class PaymentLedger {
                 .formatted(path),
             String.class)
         .setParameter("provider", fact.provider())
-        .setParameter("references", ComposedText.stored(fact.providerRef()))
+        .setParameter("references", Nfc.stored(fact.providerRef()))
         .getResultStream()
         .findFirst();
   }
 
   /** The payment with this id, as committed or as this transaction wrote it. */
-  Optional<Payment> find(String paymentId) {
+  public Optional<Payment> find(String paymentId) {
     if (!Identifiers.isWellFormed(paymentId)) {
       return Optional.empty();
     }
@@ -103,7 +103,7 @@ class PaymentLedger {
    * @param status null for any
    * @param after the last payment of the page before; null for the first page
    */
-  List<Payment> page(String tenant, Payment.Status status, ListCursor after, int limit) {
+  public List<Payment> page(String tenant, Payment.Status status, ListCursor after, int limit) {
     TypedQuery<Payment> page =
         entityManager
             .createQuery(
@@ -128,7 +128,7 @@ class PaymentLedger {
   }
 
   /** The payments that have settled the order or claim it, oldest first. */
-  List<Payment> ofOrder(String orderId, int limit) {
+  public List<Payment> ofOrder(String orderId, int limit) {
     return entityManager
         .createQuery(
             "SELECT p FROM Payment p WHERE p.orderId = :order OR p.claimedOrderId = :order"
@@ -164,7 +164,7 @@ class PaymentLedger {
   }
 
   /** The payments that were applied to these orders, the first ones first, by order id. */
-  Map<String, List<Payment>> applied(Collection<String> orderIds) {
+  public Map<String, List<Payment>> applied(Collection<String> orderIds) {
     if (orderIds.isEmpty()) {
       return Map.of();
     }
@@ -179,7 +179,7 @@ class PaymentLedger {
   }
 
   /** As {@link #settling}, without a query while nothing is paid. */
-  List<Payment> of(Order order) {
+  public List<Payment> of(Order order) {
     return order.paidMinor() > 0 ? settling(order.id()) : List.of();
   }
 
@@ -214,7 +214,7 @@ class PaymentLedger {
             "SELECT p.id FROM Payment p WHERE p.orderId = :order AND p.providerRef IN :references",
             String.class)
         .setParameter("order", orderId)
-        .setParameter("references", ComposedText.stored(providerRef))
+        .setParameter("references", Nfc.stored(providerRef))
         .getResultList()
         .isEmpty();
   }
@@ -253,7 +253,7 @@ class PaymentLedger {
       return Optional.empty();
     }
     String id = Identifiers.next();
-    List<String> forms = ComposedText.stored(fact.providerRef());
+    List<String> forms = Nfc.stored(fact.providerRef());
     Inserted row =
         database.insertAndLook(
             PaymentInserts.applied(id, fact, door, now),
@@ -281,7 +281,7 @@ class PaymentLedger {
 
   /** The unique index takes other forms of Unicode, which earlier releases stored, for others. */
   private boolean isKnownInAnotherForm(PaymentFact fact) {
-    return ComposedText.stored(fact.providerRef()).size() > 1 && find(fact).isPresent();
+    return Nfc.stored(fact.providerRef()).size() > 1 && find(fact).isPresent();
   }
 
   /**

@@ -14,6 +14,7 @@ import org.justonce.order.value.FoundData;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Database;
 import org.justonce.platform.FieldError;
@@ -36,7 +37,7 @@ public class PaymentResolutionService {
   private OrderStore orders;
   private OrderService settlement;
   private PaymentLedger payments;
-  private MoneyBackLedger moneyBack;
+  private PaymentReversalLedger moneyBack;
   private Refundables refundables;
   private OrderHistory history;
   private Database database;
@@ -50,7 +51,7 @@ public class PaymentResolutionService {
       OrderStore orders,
       OrderService settlement,
       PaymentLedger payments,
-      MoneyBackLedger moneyBack,
+      PaymentReversalLedger moneyBack,
       Refundables refundables,
       OrderHistory history,
       Database database,
@@ -135,7 +136,8 @@ public class PaymentResolutionService {
         () -> {
           long missing = moneyBack.missing(payment);
           if (missing > 0 && !acceptDifference) {
-            return Optional.of(Refusal.moneyIsGone(payment, missing));
+            return Optional.of(
+                Refusal.moneyIsGone(payment.amountMinor(), payment.currency(), missing));
           }
           Instant now = StoredInstant.now();
           // then the operator has accepted that some is missing, and not another amount

@@ -2,6 +2,7 @@ package org.justonce.order;
 
 import java.util.Optional;
 import java.util.function.Function;
+import org.justonce.order.value.Refusal;
 
 /** How a payment fact ended. */
 public sealed interface PaymentResult {

@@ -5,8 +5,8 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
-import org.justonce.application.ListCursor;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.ResolutionAction;
 
 /**
@@ -18,12 +18,12 @@ import org.justonce.order.value.ResolutionAction;
 public record PaymentView(JsonObject json, ListCursor cursor) {
 
   /** Without the event that was received, which may be long. */
-  static PaymentView of(Payment payment) {
+  public static PaymentView of(Payment payment) {
     return view(payment, json(payment));
   }
 
   /** With the event that was received, where the door keeps it. */
-  static PaymentView withEvent(Payment payment) {
+  public static PaymentView withEvent(Payment payment) {
     return view(payment, json(payment).add("rawEvent", NullableText.of(payment.rawEvent())));
   }
 

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.NodeSingleton;
 
 /**

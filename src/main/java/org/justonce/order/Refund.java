@@ -20,17 +20,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.justonce.application.ComposedText;
-import org.justonce.application.ListCursor;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.NullableText;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundPart;
+import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.Refusal;
+import org.justonce.order.value.ReportedRefund;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -246,8 +251,8 @@ public class Refund {
   }
 
   /** Ends it as its provider reports; a second refund under its id does not undo the first. */
-  void endAs(MoneyBackFact fact, Instant now) {
-    if (status != RefundStatus.DONE || fact.reference().equals(ComposedText.of(backRef))) {
+  void endAs(PaymentReversalFact fact, Instant now) {
+    if (status != RefundStatus.DONE || fact.reference().equals(Nfc.of(backRef))) {
       isKnownAs(fact.reference());
       end(
           fact.change().refundStatus(),
@@ -292,13 +297,13 @@ public class Refund {
   }
 
   /** What is said of it once it has ended, with the code of a failure or null. */
-  MoneyBackFact fact(MoneyBackFact.Change change, String why) {
-    return new MoneyBackFact(
+  PaymentReversalFact fact(PaymentReversalFact.Change change, String why) {
+    return new PaymentReversalFact(
         change,
         new PaymentFact(provider, providerRef, orderId, amountMinor, currency),
         backRef,
         id,
-        new MoneyBackFact.Details(null, null, why));
+        new PaymentReversalFact.Details(null, null, why));
   }
 
   /** The refusal of an operator's word. */

@@ -7,6 +7,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.Refundable;
+import org.justonce.order.value.ReportedRefund;
 import org.justonce.platform.Identifiers;
 
 /**

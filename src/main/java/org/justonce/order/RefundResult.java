@@ -1,6 +1,7 @@
 package org.justonce.order;
 
 import java.util.List;
+import org.justonce.order.value.Refusal;
 
 /**
  * How a command about a refund ended. A refund has a part for each payment whose money it takes.

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.justonce.application.ListCursor;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Catalogue;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
@@ -21,13 +21,17 @@ import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.RefundAsked;
+import org.justonce.order.value.RefundPart;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.Refundable;
+import org.justonce.order.value.Refusal;
+import org.justonce.order.value.ReportedRefund;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 
 /**
  * Gives money of paid orders back. A refund is recorded in the transaction of whoever asks for it;
- * {@link RefundAnswers} then takes what its provider says.
+ * {@link RefundOutcomeService} then takes what its provider says.
  *
  * <p>Locks are taken in the same order as by {@link OrderService}.
  */
@@ -40,7 +44,7 @@ public class RefundService {
   private RefundStore refunds;
   private OrderHistory history;
   private Catalogue catalogue;
-  private ReservedPieces pieces;
+  private Reservations pieces;
   private Database database;
   private Event<RefundAsked> asked;
 
@@ -54,7 +58,7 @@ public class RefundService {
       RefundStore refunds,
       OrderHistory history,
       Catalogue catalogue,
-      ReservedPieces pieces,
+      Reservations pieces,
       Database database,
       Event<RefundAsked> asked) {
     this.orders = orders;

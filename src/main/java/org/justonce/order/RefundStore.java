@@ -10,9 +10,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.application.ComposedText;
-import org.justonce.application.ListCursor;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.ReportedRefund;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 
@@ -87,7 +89,7 @@ class RefundStore {
   }
 
   /** The one that a provider tells of, by its own name or by ours. */
-  Optional<Refund> told(MoneyBackFact fact) {
+  Optional<Refund> told(PaymentReversalFact fact) {
     String provider = fact.payment().provider();
     return Optional.ofNullable(fact.refundId())
         .flatMap(this::find)
@@ -102,7 +104,7 @@ class RefundStore {
             "SELECT r FROM Refund r WHERE r.provider = :provider AND r.backRef IN :references",
             Refund.class)
         .setParameter("provider", provider)
-        .setParameter("references", ComposedText.stored(backRef))
+        .setParameter("references", Nfc.stored(backRef))
         .getResultStream()
         .findFirst();
   }
@@ -153,7 +155,7 @@ class RefundStore {
 
   /** The refunds that its provider has reported of a payment. */
   List<ReportedRefund> reported(String provider, String providerRef) {
-    String payment = ComposedText.of(providerRef);
+    String payment = Nfc.of(providerRef);
     // Derby may scan the rows of other payments, whose writers must not be waited for
     return database.read(
         new SqlQuery<>(REPORTED.sql() + database.withoutWaiting(), REPORTED.reader()),
@@ -167,7 +169,7 @@ class RefundStore {
    * The reference of the payment at which a fact is booked, or its refund was requested. It loads
    * no entity, which would be stale once the order is locked.
    */
-  Optional<String> paymentOf(MoneyBackFact fact) {
+  Optional<String> paymentOf(PaymentReversalFact fact) {
     String query =
         """
         SELECT provider_ref FROM money_back WHERE provider = ? AND back_ref = ?
@@ -186,7 +188,7 @@ class RefundStore {
   }
 
   /** Records that a provider is working on a refund; false when that was known. */
-  boolean addPending(MoneyBackFact fact) {
+  boolean addPending(PaymentReversalFact fact) {
     return database.insertIfAbsent(
         "INSERT INTO pending_refund (provider, provider_ref, back_ref, amount_minor, refund_id) VALUES (?, ?, ?, ?, ?)",
         fact.payment().provider(),

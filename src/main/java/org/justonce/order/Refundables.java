@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.Refundable;
+import org.justonce.order.value.ReportedRefund;
 import org.justonce.order.value.ResolutionAction;
 
 /** What can still be given back of an order's money. */
@@ -15,14 +17,14 @@ import org.justonce.order.value.ResolutionAction;
 class Refundables {
 
   private PaymentLedger payments;
-  private MoneyBackLedger ledger;
+  private PaymentReversalLedger ledger;
   private RefundStore refunds;
 
   /** For the container. */
   Refundables() {}
 
   @Inject
-  Refundables(PaymentLedger payments, MoneyBackLedger ledger, RefundStore refunds) {
+  Refundables(PaymentLedger payments, PaymentReversalLedger ledger, RefundStore refunds) {
     this.payments = payments;
     this.ledger = ledger;
     this.refunds = refunds;
@@ -38,15 +40,15 @@ class Refundables {
    * @param asked the refunds of the order that were asked for here
    */
   List<Refundable> of(Order order, List<Refund> asked) {
-    List<MoneyBack> ofNoPayment = new ArrayList<>(ledger.ofOrder(order));
+    List<PaymentReversal> ofNoPayment = new ArrayList<>(ledger.ofOrder(order));
     List<Refundable> left = new ArrayList<>();
     for (Payment payment : payments.settling(order.id())) {
       String reference = payments.providersName(payment);
-      List<MoneyBack> told = ledger.ofPayment(payment.provider(), reference);
+      List<PaymentReversal> told = ledger.ofPayment(payment.provider(), reference);
       ofNoPayment.removeAll(told);
       left.add(left(payment, reference, told, asked));
     }
-    for (MoneyBack gone : ofNoPayment) {
+    for (PaymentReversal gone : ofNoPayment) {
       long rest = take(gone.missingMinor(), left, gone.provider()::equals);
       take(rest, left, anyProvider -> true);
     }
@@ -98,13 +100,14 @@ class Refundables {
   }
 
   private Refundable left(
-      Payment payment, String reference, List<MoneyBack> told, List<Refund> asked) {
+      Payment payment, String reference, List<PaymentReversal> told, List<Refund> asked) {
     long rest = rest(payment, reference, told, asked) - overdraftBeside(payment);
     return new Refundable(payment.id(), payment.provider(), reference, Math.max(0, rest));
   }
 
   /** Below 0 when more is gone than it had; at most 0 while a dispute holds it. */
-  private long rest(Payment payment, String reference, List<MoneyBack> told, List<Refund> asked) {
+  private long rest(
+      Payment payment, String reference, List<PaymentReversal> told, List<Refund> asked) {
     long rest =
         payment.amountMinor() - missing(told) - pending(payment.provider(), reference, asked);
     boolean isHeld = told.stream().anyMatch(one -> one.holdsRefunds(payment.currency()));
@@ -145,8 +148,8 @@ class Refundables {
             .sum();
   }
 
-  private static long missing(List<MoneyBack> told) {
-    return told.stream().mapToLong(MoneyBack::missingMinor).sum();
+  private static long missing(List<PaymentReversal> told) {
+    return told.stream().mapToLong(PaymentReversal::missingMinor).sum();
   }
 
   /** Lessens what is left of the providers' payments, and gives what they did not have. */

@@ -1,6 +1,7 @@
 package org.justonce.order;
 
 import java.util.List;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.FieldError;
 
 /** How an operator's decision about a payment ended. */

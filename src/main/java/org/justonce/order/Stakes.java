@@ -9,6 +9,7 @@ import org.justonce.order.value.Door;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ResolutionAction;
+import org.justonce.order.value.Stake;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
@@ -42,7 +43,7 @@ public class Stakes {
       """
       SELECT SUM(amount_minor) FROM payment
       WHERE claimed_order_id = ? AND status IN ('REFUNDED', 'DISMISSED') AND settled_as IS NULL AND resolved_by <> '%s' || provider"""
-          .formatted(MoneyBackLedger.BY_PROVIDER);
+          .formatted(PaymentReversalLedger.BY_PROVIDER);
 
   /** Those that no provider has reported for this order. */
   private static final String UNPROVEN_PAYMENTS =
@@ -54,7 +55,7 @@ public class Stakes {
   private PaymentLedger payments;
   private Refundables refundables;
   private RefundService refunds;
-  private RefundAnswers answers;
+  private RefundOutcomeService answers;
   private Database database;
 
   /** For the container. */
@@ -66,7 +67,7 @@ public class Stakes {
       PaymentLedger payments,
       Refundables refundables,
       RefundService refunds,
-      RefundAnswers answers,
+      RefundOutcomeService answers,
       Database database) {
     this.orders = orders;
     this.payments = payments;
@@ -83,7 +84,7 @@ public class Stakes {
         : Optional.empty();
   }
 
-  /** Of {@link RefundAnswers#decide}, whichever way it is to end. */
+  /** Of {@link RefundOutcomeService#decide}, whichever way it is to end. */
   public Optional<Stake> ofEndingRefund(String refundId) {
     return refunds
         .find(refundId)

@@ -13,7 +13,10 @@ import org.justonce.order.value.Decision;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.RefundAsked;
+import org.justonce.order.value.RefundPart;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.Refundable;
+import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -26,7 +29,7 @@ public class UnappliedPayments {
 
   private OrderStore orders;
   private PaymentLedger payments;
-  private MoneyBackLedger ledger;
+  private PaymentReversalLedger ledger;
   private Refundables refundables;
   private RefundStore refunds;
   private Database database;
@@ -39,7 +42,7 @@ public class UnappliedPayments {
   UnappliedPayments(
       OrderStore orders,
       PaymentLedger payments,
-      MoneyBackLedger ledger,
+      PaymentReversalLedger ledger,
       Refundables refundables,
       RefundStore refunds,
       Database database,

@@ -1,9 +1,7 @@
 /**
- * The domain layer: orders, the payments that settle them, and what happened to them. {@link
- * org.justonce.order.OrderService} is the only way in for every door, {@link
- * org.justonce.order.PaymentResolutionService} for what operators decide, {@link
- * org.justonce.order.RefundService} for money that goes back; orders expire by themselves. Uses
- * {@code catalogue}, {@code reply}, {@code messaging}, {@code idempotency} (its annotation), {@code
- * security}, {@code application} and {@code platform}.
+ * The domain layer: orders, payments and refunds. Only the services here can change the entities,
+ * which is why they share one package: {@link org.justonce.order.OrderService} for every channel,
+ * {@link org.justonce.order.RefundService} for refunds, {@link
+ * org.justonce.order.PaymentResolutionService} for what operators decide.
  */
 package org.justonce.order;

@@ -3,7 +3,7 @@ package org.justonce.provider;
 import java.time.Duration;
 
 /** How long to wait before a provider is asked again; in whole seconds. */
-final class Backoff {
+public final class Backoff {
 
   private static final long SHORTEST_SECONDS = 2;
   private static final long LONGEST_SECONDS = 60;
@@ -23,7 +23,7 @@ final class Backoff {
   }
 
   /** Of an item: the waits double with its attempts. */
-  static Duration after(int attempts) {
+  public static Duration after(int attempts) {
     return attempts < MANY_ATTEMPTS ? after(Duration.ofSeconds(1L << attempts)) : AFTER_MANY;
   }
 }

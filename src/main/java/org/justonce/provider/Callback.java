@@ -20,15 +20,15 @@ public sealed interface Callback {
   record Genuine(String id, String event, boolean isText) implements Callback {
 
     /** What a lookup has found: the same finding has the same id. */
-    static Genuine found(String text) {
+    public static Genuine found(String text) {
       return new Genuine("lookup:" + Sha256.hex(text), text, true);
     }
 
-    Delivery from(String provider) {
+    public Delivery from(String provider) {
       return new Delivery("webhook:" + provider, id, event);
     }
 
-    static Genuine of(String id, byte[] event) {
+    public static Genuine of(String id, byte[] event) {
       return new Genuine(id, new String(event, StandardCharsets.UTF_8), isUtf8(event));
     }
   }

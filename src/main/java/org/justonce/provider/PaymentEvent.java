@@ -1,12 +1,12 @@
 package org.justonce.provider;
 
 import java.util.Optional;
-import org.justonce.application.ComposedText;
-import org.justonce.order.MoneyBackFact;
+import org.justonce.application.json.Nfc;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
 
 /** What a payment provider tells. */
-sealed interface PaymentEvent {
+public sealed interface PaymentEvent {
 
   /** Money arrived, and this is what for. */
   record Settled(PaymentFact fact) implements PaymentEvent {}
@@ -36,12 +36,12 @@ sealed interface PaymentEvent {
 
     /** Composes the reference: it is the same in every form of Unicode. */
     public Ended {
-      providerRef = ComposedText.of(providerRef);
+      providerRef = Nfc.of(providerRef);
     }
   }
 
   /** Money goes back, or somebody wants it back. */
-  record GivenBack(MoneyBackFact fact) implements PaymentEvent {}
+  record GivenBack(PaymentReversalFact fact) implements PaymentEvent {}
 
   /**
    * An event whose type means nothing here, or that tells of no money and says too little.

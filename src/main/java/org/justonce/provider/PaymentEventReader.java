@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.application.RequestDocument;
-import org.justonce.application.TimeMember;
-import org.justonce.order.MoneyBackFact;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.application.json.TimeMember;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.ProviderName;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Identifiers;
@@ -25,10 +25,13 @@ import org.justonce.platform.StoredText;
 import org.justonce.platform.StrictJson;
 
 /** Reads the events of payment providers; members that it does not know are ignored. */
-final class PaymentEventReader {
+public final class PaymentEventReader {
 
   /** The type under which a protocol hands on an event that is not about our money. */
-  static final String OF_OTHER_ACCOUNT = "other-account";
+  public static final String OF_OTHER_ACCOUNT = "other-account";
+
+  /** The field of an event's data that holds the mark of the installation. */
+  public static final String INSTALLATION = "justonceInstallation";
 
   private static final String PROCESSING = "payment.processing";
   private static final Pattern CODE = Pattern.compile("[!-~](?:[ -~]{0,62}[!-~])?");
@@ -46,7 +49,7 @@ final class PaymentEventReader {
   private PaymentEventReader() {}
 
   /** The event cannot be understood; the message says why. */
-  static final class Unreadable extends RuntimeException {
+  public static final class Unreadable extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     Unreadable(String message) {
@@ -59,7 +62,7 @@ final class PaymentEventReader {
    *
    * @throws Unreadable when the text is no JSON object with a type, or its data are incomplete
    */
-  static PaymentEvent ofMessage(String text) {
+  public static PaymentEvent ofMessage(String text) {
     PaymentEvent read = read(object(text), null);
     if (read instanceof PaymentEvent.Incomplete incomplete) {
       throw new Unreadable(incomplete.reason());
@@ -72,7 +75,7 @@ final class PaymentEventReader {
    *
    * @throws Unreadable when the text is no JSON object with a type
    */
-  static PaymentEvent ofCallback(String provider, String text) {
+  public static PaymentEvent ofCallback(String provider, String text) {
     JsonObject event = object(text);
     if (event.get(DATA) instanceof JsonObject data) {
       JsonObject own = JSON.createObjectBuilder(data).add("provider", provider).build();
@@ -99,24 +102,26 @@ final class PaymentEventReader {
     if (ENDS.contains(type.getString()) || type.getString().equals(PROCESSING)) {
       return ended(event, type.getString());
     }
-    return MoneyBackFact.Change.of(type.getString())
+    return PaymentReversalFact.Change.of(type.getString())
         .map(change -> givenBack(event, change, type.getString()))
         .orElseGet(() -> new PaymentEvent.Unknown(type.getString(), null));
   }
 
   private static PaymentEvent givenBack(
-      JsonObject event, MoneyBackFact.Change change, String type) {
+      JsonObject event, PaymentReversalFact.Change change, String type) {
     RequestDocument document = new RequestDocument(withPlainAmount(event));
-    MoneyBackFact fact = MoneyBackFact.read(document.object(DATA), change, details(event, change));
+    PaymentReversalFact fact =
+        PaymentReversalFact.read(document.object(DATA), change, details(event, change));
     return document.errors().isEmpty()
         ? new PaymentEvent.GivenBack(fact)
         : new PaymentEvent.Unknown(type, fault(document));
   }
 
   /** These fields are optional, so one that cannot be read does not cost the event. */
-  private static MoneyBackFact.Details details(JsonObject event, MoneyBackFact.Change change) {
+  private static PaymentReversalFact.Details details(
+      JsonObject event, PaymentReversalFact.Change change) {
     JsonObject data = data(event);
-    return new MoneyBackFact.Details(
+    return new PaymentReversalFact.Details(
         change.isOfDispute() ? time(event, "timestamp") : null,
         time(data, "dueBy"),
         code(data.getString("reason", null)));
@@ -135,12 +140,12 @@ final class PaymentEventReader {
   }
 
   /** The mark of the installation that has opened the payment of a readable event. */
-  static Optional<String> installation(String text) {
-    return Optional.ofNullable(data(object(text)).getString(StripeProtocol.INSTALLATION, null));
+  public static Optional<String> installation(String text) {
+    return Optional.ofNullable(data(object(text)).getString(INSTALLATION, null));
   }
 
   /** The id of the payment page that a readable event names. */
-  static Optional<String> page(String text) {
+  public static Optional<String> page(String text) {
     return Optional.ofNullable(data(object(text)).getString("paymentId", null));
   }
 

@@ -11,8 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.justonce.order.DueResult;
-import org.justonce.order.RefundRequest;
+import org.justonce.order.value.RefundRequest;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.ProviderOutcome.Cause;
@@ -28,7 +27,7 @@ public final class PaymentProvider {
   private static final Log LOG = Log.of(PaymentProvider.class);
 
   /** The reason of a lookup that the API key may not make. */
-  static final String DENIED = "denied";
+  public static final String DENIED = "denied";
 
   private static final String REFUNDS = "read refunds";
   private static final String EVENTS = "read events";
@@ -39,7 +38,7 @@ public final class PaymentProvider {
   private final Set<String> denied = ConcurrentHashMap.newKeySet();
   private final AtomicReference<Instant> lastWebhook = new AtomicReference<>();
 
-  PaymentProvider(ProviderSettings settings, ProviderProtocol protocol) {
+  public PaymentProvider(ProviderSettings settings, ProviderProtocol protocol) {
     this.settings = settings;
     this.protocol = protocol;
     this.lookups = protocol.lookups(settings);
@@ -73,34 +72,34 @@ public final class PaymentProvider {
   }
 
   /** Whether it lists its events, and the API key is not known to lack the right to read them. */
-  boolean showsEvents() {
+  public boolean showsEvents() {
     return listsEvents() && !denied.contains(EVENTS);
   }
 
   /** Whether it can be asked, and the API key is not known to lack the right to read refunds. */
-  boolean listsRefunds() {
+  public boolean listsRefunds() {
     return canBeAsked() && !denied.contains(REFUNDS);
   }
 
-  boolean listsEvents() {
+  public boolean listsEvents() {
     return lookups.filter(ProviderLookups::listsEvents).isPresent();
   }
 
   /** As {@link ProviderProtocol#marksPayments}. */
-  boolean marksPayments() {
+  public boolean marksPayments() {
     return protocol.marksPayments();
   }
 
-  Duration pollInterval() {
+  public Duration pollInterval() {
     return settings.pollInterval();
   }
 
-  boolean opensPayments() {
+  public boolean opensPayments() {
     return protocol.opensPayments(settings);
   }
 
   /** Whether a payment must have an address to which the customer returns. */
-  boolean needsReturnUrl() {
+  public boolean needsReturnUrl() {
     return protocol.needsReturnUrl();
   }
 
@@ -109,12 +108,12 @@ public final class PaymentProvider {
   }
 
   /** The key of an attempt, which the provider is to know again. */
-  String key(String orderId, int attempt) {
+  public String key(String orderId, int attempt) {
     return settings.keys().of(orderId, settings.name(), attempt);
   }
 
   /** Whether it may have forgotten a key of that time when a request arrives. */
-  boolean mayHaveForgotten(Instant firstSent) {
+  public boolean mayHaveForgotten(Instant firstSent) {
     Duration safe = settings.keyLifetime().multipliedBy(99).dividedBy(100);
     return firstSent.plus(safe).isBefore(StoredInstant.now());
   }
@@ -129,39 +128,38 @@ public final class PaymentProvider {
   }
 
   /** When its last webhook reached this node, if one has since the call before. */
-  Optional<Instant> takeLastWebhook() {
+  public Optional<Instant> takeLastWebhook() {
     return Optional.ofNullable(lastWebhook.getAndSet(null));
   }
 
   /** What its API key may not do, as far as this node has seen; null for nothing. */
-  String denied() {
+  public String denied() {
     return denied.isEmpty() ? null : String.join(", ", new TreeSet<>(denied));
   }
 
   /** Opens the payment of an attempt, or learns which one its key has opened. */
-  ProviderOutcome<ProviderPayment> open(
-      PaymentAttempt attempt, DueResult.Due due, String installation) {
-    return logged(outcome(() -> protocol.open(settings, attempt, due, installation)));
+  public ProviderOutcome<ProviderPayment> open(CheckoutRequest request) {
+    return logged(outcome(() -> protocol.open(settings, request)));
   }
 
   /** Has a refund made, or learns which one its key has made. */
-  ProviderOutcome<ProviderRefund> refund(RefundRequest refund) {
+  public ProviderOutcome<ProviderRefund> refund(RefundRequest refund) {
     return logged(outcome(() -> protocol.refund(settings, refund)));
   }
 
-  ProviderOutcome<ProviderLookups.Page> page(String orderId, String paymentId) {
+  public ProviderOutcome<ProviderLookups.Page> page(String orderId, String paymentId) {
     return lookUp("read payment pages", provider -> provider.page(orderId, paymentId));
   }
 
-  ProviderOutcome<Boolean> cancel(String paymentId) {
+  public ProviderOutcome<Boolean> cancel(String paymentId) {
     return lookUp("end payment pages", provider -> provider.cancel(paymentId));
   }
 
-  ProviderOutcome<List<Callback.Genuine>> refunds(String providerRef) {
+  public ProviderOutcome<List<Callback.Genuine>> refunds(String providerRef) {
     return lookUp(REFUNDS, provider -> provider.refunds(providerRef));
   }
 
-  ProviderOutcome<ProviderLookups.Events> events(String cursor, Instant until) {
+  public ProviderOutcome<ProviderLookups.Events> events(String cursor, Instant until) {
     return lookUp(EVENTS, provider -> provider.events(cursor, until));
   }
 

@@ -47,7 +47,7 @@ public class PaymentProviders {
         beans, config.getPropertyNames(), name -> config.getOptionalValue(name, String.class));
   }
 
-  void configure(
+  public void configure(
       Iterable<ProviderProtocol> spoken,
       Iterable<String> names,
       Function<String, Optional<String>> settings) {
@@ -92,7 +92,7 @@ public class PaymentProviders {
   public Callback callback(String provider, Function<String, List<String>> headers, byte[] body) {
     PaymentProvider known = providers.get(provider);
     return known == null
-        ? protocols.get(GenericProtocol.TYPE).read(provider, headers, body)
+        ? protocols.get(ProviderSettings.DEFAULT_TYPE).read(provider, headers, body)
         : known.read(headers, body);
   }
 

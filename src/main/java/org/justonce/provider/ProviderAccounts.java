@@ -49,7 +49,7 @@ public class ProviderAccounts {
   public ProviderAccounts() {}
 
   @Inject
-  ProviderAccounts(Database database) {
+  public ProviderAccounts(Database database) {
     this.database = database;
   }
 
@@ -60,19 +60,19 @@ public class ProviderAccounts {
 
   /** The mark of our payments at the provider. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
-  String installation(String provider) {
+  public String installation(String provider) {
     return readOrAdd(provider).installation();
   }
 
   /** As {@link #of}. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
-  ProviderAccount read(String provider) {
+  public ProviderAccount read(String provider) {
     return readOrAdd(provider);
   }
 
   /** Locks the row until the transaction ends. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
-  void lock(String provider) {
+  public void lock(String provider) {
     readOrAdd(provider);
     set(provider, "installation = installation");
   }
@@ -95,12 +95,12 @@ public class ProviderAccounts {
   }
 
   /** Moves the cursor past events that have been taken. Moving it back only repeats some. */
-  void advance(String provider, String cursor) {
+  public void advance(String provider, String cursor) {
     set(provider, "event_cursor = ?", cursor);
   }
 
   /** Notes that a poll has read all events, and what the API key was denied. */
-  void polled(String provider, Duration interval, String denied) {
+  public void polled(String provider, Duration interval, String denied) {
     set(
         provider,
         "denied = ?, reconciled_at = CURRENT_TIMESTAMP, events_due_at = "
@@ -108,14 +108,14 @@ public class ProviderAccounts {
         denied);
   }
 
-  void noteWorking(String provider) {
+  public void noteWorking(String provider) {
     database.execute(
         "UPDATE provider_account SET failure = NULL, failing_since = NULL WHERE provider = ? AND failure IS NOT NULL",
         provider);
   }
 
   /** After a rate limit no node claims an item of the provider before the backoff is over. */
-  void noteFailure(String provider, String failure, boolean isRateLimit) {
+  public void noteFailure(String provider, String failure, boolean isRateLimit) {
     String resumesAt =
         isRateLimit
             ? database.nowPlus(Backoff.after(readOrAdd(provider).failingFor()))
@@ -129,7 +129,7 @@ public class ProviderAccounts {
   }
 
   /** Makes a poll due, and ends a pause. */
-  void pollNow(String provider) {
+  public void pollNow(String provider) {
     set(
         provider,
         "events_due_at = ?, next_run_at = CURRENT_TIMESTAMP",
@@ -142,7 +142,7 @@ public class ProviderAccounts {
         Stream.concat(Stream.of(values), Stream.of(provider)).toArray());
   }
 
-  void noteWebhook(String provider, Instant at) {
+  public void noteWebhook(String provider, Instant at) {
     Instant last = readOrAdd(provider).lastWebhookAt();
     if (last == null || last.isBefore(at)) {
       set(provider, "last_webhook_at = ?", Timestamp.from(at));

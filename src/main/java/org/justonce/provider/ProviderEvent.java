@@ -9,8 +9,8 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.justonce.application.ListCursor;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
+import org.justonce.application.paging.ListCursor;
 
 /** Something that a provider has sent and that took no effect, since nobody understood it. */
 @Entity

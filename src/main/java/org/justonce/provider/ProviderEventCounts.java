@@ -18,7 +18,7 @@ import org.justonce.platform.Meters;
  * justonce_provider_events_total}.
  */
 @ApplicationScoped
-class ProviderEventCounts {
+public class ProviderEventCounts {
 
   private static final Log LOG = Log.of(ProviderEventCounts.class);
   private static final Duration PAUSE = Duration.ofMinutes(1);
@@ -39,7 +39,7 @@ class ProviderEventCounts {
   /**
    * @param type null when it is not known
    */
-  void count(String provider, ProviderEvents.Reason reason, String type) {
+  public void count(String provider, ProviderEvents.Reason reason, String type) {
     counter(provider, reason).accept(1);
     long now = System.nanoTime();
     Long last = told.get(provider + reason);
@@ -58,7 +58,7 @@ class ProviderEventCounts {
   }
 
   /** Shows counters at 0: an alert sees no increase in a series that begins at 1. */
-  void begin(String provider) {
+  public void begin(String provider) {
     WITH_EFFECT.forEach(reason -> counter(provider, reason).accept(0));
   }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import org.justonce.application.ListCursor;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.messaging.Delivery;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
@@ -35,7 +35,8 @@ public class ProviderEvents {
   /** For the container. */
   public ProviderEvents() {}
 
-  ProviderEvents(EntityManager entityManager, Database database, ProviderEventCounts counts) {
+  public ProviderEvents(
+      EntityManager entityManager, Database database, ProviderEventCounts counts) {
     this.entityManager = entityManager;
     this.database = database;
     this.counts = counts;
@@ -76,7 +77,7 @@ public class ProviderEvents {
    * @param type as the event says; null when it says none
    */
   @Transactional
-  void keep(String provider, Delivery delivery, Reason reason, String type) {
+  public void keep(String provider, Delivery delivery, Reason reason, String type) {
     String shortened =
         type == null || type.length() <= MAX_TYPE ? type : type.substring(0, MAX_TYPE);
     counts.count(provider, reason, shortened);
@@ -92,7 +93,7 @@ public class ProviderEvents {
 
   /** As {@link #keep}, in a transaction of its own: that of the event is rolled back. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void keepAnyway(String provider, Delivery delivery, Reason reason) {
+  public void keepAnyway(String provider, Delivery delivery, Reason reason) {
     keep(provider, delivery, reason, null);
   }
 
@@ -102,7 +103,7 @@ public class ProviderEvents {
    * <p>Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void noteRefused(String provider, Reason reason, int times) {
+  public void noteRefused(String provider, Reason reason, int times) {
     Instant hour = StoredInstant.now().truncatedTo(ChronoUnit.HOURS);
     write(provider, null, reason, null, null, times, hour.toString());
   }
@@ -141,7 +142,7 @@ public class ProviderEvents {
   }
 
   /** Whether the inbox has this delivery. Transaction: mandatory. */
-  boolean isKnown(Delivery delivery) {
+  public boolean isKnown(Delivery delivery) {
     return !database
         .read(
             new SqlQuery<>(

@@ -16,7 +16,7 @@ import org.justonce.platform.Log;
 
 /** Sends requests to payment providers. */
 @ApplicationScoped
-class ProviderHttp {
+public class ProviderHttp {
 
   private static final Log LOG = Log.of(ProviderHttp.class);
 
@@ -32,7 +32,7 @@ class ProviderHttp {
    * @throws TimeoutException when the answer is not complete within the provider's timeout
    * @throws IOException when there is none
    */
-  OutboundResponse send(ProviderSettings provider, OutboundRequest request, int mostBytes)
+  public OutboundResponse send(ProviderSettings provider, OutboundRequest request, int mostBytes)
       throws IOException, TimeoutException, InterruptedException {
     long end = System.nanoTime() + provider.timeout().toNanos();
     try {
@@ -54,7 +54,7 @@ class ProviderHttp {
   }
 
   /** An id as a part of a path or query. */
-  static String encoded(String id) {
+  public static String encoded(String id) {
     return URLEncoder.encode(id, UTF_8).replace("+", "%20");
   }
 }

@@ -12,7 +12,7 @@ import org.justonce.platform.Sha256;
  * @param length the most characters that it takes, {@value #LEAST} or more
  * @param isQuoted whether the key stands between quotes, which do not count
  */
-record ProviderKeys(int length, boolean isQuoted) {
+public record ProviderKeys(int length, boolean isQuoted) {
 
   static final int LEAST = 16;
   static final int MOST = 250;
@@ -23,7 +23,7 @@ record ProviderKeys(int length, boolean isQuoted) {
   }
 
   /** The one key that a refund ever has. */
-  String ofRefund(String refundId) {
+  public String ofRefund(String refundId) {
     return fit("justonce-refund-" + refundId);
   }
 

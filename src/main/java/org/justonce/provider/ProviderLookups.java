@@ -10,7 +10,7 @@ import java.util.concurrent.TimeoutException;
  * What one provider can be asked about its payments. Each result comes with the event that a
  * webhook would have brought. Failures are thrown as by {@link ProviderProtocol#open}.
  */
-interface ProviderLookups {
+public interface ProviderLookups {
 
   /** How a payment page stands. */
   enum PageState {
@@ -22,9 +22,9 @@ interface ProviderLookups {
 
   /** A payment page, and unless it is open the event that says so. */
   record Page(PageState state, Optional<Callback.Genuine> event) {
-    static final Page OPEN = new Page(PageState.OPEN, Optional.empty());
+    public static final Page OPEN = new Page(PageState.OPEN, Optional.empty());
 
-    Page(PageState state, Callback.Genuine event) {
+    public Page(PageState state, Callback.Genuine event) {
       this(state, Optional.of(event));
     }
   }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.justonce.platform.ProblemException;
 
 /** How a call to a payment provider ended. {@link PaymentProvider} decides it for all protocols. */
-sealed interface ProviderOutcome<T> {
+public sealed interface ProviderOutcome<T> {
 
   /** The provider has done it. */
   record Done<T>(T result) implements ProviderOutcome<T> {}
@@ -25,7 +25,7 @@ sealed interface ProviderOutcome<T> {
   record Unknown<T>(Cause cause, String detail) implements ProviderOutcome<T> {
 
     /** What the caller of our API is told: 502 or 504, to be retried. */
-    ProblemException thrown() {
+    public ProblemException thrown() {
       return cause == Cause.TIMEOUT
           ? new ProblemException(
               ProviderProblem.TIMEOUT, "The payment provider did not answer in time.")

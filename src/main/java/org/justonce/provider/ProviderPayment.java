@@ -6,8 +6,8 @@ import jakarta.json.JsonObject;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.io.IOException;
-import org.justonce.application.ComposedText;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.StoredText;
 import org.justonce.platform.StrictJson;
@@ -18,13 +18,13 @@ import org.justonce.platform.StrictJson;
  * @param id the provider's, 1 to 255 characters; its later payment fact has it as the reference
  * @param url where the customer pays, http or https, up to 2048 characters
  */
-record ProviderPayment(
+public record ProviderPayment(
     @NotNull @Size(min = 1, max = 255) @StoredText String id,
     @NotNull @Size(min = 1, max = 2048) @StoredText @WebAddress String url) {
 
   /** Composes the id: it is the same in every form of Unicode. */
-  ProviderPayment {
-    id = ComposedText.of(id);
+  public ProviderPayment {
+    id = Nfc.of(id);
   }
 
   /**
@@ -32,7 +32,7 @@ record ProviderPayment(
    *
    * @throws IOException when it is anything but a payment; the message holds nothing of the answer
    */
-  static ProviderPayment read(byte[] answer) throws IOException {
+  public static ProviderPayment read(byte[] answer) throws IOException {
     RequestDocument document = document(answer);
     ProviderPayment payment = new ProviderPayment(document.text("id"), document.text("url"));
     check(document, payment);
@@ -44,7 +44,7 @@ record ProviderPayment(
    *
    * @throws IOException when it is no JSON object
    */
-  static RequestDocument document(byte[] answer) throws IOException {
+  public static RequestDocument document(byte[] answer) throws IOException {
     try {
       return new RequestDocument(StrictJson.object(answer));
     } catch (StrictJson.Malformed e) {
@@ -57,13 +57,13 @@ record ProviderPayment(
    *
    * @throws IOException when a member is wrong; the message names it
    */
-  static void check(RequestDocument document, Object read) throws IOException {
+  public static void check(RequestDocument document, Object read) throws IOException {
     document.check(read);
     requireValid(document);
   }
 
   /** As {@link #check}, for the fields that were read. */
-  static void requireValid(RequestDocument document) throws IOException {
+  public static void requireValid(RequestDocument document) throws IOException {
     if (!document.errors().isEmpty()) {
       FieldError first = document.errors().get(0);
       throw new IOException(first.field() + " " + first.detail() + ".");
@@ -71,7 +71,7 @@ record ProviderPayment(
   }
 
   /** As the API shows it. */
-  JsonObject json() {
+  public JsonObject json() {
     return JSON.createObjectBuilder().add("providerPaymentId", id).add("paymentUrl", url).build();
   }
 }

@@ -7,27 +7,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.justonce.order.DueResult;
-import org.justonce.order.RefundRequest;
+import org.justonce.order.value.RefundRequest;
 
 /**
- * How payment providers of one kind are spoken to: a bean for each kind, named by the setting
- * {@code type}. What a provider tells is handed on in the words of our own events.
+ * The adapter for one kind of payment provider. It is all that the rest of Justonce knows of Stripe
+ * or any other provider.
+ *
+ * <p>To add a provider, copy the package {@code provider.stripe}, or {@code provider.generic} if
+ * the provider needs no library. Implement this interface as an {@code ApplicationScoped} bean,
+ * which {@link PaymentProviders} finds by itself, and extend {@code ProviderProtocolContract} in
+ * the tests.
+ *
+ * <p>An adapter translates, and does nothing else: it stores nothing, does not retry, and sends
+ * through {@link ProviderHttp}. Each call ends in one of three ways:
+ *
+ * <ul>
+ *   <li><b>done</b>: it returns;
+ *   <li><b>not done</b>, now or later under this key: {@link RefusedByProviderException};
+ *   <li><b>unknown</b>: any other exception; {@link ProviderStatusException} for an HTTP status.
+ *       When in doubt, choose this one. The call is then repeated under the same key.
+ * </ul>
+ *
+ * <p>One bean serves all configured providers of its kind, from many threads. Transaction: none is
+ * active during a call.
  */
-interface ProviderProtocol {
+public interface ProviderProtocol {
 
-  /** The value of the setting {@code type}. */
+  /** The value of the setting {@code type} that selects this adapter. */
   String type();
 
   /**
    * Takes the settings of its providers; called once, before anything else.
    *
-   * @param tolerance how old a callback may be
+   * @param tolerance how old a webhook's signature may be
    * @throws IllegalArgumentException when a setting is wrong; the message names it, not its value
    */
   void begin(Collection<ProviderSettings> providers, Duration tolerance);
 
-  /** Whether this provider opens payments, and makes refunds. */
+  /** Whether this provider's settings suffice to open payments and make refunds. */
   boolean opensPayments(ProviderSettings provider);
 
   /** Whether a payment must have an address to which the customer returns. */
@@ -35,51 +52,46 @@ interface ProviderProtocol {
     return false;
   }
 
-  /**
-   * Opens the payment of an attempt, or learns which one was opened before under its key.
-   *
-   * @param attempt says what is asked for
-   * @param due the order as it is now. But for the amount it is so at each try
-   * @param installation the mark by which this installation knows its payments again
-   * @throws RefusedByProviderException when it surely opens none under this key
-   * @throws IOException when nobody knows whether it has
-   * @throws TimeoutException likewise
-   */
-  ProviderPayment open(
-      ProviderSettings provider, PaymentAttempt attempt, DueResult.Due due, String installation)
+  /** Opens a payment page, or returns the one that was opened before under the request's key. */
+  ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException;
 
   /**
-   * Whether others may use the same account, so that our payments carry a mark. Its references are
-   * then unique across accounts.
+   * Makes a refund, or returns the one that was made before under its key, {@link
+   * ProviderKeys#ofRefund}.
+   */
+  ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
+      throws IOException, TimeoutException, InterruptedException;
+
+  /**
+   * Checks a webhook's signature, and translates it into an event of the generic protocol, which
+   * {@link PaymentEventReader} reads. Each delivery of one event must give the same id and text.
+   *
+   * @param provider the name in the webhook's path
+   * @param headers all values that the request has for a name
+   * @throws org.justonce.platform.ProblemException 400 when a header cannot be used
+   */
+  Callback read(String provider, Function<String, List<String>> headers, byte[] body);
+
+  /** What the provider can be asked when webhooks get lost; empty for nothing. */
+  Optional<ProviderLookups> lookups(ProviderSettings provider);
+
+  /**
+   * Whether other applications may use the same account. Payments and their events must then carry
+   * the installation's mark ({@link PaymentEventReader#INSTALLATION}), and references must be
+   * unique across accounts.
    */
   default boolean marksPayments() {
     return false;
   }
 
-  /** What the provider can be asked; empty for nothing. */
-  Optional<ProviderLookups> lookups(ProviderSettings provider);
-
-  /** {@code live} or {@code test}; empty when nothing tells. */
+  /** {@code live} or {@code test}; empty when the settings do not show it. */
   default Optional<String> mode(ProviderSettings provider) {
     return Optional.empty();
   }
 
-  /** Why the provider's events will never call a payment so; empty when they may. */
+  /** Why no event of the provider can have this reference, which an operator has entered. */
   default Optional<String> faultOfReference(String providerRef) {
     return Optional.empty();
   }
-
-  /** Sends a refund under its key, which never changes. Failures are thrown as by {@link #open}. */
-  ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
-      throws IOException, TimeoutException, InterruptedException;
-
-  /**
-   * Tells whether a callback comes from its provider, and what it says.
-   *
-   * @param provider the name in its path, whoever has that
-   * @param headers all values that the request has for a name
-   * @throws org.justonce.platform.ProblemException 400 when a header cannot be used
-   */
-  Callback read(String provider, Function<String, List<String>> headers, byte[] body);
 }

@@ -3,8 +3,8 @@ package org.justonce.provider;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.io.IOException;
-import org.justonce.application.ComposedText;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.StoredText;
 
@@ -15,14 +15,14 @@ import org.justonce.platform.StoredText;
  * @param status how it stands there
  * @param failure the code of why it has failed; null for none
  */
-record ProviderRefund(
+public record ProviderRefund(
     @NotNull @Size(min = 1, max = 255) @StoredText String id,
     @NotNull RefundStatus status,
     String failure) {
 
   /** Composes the id: it is the same in every form of Unicode. */
-  ProviderRefund {
-    id = ComposedText.of(id);
+  public ProviderRefund {
+    id = Nfc.of(id);
     failure = PaymentEventReader.code(failure);
   }
 
@@ -31,14 +31,14 @@ record ProviderRefund(
    *
    * @throws IOException when it is anything but a refund; the message holds nothing of the answer
    */
-  static ProviderRefund read(byte[] answer) throws IOException {
+  public static ProviderRefund read(byte[] answer) throws IOException {
     RequestDocument document = ProviderPayment.document(answer);
     ProviderRefund refund = new ProviderRefund(document.text("id"), status(document), null);
     ProviderPayment.check(document, refund);
     return refund;
   }
 
-  static RefundStatus status(RequestDocument document) {
+  public static RefundStatus status(RequestDocument document) {
     String text = document.text("status");
     for (RefundStatus status : RefundStatus.values()) {
       if (status.name().equalsIgnoreCase(text)) {

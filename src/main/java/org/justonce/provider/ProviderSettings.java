@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
  * @param pollInterval how often it is asked for what its webhooks may have missed
  * @param account the connected account at Stripe that is called, and whose events are ours
  */
-record ProviderSettings(
+public record ProviderSettings(
     String name,
     String type,
     Optional<URI> url,
@@ -44,7 +44,10 @@ record ProviderSettings(
     Optional<String> account) {
 
   /** With the waits for locks before and after it, it stays within the transaction's timeout. */
-  static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(20);
+  public static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(20);
+
+  /** The protocol of a provider whose settings name or imply no other. */
+  public static final String DEFAULT_TYPE = "generic";
 
   private static final String LONGEST_KEY = String.valueOf(ProviderKeys.MOST);
   private static final String DEFAULT_TIMEOUT = "PT10S";
@@ -92,7 +95,7 @@ record ProviderSettings(
    * @throws IllegalArgumentException when one is wrong; the message names the setting, not its
    *     value
    */
-  static ProviderSettings read(
+  public static ProviderSettings read(
       String name, Function<String, Optional<String>> settings, Set<String> types) {
     String prefix = PREFIX + name;
     Optional<String> url = settings.apply(prefix + ".url");
@@ -133,7 +136,7 @@ record ProviderSettings(
       Function<String, Optional<String>> settings,
       boolean knowsOnlyTheKey,
       Set<String> types) {
-    String implied = knowsOnlyTheKey && types.contains(name) ? name : GenericProtocol.TYPE;
+    String implied = knowsOnlyTheKey && types.contains(name) ? name : DEFAULT_TYPE;
     String type = settings.apply(PREFIX + name + ".type").orElse(implied).strip();
     if (!types.contains(type)) {
       throw new IllegalArgumentException(
@@ -147,7 +150,7 @@ record ProviderSettings(
    *
    * @throws IllegalArgumentException when the provider neither opens payments nor calls back
    */
-  void requireUrlOrSecrets() {
+  public void requireUrlOrSecrets() {
     if (url.isEmpty() && webhookSecrets.isEmpty()) {
       throw new IllegalArgumentException(
           setting("url") + " or " + setting("webhook-secrets") + " must be set");
@@ -155,7 +158,7 @@ record ProviderSettings(
   }
 
   /** The name of one of its settings, for messages. */
-  String setting(String last) {
+  public String setting(String last) {
     return PREFIX + name + "." + last;
   }
 

@@ -3,7 +3,7 @@ package org.justonce.provider;
 import java.io.IOException;
 
 /** A provider's response that proves neither that a request was done nor that it was not. */
-final class ProviderStatusException extends IOException {
+public final class ProviderStatusException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
@@ -11,17 +11,17 @@ final class ProviderStatusException extends IOException {
   private final boolean isStored;
 
   /** With the HTTP status, and whether the provider repeats it for the same key. */
-  ProviderStatusException(int status, boolean isStored) {
+  public ProviderStatusException(int status, boolean isStored) {
     super("HTTP status " + status + ".");
     this.status = status;
     this.isStored = isStored;
   }
 
-  int status() {
+  public int status() {
     return status;
   }
 
-  boolean isForbidden() {
+  public boolean isForbidden() {
     return status == 403;
   }
 

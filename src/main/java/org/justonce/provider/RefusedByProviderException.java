@@ -7,7 +7,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
 
 /** The provider has said no, and does nothing for this key, however often it is asked. */
-final class RefusedByProviderException extends ProblemException {
+public final class RefusedByProviderException extends ProblemException {
 
   private static final long serialVersionUID = 1L;
 
@@ -35,7 +35,7 @@ final class RefusedByProviderException extends ProblemException {
   /**
    * @param status of the provider's answer, 4xx
    */
-  RefusedByProviderException(int status) {
+  public RefusedByProviderException(int status) {
     this(
         "http-" + status,
         "The payment provider refused to open a payment, with HTTP status " + status + ".");
@@ -45,13 +45,13 @@ final class RefusedByProviderException extends ProblemException {
    * @param reason a code, 1 to 64 characters
    * @param detail for people
    */
-  RefusedByProviderException(String reason, String detail) {
+  public RefusedByProviderException(String reason, String detail) {
     super(Problem.of(new ForGood(ProviderProblem.FAILED.description()), detail));
     this.reason = reason;
   }
 
   /** Whether an answer with this HTTP status is a refusal. */
-  static boolean isMeantBy(int status) {
+  public static boolean isMeantBy(int status) {
     return status >= 400 && status < 500 && !UNDECIDED.contains(status);
   }
 

@@ -1,10 +1,7 @@
 /**
- * What is done with payment providers. The other doors of a payment fact, here the callback and the
- * queue: each reads what it received and hands it to {@link
- * org.justonce.provider.PaymentDeliveries}, which passes it through the inbox to {@link
- * org.justonce.order.OrderService}. And what providers are asked: payment requests, which open a
- * payment, and refunds. Each {@link org.justonce.provider.ProviderProtocol} speaks to one kind of
- * provider. Uses {@code order}, {@code messaging}, {@code idempotency} (its annotation), {@code
- * security}, {@code application} and {@code platform}.
+ * Payment providers, whatever their kind: {@link org.justonce.provider.ProviderProtocol}, which
+ * each adapter implements, the types that cross it, the settings, and the state of each account.
+ * The adapters are {@code stripe} and {@code generic}; {@code checkout}, {@code inbound} and {@code
+ * reconcile} use them through {@link org.justonce.provider.PaymentProvider}.
  */
 package org.justonce.provider;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Destinations;
 import org.justonce.messaging.IdempotentReceiver;

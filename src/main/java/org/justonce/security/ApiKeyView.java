@@ -5,7 +5,7 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 
 /**
  * An API key as operators see it: never its text, nor the hash of it.

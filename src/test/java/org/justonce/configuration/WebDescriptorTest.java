@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.SchemaMigration;
+import org.justonce.application.schema.SchemaMigration;
 import org.justonce.broker.EmbeddedBroker;
 import org.justonce.platform.PeriodicWork;
 import org.justonce.security.Roles;

@@ -129,7 +129,7 @@ abstract class DeliveriesContract extends ResendsContract {
     List<Sending.Done> done = List.of();
     for (int minute = 0; minute < 60; minute++) {
       line.tell("o" + minute / 3 + "-", 1 + minute % 3);
-      line.turn(answered(line.claim(), 502), new Room(2, 2, 0));
+      line.turn(answered(line.claim(), 502), new DeliveryWindow(2, 2, 0));
       line.pass(Duration.ofMinutes(1));
     }
     line.pass(LONGEST_PAUSE);

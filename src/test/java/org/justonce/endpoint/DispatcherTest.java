@@ -32,7 +32,8 @@ class DispatcherTest {
           16);
 
   /** There is always more to send. */
-  private Optional<List<Sending>> turn(String endpoint, List<Sending.Done> done, Room room) {
+  private Optional<List<Sending>> turn(
+      String endpoint, List<Sending.Done> done, DeliveryWindow room) {
     if (isStoreDown.get()) {
       throw new IllegalStateException("the database is down");
     }

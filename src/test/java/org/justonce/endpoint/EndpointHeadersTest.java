@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.StrictJson;
 
 class EndpointHeadersTest {

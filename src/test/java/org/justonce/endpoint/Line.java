@@ -50,10 +50,10 @@ final class Line {
 
   /** Records the tries, and claims as a node does that has nothing under way. */
   List<Sending> turn(List<Sending.Done> done) {
-    return turn(done, new Room(16, 0, 0));
+    return turn(done, new DeliveryWindow(16, 0, 0));
   }
 
-  List<Sending> turn(List<Sending.Done> done, Room room) {
+  List<Sending> turn(List<Sending.Done> done, DeliveryWindow room) {
     return in(db -> new DeliveryTurns(db).turn(id, done, room, DeliveryRulesTest.USUAL))
         .orElse(List.of());
   }

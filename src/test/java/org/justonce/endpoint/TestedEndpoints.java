@@ -1,6 +1,6 @@
 package org.justonce.endpoint;
 
-import org.justonce.order.EventAudience;
+import org.justonce.order.value.EventAudience;
 
 /** Outbound webhooks on the store harness. */
 public final class TestedEndpoints {

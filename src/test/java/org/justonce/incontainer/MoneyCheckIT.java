@@ -14,17 +14,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.StockLevels;
-import org.justonce.order.DueResult;
-import org.justonce.order.MoneyBackFact;
-import org.justonce.order.MoneyBackService;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResolutionService;
+import org.justonce.order.PaymentReversalService;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
+import org.justonce.order.value.DueResult;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PlaceOrder;
 
 /** All money is compared with all orders in the middle of another transaction: nobody deadlocks. */
@@ -35,7 +35,7 @@ class MoneyCheckIT {
 
   @Inject private OrderService orders;
   @Inject private MoneyByDay money;
-  @Inject private MoneyBackService moneyBack;
+  @Inject private PaymentReversalService moneyBack;
   @Inject private PaymentResolutionService resolutions;
   @Inject private Inventory inventory;
   @Inject private StockLevels levels;
@@ -96,8 +96,8 @@ class MoneyCheckIT {
 
   @Test
   void afterARefundOfNoOrder() throws Exception {
-    MoneyBackFact refund =
-        new MoneyBackFact(MoneyBackFact.Change.REFUNDED, payment(null), sku, null);
+    PaymentReversalFact refund =
+        new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, payment(null), sku, null);
     checkAfter(() -> moneyBack.take(refund, callback()));
   }
 

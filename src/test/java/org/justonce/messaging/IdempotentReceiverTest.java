@@ -46,7 +46,7 @@ class IdempotentReceiverTest {
             effect.run();
           }
         },
-        new MessagesAtWork() {
+        new ConsumerBulkhead() {
           @Override
           void run(Runnable work) {
             work.run();

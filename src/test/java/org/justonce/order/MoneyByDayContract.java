@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.ListCursor;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Product;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
@@ -248,7 +248,7 @@ abstract class MoneyByDayContract {
     told(FRIDAY, "REFUND", "FAILED", "tx-1", 100);
     insert(
         "UPDATE payment SET resolved_by = %s WHERE id = %s",
-        MoneyBackLedger.BY_PROVIDER + provider, payment);
+        PaymentReversalLedger.BY_PROVIDER + provider, payment);
     assertThat(list()).containsExactly("2026-03-06", "2026-03-02 arrived 100 returned 100");
   }
 

@@ -7,6 +7,7 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import jakarta.transaction.Transactional;
 import org.justonce.it.archive.campaign.KillPoint;
+import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Database;
 
@@ -14,7 +15,7 @@ import org.justonce.platform.Database;
 @Alternative
 @Priority(Interceptor.Priority.APPLICATION)
 @ApplicationScoped
-public class RefundKillPoints extends RefundAnswers {
+public class RefundKillPoints extends RefundOutcomeService {
 
   /** For the container. */
   public RefundKillPoints() {}
@@ -23,8 +24,8 @@ public class RefundKillPoints extends RefundAnswers {
   RefundKillPoints(
       OrderStore orders,
       PaymentLedger payments,
-      MoneyBackLedger ledger,
-      MoneyBackService moneyBack,
+      PaymentReversalLedger ledger,
+      PaymentReversalService moneyBack,
       RefundStore refunds,
       Refundables refundables,
       OrderHistory history,

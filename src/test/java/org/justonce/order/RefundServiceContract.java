@@ -13,14 +13,16 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.order.MoneyBackFact.Change;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
-import org.justonce.order.value.MoneyBackResult;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.PaymentReversalFact.Change;
+import org.justonce.order.value.PaymentReversalResult;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
@@ -70,8 +72,9 @@ abstract class RefundServiceContract {
         : result.getClass().getSimpleName();
   }
 
-  private MoneyBackResult report(Change change, String reference, long amountMinor) {
-    MoneyBackFact fact = new MoneyBackFact(change, payment(amountMinor), reference + order, null);
+  private PaymentReversalResult report(Change change, String reference, long amountMinor) {
+    PaymentReversalFact fact =
+        new PaymentReversalFact(change, payment(amountMinor), reference + order, null);
     return shop.transactions.commit(
         () -> shop.moneyBack.take(fact, new Arrival(Door.CALLBACK, "delivery", null)));
   }
@@ -144,8 +147,8 @@ abstract class RefundServiceContract {
         null,
         new PaymentFact("demo", other, order, 200, "EUR"),
         new Arrival(Door.QUEUE, "m", "{}"));
-    MoneyBackFact fact =
-        new MoneyBackFact(
+    PaymentReversalFact fact =
+        new PaymentReversalFact(
             Change.REFUNDED,
             new PaymentFact("demo", other, order, 30, "EUR"),
             "re" + order,
@@ -170,9 +173,9 @@ abstract class RefundServiceContract {
     RefundRequest refund = asked(30);
     shop.answers.take(refund, "re" + order, RefundStatus.PENDING, null);
 
-    assertThat(report(change, "re", 20)).isEqualTo(MoneyBackResult.OTHER_AMOUNT);
+    assertThat(report(change, "re", 20)).isEqualTo(PaymentReversalResult.OTHER_AMOUNT);
     assertThat(outcome(ask(171, null))).isEqualTo("refund-too-high");
-    assertThat(report(change, "re", 30)).isEqualTo(MoneyBackResult.TAKEN);
+    assertThat(report(change, "re", 30)).isEqualTo(PaymentReversalResult.TAKEN);
     assertThat(stored(refund).getString("status")).isEqualTo(status);
     assertThat(refunded()).isEqualTo(refundedMinor);
   }
@@ -292,10 +295,11 @@ abstract class RefundServiceContract {
     assertThat(payload("order.paid")).contains("\"paidMinor\":200", "\"refundedMinor\":20");
   }
 
-  private MoneyBackResult report(Change change, PaymentFact money) {
+  private PaymentReversalResult report(Change change, PaymentFact money) {
     return shop.transactions.commit(
         () ->
-            shop.moneyBack.take(new MoneyBackFact(change, money, order, null), Arrival.byNobody()));
+            shop.moneyBack.take(
+                new PaymentReversalFact(change, money, order, null), Arrival.byNobody()));
   }
 
   @ParameterizedTest
@@ -308,7 +312,7 @@ abstract class RefundServiceContract {
   void aDisputeOfAnyAmountOrCurrencyIsNotedAndHoldsRefundsButAnInquiryDoesNot(
       Change change, long amountMinor, String currency, String outcome) {
     assertThat(report(change, new PaymentFact("demo", "pay-" + order, null, amountMinor, currency)))
-        .isEqualTo(MoneyBackResult.TAKEN);
+        .isEqualTo(PaymentReversalResult.TAKEN);
 
     assertThat(shop.strings("SELECT type FROM order_note WHERE order_id = ?", order))
         .containsExactly(change.code());

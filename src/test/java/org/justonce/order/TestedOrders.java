@@ -12,6 +12,10 @@ import org.justonce.catalogue.StockLevels;
 import org.justonce.catalogue.TestedCatalogue;
 import org.justonce.endpoint.TestedEndpoints;
 import org.justonce.messaging.TestedMessaging;
+import org.justonce.order.query.OrderQueries;
+import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.reference.OrderReferenceStore;
+import org.justonce.order.stock.StockLevelQueries;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.Database;
@@ -32,10 +36,10 @@ public final class TestedOrders {
   public final Stakes stakes;
   public final PaymentQueries paymentQueries;
   public final RefundService refunds;
-  public final RefundAnswers answers;
+  public final RefundOutcomeService answers;
   public final UnappliedPayments unapplied;
   public final PaymentResolutionService resolutions;
-  public final MoneyBackService moneyBack;
+  public final PaymentReversalService moneyBack;
 
   private final TestDatabase rows;
 
@@ -44,7 +48,7 @@ public final class TestedOrders {
     transactions = new Transactions(rows);
     EntityManager entities = transactions.entityManager;
     Database database = transactions.database;
-    levels = new OrderedPieces(entities);
+    levels = new StockLevelQueries(entities);
     stock = new TestedCatalogue(transactions, levels);
     OrderStore store =
         new OrderStore(
@@ -55,10 +59,10 @@ public final class TestedOrders {
             transactions.postponed);
     PaymentLedger payments = new PaymentLedger(entities);
     OrderHistory history = new OrderHistory(entities);
-    MoneyBackLedger ledger =
-        new MoneyBackLedger(
+    PaymentReversalLedger ledger =
+        new PaymentReversalLedger(
             entities, payments, store, history, Transactions.unobserved(), database);
-    ReservedPieces reserved = new ReservedPieces(stock.inventory(), store, database);
+    Reservations reserved = new Reservations(stock.inventory(), store, database);
     RefundStore refundStore =
         transactions.managed(RefundStore.class, new RefundStore(entities, database));
     Refundables refundables = new Refundables(payments, ledger, refundStore);
@@ -70,7 +74,7 @@ public final class TestedOrders {
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),
-            new ShopNumbers(entities, database),
+            new OrderReferenceStore(entities, database),
             store,
             Duration.ofMinutes(30),
             Duration.ofDays(14),
@@ -122,12 +126,12 @@ public final class TestedOrders {
                 store, orders, payments, ledger, refundables, history, database, accounts));
     moneyBack =
         transactions.managed(
-            MoneyBackService.class,
-            new MoneyBackService(store, payments, ledger, refundStore, history, database));
+            PaymentReversalService.class,
+            new PaymentReversalService(store, payments, ledger, refundStore, history, database));
     answers =
         transactions.managed(
-            RefundAnswers.class,
-            new RefundAnswers(
+            RefundOutcomeService.class,
+            new RefundOutcomeService(
                 store, payments, ledger, moneyBack, refundStore, refundables, history, database));
     stakes = new Stakes(store, payments, refundables, refunds, answers, database);
   }

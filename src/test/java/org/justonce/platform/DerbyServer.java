@@ -6,7 +6,7 @@ import static org.justonce.platform.DatabaseServer.newName;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.apache.derby.jdbc.EmbeddedDataSource;
-import org.justonce.application.SchemaMigration;
+import org.justonce.application.schema.SchemaMigration;
 import org.justonce.it.rig.ServerFolder;
 
 /** Derby in memory. JUnit closes it at the end of the run. */

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import javax.sql.DataSource;
-import org.justonce.application.SchemaMigration;
+import org.justonce.application.schema.SchemaMigration;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A real PostgreSQL. JUnit closes it at the end of the run. */

@@ -7,8 +7,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.util.List;
-import org.justonce.application.AcceptSyntax;
-import org.justonce.application.HostFilter;
+import org.justonce.application.http.AcceptSyntax;
+import org.justonce.application.http.HostFilter;
 
 /** The headers by which a server and its JAX-RS implementation find the operation of a request. */
 class RequestHeadersFuzz {

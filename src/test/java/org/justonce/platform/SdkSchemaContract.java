@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.justonce.application.SchemaMigration;
+import org.justonce.application.schema.SchemaMigration;
 
 /**
  * The layers' tables as another application gets them are those of the migrations, whichever the

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 
 class StrictJsonTest {
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
-import org.justonce.application.SchemaMigration;
+import org.justonce.application.schema.SchemaMigration;
 
 /**
  * Moves the application's clock and the database's forward together. Closing it sets them right.

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.order.MoneyBackFact;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
 
 class PaymentEventReaderTest {
 
@@ -53,7 +53,7 @@ class PaymentEventReaderTest {
         "{\"type\":\"payment.refunded\",\"data\":" + DATA.replace("}", ",\"refundRef\":\"re\"}}");
     PaymentEvent refunded =
         new PaymentEvent.GivenBack(
-            new MoneyBackFact(MoneyBackFact.Change.REFUNDED, FACT, "re", null));
+            new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, FACT, "re", null));
     assertThat(PaymentEventReader.ofMessage(event)).isEqualTo(refunded);
     assertThat(PaymentEventReader.ofCallback("demo", event)).isEqualTo(refunded);
     assertThat(PaymentEventReader.ofMessage(event.replace("refundRef", "ref")))

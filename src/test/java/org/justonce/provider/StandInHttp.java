@@ -15,16 +15,16 @@ import org.justonce.stripe.StripeApi;
 /**
  * Hands requests to the stand-ins without a socket, and checks that no transaction waits for them.
  */
-final class StandInHttp extends ProviderHttp {
+public final class StandInHttp extends ProviderHttp {
 
   private final BiFunction<String, OutboundRequest, StripeApi.Response> providers;
 
-  StandInHttp(BiFunction<String, OutboundRequest, StripeApi.Response> providers) {
+  public StandInHttp(BiFunction<String, OutboundRequest, StripeApi.Response> providers) {
     this.providers = providers;
   }
 
   @Override
-  OutboundResponse send(ProviderSettings provider, OutboundRequest request, int mostBytes)
+  public OutboundResponse send(ProviderSettings provider, OutboundRequest request, int mostBytes)
       throws IOException {
     assertThat(Transactions.isActive()).as("a transaction during a call to the provider").isFalse();
 

@@ -3,7 +3,7 @@ package org.justonce.simulation;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
-import org.justonce.provider.TestedShop;
+import org.justonce.provider.reconcile.TestedShop;
 
 /** What has really happened at the stand-ins, in one form. */
 record Ledgers(TestedShop shop) {

@@ -17,15 +17,21 @@ final class MoneyMethods {
       Set.of(
           // they only read, or lock
           "ApprovalStore",
-          "CommittedOrders",
-          "OrderQueries",
-          "OrderedPieces",
-          "PaymentQueries",
+          "OrderReader",
           "ProviderTenants",
           "Stakes",
           "OrderService.lockDue",
-          "RefundAnswers.mayRepeatALostOne",
-          "RefundAnswers.pending",
+          "OrderStore.find",
+          "OrderStore.overdue",
+          "OrderStore.read",
+          "PaymentLedger.applied",
+          "PaymentLedger.find",
+          "PaymentLedger.of",
+          "PaymentLedger.ofOrder",
+          "PaymentLedger.page",
+          "PaymentReversalLedger.missing",
+          "RefundOutcomeService.mayRepeatALostOne",
+          "RefundOutcomeService.pending",
           "RefundService.find",
           "RefundService.list",
           "RefundService.ofOrder",
@@ -37,7 +43,7 @@ final class MoneyMethods {
           "OrderService.note",
           "OrderService.noteDuplicate",
           "OrderService.noteReplay",
-          "RefundAnswers.noteChecked",
+          "RefundOutcomeService.noteChecked",
           // the same as place, in fewer round trips
           "OrderService.placeLast");
 

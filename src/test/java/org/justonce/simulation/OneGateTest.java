@@ -36,7 +36,7 @@ class OneGateTest {
             type ->
                 type.getName()
                     .matches(
-                        "org\\.justonce\\.(admin|console|inquiry|simulation|provider\\.Operator).*"))
+                        "org\\.justonce\\.(admin|console|inquiry|simulation|provider\\.reconcile\\.Operator).*"))
         .flatMap(type -> type.getAccessesFromSelf().stream())
         .toList();
   }

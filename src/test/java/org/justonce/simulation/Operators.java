@@ -25,7 +25,7 @@ import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
-import org.justonce.provider.TestedShop;
+import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 

@@ -3,8 +3,8 @@ package org.justonce.simulation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.provider.GenericAccount;
-import org.justonce.provider.TestedShop;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.stripe.StripeLedger;
 
 /** Who acts at the providers: their staff, banks, and other applications on the account. */

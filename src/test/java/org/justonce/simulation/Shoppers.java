@@ -9,7 +9,7 @@ import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.ProblemException;
-import org.justonce.provider.GenericAccount;
+import org.justonce.provider.generic.GenericAccount;
 import org.justonce.simulation.Memory.Link;
 import org.justonce.stripe.StripeApi.Response;
 

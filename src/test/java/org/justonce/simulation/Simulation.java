@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.TestedGate;
-import org.justonce.provider.TestedShop;
+import org.justonce.provider.reconcile.TestedShop;
 
 /** The interleaved histories of some orders. The invariants are checked after each step. */
 final class Simulation {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.OnPostgres;
-import org.justonce.provider.TestedShop;
+import org.justonce.provider.reconcile.TestedShop;
 
 /** Money adds up, whoever acts and whatever is lost. */
 @OnPostgres

@@ -3,7 +3,7 @@ package org.justonce.simulation;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.provider.GenericAccount;
+import org.justonce.provider.generic.GenericAccount;
 
 /** Carries the providers' webhooks: drops, delays, repeats and reorders them. */
 final class Webhooks {

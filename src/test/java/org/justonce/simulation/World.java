@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.justonce.provider.TestedShop;
+import org.justonce.provider.reconcile.TestedShop;
 
 /** What the actors of one run share. */
 final class World {

@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.FailFastService;
 import org.justonce.admin.SetFailFast;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.FailFastSwitch;
 import org.justonce.security.Roles;
 

@@ -14,7 +14,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.justonce.application.ListAnswer;
+import org.justonce.application.paging.ListAnswer;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
 import org.justonce.security.Roles;

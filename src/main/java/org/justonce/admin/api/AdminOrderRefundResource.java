@@ -13,8 +13,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.justonce.admin.approval.OperatorMoney;
-import org.justonce.application.RequestDocument;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
 import org.justonce.order.Refund;
@@ -36,7 +36,7 @@ public class AdminOrderRefundResource {
 
   private static final String ANY_TENANT = null;
 
-  @Inject private OperatorMoney money;
+  @Inject private DualControl money;
   @Inject private RefundService refunds;
   @Inject private KeyHeader keys;
 

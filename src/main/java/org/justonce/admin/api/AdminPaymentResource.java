@@ -19,19 +19,19 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ResolvePayment;
-import org.justonce.admin.approval.OperatorMoney;
-import org.justonce.application.ListAnswer;
-import org.justonce.application.ListParameters;
-import org.justonce.application.RequestDocument;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.ListParameters;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
 import org.justonce.order.Payment;
-import org.justonce.order.PaymentQueries;
 import org.justonce.order.PaymentView;
 import org.justonce.order.Refund;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.api.RefundResource;
 import org.justonce.order.api.Refusals;
+import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.Decision;
 import org.justonce.platform.Problem;
 import org.justonce.security.CurrentCaller;
@@ -46,7 +46,7 @@ import org.justonce.security.Roles;
 public class AdminPaymentResource {
 
   @Inject private PaymentQueries payments;
-  @Inject private OperatorMoney money;
+  @Inject private DualControl money;
 
   @Context private HttpServletRequest request;
 

@@ -12,14 +12,14 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.justonce.application.ListAnswer;
-import org.justonce.application.ListCursor;
-import org.justonce.application.QueryParameter;
+import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.PageLimit;
 import org.justonce.platform.Problem;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEvents;
-import org.justonce.provider.WebhookProblem;
+import org.justonce.provider.inbound.WebhookProblem;
 import org.justonce.security.Roles;
 
 /** What payment providers have sent and nobody has understood. */

@@ -15,10 +15,10 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.justonce.admin.approval.OperatorMoney;
-import org.justonce.application.ListAnswer;
-import org.justonce.application.ListParameters;
-import org.justonce.application.RequestDocument;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.ListParameters;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
 import org.justonce.order.Refund;
@@ -38,7 +38,7 @@ import org.justonce.security.Roles;
 public class AdminRefundResource {
 
   @Inject private RefundService refunds;
-  @Inject private OperatorMoney money;
+  @Inject private DualControl money;
 
   @Context private HttpServletRequest request;
 

@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import org.justonce.admin.AskResend;
 import org.justonce.admin.AuditedEndpoints;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.endpoint.EndpointLists;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.security.Roles;

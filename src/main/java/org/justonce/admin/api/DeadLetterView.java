@@ -6,7 +6,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Instant;
 import org.justonce.admin.NamedOrder;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 import org.justonce.messaging.DeadLetter;
 
 /** How the API shows a dead letter. */

@@ -3,7 +3,7 @@ package org.justonce.admin.api;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 

@@ -6,7 +6,7 @@ import jakarta.json.JsonObject;
 import java.util.Optional;
 import java.util.Set;
 import org.justonce.admin.SetFailFast;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSetting;
 import org.justonce.idempotency.FailFastSwitch;

@@ -1,6 +1,6 @@
 package org.justonce.admin.api;
 
-import org.justonce.application.QueryParameter;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageFilter;
 import org.justonce.platform.PageLimit;

@@ -2,9 +2,9 @@ package org.justonce.admin.api;
 
 import jakarta.ws.rs.QueryParam;
 import java.util.function.UnaryOperator;
-import org.justonce.application.ComposedText;
-import org.justonce.application.ListCursor;
-import org.justonce.application.QueryParameter;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.PageLimit;
@@ -72,7 +72,7 @@ public class OrderSearch {
         new OrderFilter(
             tenants.apply(QueryParameter.text("tenant", tenant)),
             QueryParameter.name("status", status, OrderStatus.class),
-            ComposedText.of(QueryParameter.text("reference", reference)),
+            Nfc.of(QueryParameter.text("reference", reference)),
             QueryParameter.text("providerRef", providerRef),
             QueryParameter.instant("createdAfter", createdAfter),
             QueryParameter.instant("createdBefore", createdBefore)),

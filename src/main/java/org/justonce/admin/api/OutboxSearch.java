@@ -2,7 +2,7 @@ package org.justonce.admin.api;
 
 import jakarta.ws.rs.QueryParam;
 import java.util.Optional;
-import org.justonce.application.QueryParameter;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.messaging.EventFilter;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;

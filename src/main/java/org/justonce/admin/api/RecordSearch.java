@@ -2,7 +2,7 @@ package org.justonce.admin.api;
 
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
-import org.justonce.application.QueryParameter;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.RecordCursor;
 import org.justonce.idempotency.RecordFilter;
 import org.justonce.idempotency.StoredRecord;

@@ -6,7 +6,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.time.Instant;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 import org.justonce.idempotency.StoredRecord;
 
 /** A record as the admin API shows it. */

@@ -5,8 +5,8 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.application.ListCursor;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.security.ApiClient;
 
 /**

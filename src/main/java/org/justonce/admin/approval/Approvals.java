@@ -18,14 +18,14 @@ import org.justonce.security.Roles;
 @Transactional
 public class Approvals {
   private ApprovalStore store;
-  private OperatorMoney money;
+  private DualControl money;
   private MoneyGate gate;
 
   /** For the container. */
   public Approvals() {}
 
   @Inject
-  Approvals(ApprovalStore store, OperatorMoney money, MoneyGate gate) {
+  Approvals(ApprovalStore store, DualControl money, MoneyGate gate) {
     this.store = store;
     this.money = money;
     this.gate = gate;

@@ -2,7 +2,7 @@ package org.justonce.admin.approval;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.justonce.order.Stake;
+import org.justonce.order.value.Stake;
 
 /**
  * An operator's decision about money, as {@link MoneyGate} takes it.

@@ -8,7 +8,7 @@ import org.justonce.admin.AuditLog;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
-import org.justonce.order.Stake;
+import org.justonce.order.value.Stake;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.ApiClient;
 import org.justonce.security.ApprovalThresholds;
@@ -28,7 +28,7 @@ import org.justonce.security.CurrentCaller;
 class MoneyGate {
 
   private ApprovalThresholds thresholds;
-  private DailyStakes daily;
+  private ApprovalExposure daily;
   private ApprovalStore approvals;
   private AuditLog audit;
 
@@ -37,7 +37,10 @@ class MoneyGate {
 
   @Inject
   MoneyGate(
-      ApprovalThresholds thresholds, DailyStakes daily, ApprovalStore approvals, AuditLog audit) {
+      ApprovalThresholds thresholds,
+      ApprovalExposure daily,
+      ApprovalStore approvals,
+      AuditLog audit) {
     this.thresholds = thresholds;
     this.daily = daily;
     this.approvals = approvals;

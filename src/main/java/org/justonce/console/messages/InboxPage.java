@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.application.BusinessTime;
-import org.justonce.application.QueryParameter;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ListPage;
 import org.justonce.inquiry.Span;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.justonce.admin.ClosedMessages;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.application.BusinessTime;
-import org.justonce.application.QueryParameter;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ListPage;

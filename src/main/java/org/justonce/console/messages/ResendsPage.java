@@ -10,7 +10,7 @@ import java.util.Map;
 import org.justonce.admin.AskResend;
 import org.justonce.admin.AuditedEndpoints;
 import org.justonce.application.BusinessTime;
-import org.justonce.application.QueryParameter;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
 import org.justonce.console.page.FormMembers;

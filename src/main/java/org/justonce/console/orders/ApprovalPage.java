@@ -16,10 +16,10 @@ import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
-import org.justonce.order.OrderQueries;
 import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
+import org.justonce.order.query.OrderQueries;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 

@@ -11,9 +11,9 @@ import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.inquiry.DisputeList;
-import org.justonce.provider.OperatorInquiries;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 

@@ -10,18 +10,18 @@ import java.util.Optional;
 import org.justonce.admin.KnownProviders;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.approval.ApprovalStore;
+import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.Guarded;
-import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
 import org.justonce.order.HistoryView;
-import org.justonce.order.OrderQueries;
 import org.justonce.order.OrderView;
-import org.justonce.order.PaymentQueries;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.PaymentView;
 import org.justonce.order.api.HistoryPage;
+import org.justonce.order.query.OrderQueries;
+import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.ProblemException;
 
@@ -42,7 +42,7 @@ public class OrderPage {
 
   @Inject private OrderQueries orders;
   @Inject private PaymentQueries ledger;
-  @Inject private OperatorMoney money;
+  @Inject private DualControl money;
   @Inject private ApprovalStore approvals;
   @Inject private KnownProviders providers;
 

@@ -15,7 +15,7 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.order.Payment;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
-import org.justonce.provider.PaymentAttempts;
+import org.justonce.provider.checkout.PaymentAttempts;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 

@@ -4,7 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.Map;
-import org.justonce.admin.approval.OperatorMoney;
+import org.justonce.admin.approval.DualControl;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.order.RefundResult;
@@ -21,7 +21,7 @@ public class PaymentRefundForm {
 
   @Inject private PaymentPage payment;
   @Inject private PaymentProviders providers;
-  @Inject private OperatorMoney money;
+  @Inject private DualControl money;
 
   public boolean isPossible() {
     return payment.isUnapplied()

@@ -10,15 +10,15 @@ import org.justonce.admin.NamedOrder;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.platform.StoredInstant;
-import org.justonce.provider.OperatorInquiries;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccount;
 import org.justonce.provider.ProviderAccounts;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEvents;
-import org.justonce.provider.WorkItem;
-import org.justonce.provider.WorkItems;
+import org.justonce.provider.reconcile.OperatorInquiries;
+import org.justonce.provider.reconcile.WorkItem;
+import org.justonce.provider.reconcile.WorkItems;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.Guarded;
-import org.justonce.admin.approval.OperatorMoney;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
@@ -28,7 +28,7 @@ public class RefundForm {
   /** In front of a sku, in the name of the field with the pieces that came back. */
   private static final String RETURNED = "returned:";
 
-  @Inject private OperatorMoney money;
+  @Inject private DualControl money;
   @Inject private RefundService refunds;
   @Inject private OrderPage order;
 

@@ -6,7 +6,7 @@ import jakarta.inject.Named;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.admin.approval.OperatorMoney;
+import org.justonce.admin.approval.DualControl;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
@@ -26,7 +26,7 @@ public class RefundsPage {
   private static final int MAX_REFERENCE = 255;
 
   @Inject private RefundService refunds;
-  @Inject private OperatorMoney money;
+  @Inject private DualControl money;
 
   private String id;
   private String reason;

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.order.Stake;
+import org.justonce.order.value.Stake;
 
 /**
  * Amounts of money as operators read and type them: with the decimals of their currency, where the

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.justonce.application.QueryParameter;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.inquiry.Paging;
 import org.justonce.inquiry.Sort;
 import org.justonce.inquiry.Span;

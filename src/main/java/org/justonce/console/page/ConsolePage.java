@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.justonce.order.Refusal;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 import org.justonce.spreadsheet.TableFormat;

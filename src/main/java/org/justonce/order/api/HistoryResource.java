@@ -12,7 +12,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.justonce.order.OrderQueries;
+import org.justonce.order.query.OrderQueries;
 import org.justonce.platform.CallerTenant;
 import org.justonce.security.Roles;
 

@@ -1,6 +1,6 @@
 package org.justonce.order.api;
 
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.ProblemException;

@@ -20,19 +20,19 @@ import jakarta.ws.rs.core.Response;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.justonce.application.ComposedText;
-import org.justonce.application.ListAnswer;
-import org.justonce.application.ListParameters;
-import org.justonce.application.QueryParameter;
-import org.justonce.application.RequestDocument;
-import org.justonce.application.RequestDocumentReader;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.application.json.RequestDocumentReader;
+import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.ListParameters;
+import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.CancelResult;
-import org.justonce.order.CommittedOrders;
-import org.justonce.order.OrderQueries;
+import org.justonce.order.OrderReader;
 import org.justonce.order.OrderService;
 import org.justonce.order.OrderView;
 import org.justonce.order.PlaceResult;
+import org.justonce.order.query.OrderQueries;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PlaceOrder;
@@ -50,7 +50,7 @@ public class OrderResource {
 
   @Inject private OrderService orders;
   @Inject private OrderQueries queries;
-  @Inject private CommittedOrders committed;
+  @Inject private OrderReader committed;
 
   @Context private HttpServletRequest request;
 
@@ -109,7 +109,7 @@ public class OrderResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     ListParameters<OrderStatus> page = ListParameters.read(OrderStatus.class, status, limit, after);
-    String number = ComposedText.of(QueryParameter.text("reference", reference));
+    String number = Nfc.of(QueryParameter.text("reference", reference));
     List<OrderView> found =
         queries.list(
             OrderFilter.ofTenant(CallerTenant.require(request), page.status(), number),

@@ -12,7 +12,7 @@ import org.justonce.messaging.Destinations;
 import org.justonce.messaging.QueueReader;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.Refusal;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;

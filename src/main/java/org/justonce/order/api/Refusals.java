@@ -1,7 +1,7 @@
 package org.justonce.order.api;
 
 import jakarta.ws.rs.core.Response;
-import org.justonce.order.Refusal;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.Problem;
 
 /** How a refusal is answered: its problem, nothing more. */

@@ -19,7 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.justonce.application.ListCursor;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.platform.Database;
 
 /**

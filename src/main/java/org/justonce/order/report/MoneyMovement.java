@@ -5,8 +5,8 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Instant;
-import org.justonce.application.ListCursor;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
+import org.justonce.application.paging.ListCursor;
 
 /**
  * A payment that arrived, a refund or a dispute.

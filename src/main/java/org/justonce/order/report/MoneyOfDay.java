@@ -11,7 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.justonce.application.NullableText;
+import org.justonce.application.json.NullableText;
 
 /**
  * The money of one provider in one currency on one day, or of several together.

@@ -1,7 +1,7 @@
 package org.justonce.order.report;
 
-import org.justonce.order.MoneyBackLedger;
 import org.justonce.order.Payment;
+import org.justonce.order.PaymentReversalLedger;
 
 /** SQL for the movements of money. */
 public final class Movements {
@@ -52,7 +52,8 @@ public final class Movements {
           AND p.resolved_by <> '%1$s' || p.provider AND %2$s) t
       WHERE t.amount_minor > t.told)
       m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency)"""
-          .formatted(MoneyBackLedger.BY_PROVIDER, "NOT " + ofOtherApplication("p"), isOurs("b"));
+          .formatted(
+              PaymentReversalLedger.BY_PROVIDER, "NOT " + ofOtherApplication("p"), isOurs("b"));
 
   private Movements() {}
 

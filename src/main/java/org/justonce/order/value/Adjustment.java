@@ -10,7 +10,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.StoredText;
 
 /**

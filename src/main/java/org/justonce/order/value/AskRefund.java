@@ -5,8 +5,8 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import org.justonce.application.ComposedText;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
@@ -54,7 +54,7 @@ public record AskRefund(
         new AskRefund(
             document.int64("amountMinor"),
             document.optionalText("reason"),
-            ComposedText.of(document.optionalText("reference")),
+            Nfc.of(document.optionalText("reference")),
             document.optionalObjects("returnLines", PlaceOrder.MAX_LINES).stream()
                 .map(PlaceOrder.Line::readProduct)
                 .toList(),

@@ -4,10 +4,10 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import org.justonce.application.ComposedText;
-import org.justonce.application.Currencies;
-import org.justonce.application.CurrencyCode;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.Currencies;
+import org.justonce.application.json.CurrencyCode;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.StoredText;
 
 /**
@@ -27,7 +27,7 @@ public record FoundData(
 
   /** Composes the reference: it is the same in every form of Unicode. */
   public FoundData {
-    providerRef = ComposedText.of(providerRef);
+    providerRef = Nfc.of(providerRef);
   }
 
   /** Reads all three; wrong members are noted in the document. */

@@ -7,9 +7,9 @@ import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.application.ComposedText;
-import org.justonce.application.RequestDocument;
-import org.justonce.application.TimeMember;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.application.json.TimeMember;
 import org.justonce.platform.StoredText;
 
 /**
@@ -40,7 +40,7 @@ public record OrderDetails(
   static OrderDetails read(RequestDocument document) {
     OrderDetails details =
         new OrderDetails(
-            ComposedText.of(document.optionalText("reference")),
+            Nfc.of(document.optionalText("reference")),
             Metadata.read(document),
             adjustments(document),
             TimeMember.optional(document, "expiresAt"),

@@ -4,10 +4,10 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import jakarta.validation.groups.Default;
-import org.justonce.application.ComposedText;
-import org.justonce.application.Currencies;
-import org.justonce.application.CurrencyCode;
-import org.justonce.application.RequestDocument;
+import org.justonce.application.json.Currencies;
+import org.justonce.application.json.CurrencyCode;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Sha256;
 import org.justonce.platform.StoredText;
@@ -37,7 +37,7 @@ public record PaymentFact(
 
   /** Composes the reference: it is the same in every form of Unicode. */
   public PaymentFact {
-    providerRef = ComposedText.of(providerRef);
+    providerRef = Nfc.of(providerRef);
   }
 
   /**

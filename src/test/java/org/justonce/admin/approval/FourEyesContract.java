@@ -29,8 +29,8 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
-import org.justonce.provider.OperatorInquiries;
 import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 
@@ -51,7 +51,7 @@ abstract class FourEyesContract {
 
   private final Rivals rivals = new Rivals();
   private TestedOrders shop;
-  private OperatorMoney money;
+  private DualControl money;
   private Approvals approvals;
   private String order;
 

@@ -28,8 +28,8 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Rivals;
-import org.justonce.provider.GenericAccount;
-import org.justonce.provider.TestedShop;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 import org.justonce.stripe.StripeApi.Fault;
@@ -44,7 +44,7 @@ abstract class StakesContract {
 
   private TestedShop shop;
   private TestedGate gate;
-  private OperatorMoney money;
+  private DualControl money;
   private GenericAccount provider;
 
   private static ApiClient person(String name, String ids) {
@@ -211,7 +211,7 @@ abstract class StakesContract {
 
   @Test
   void theDailyLimitHoldsAcrossOrdersAndLoginsAtOnceAndFor24Hours() {
-    OperatorMoney limited =
+    DualControl limited =
         TestedGate.of(shop.books, shop.providers, shop.operator, null, "10 EUR").money();
     Queue<String> orders =
         new ConcurrentLinkedQueue<>(Stream.generate(this::paidOrder).limit(7).toList());

@@ -5,12 +5,12 @@ import org.justonce.admin.TestedAudit;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.TestedOrders;
 import org.justonce.platform.Transactions;
-import org.justonce.provider.OperatorInquiries;
 import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.security.ApprovalThresholds;
 
 /** Operators' money and its approvals on the store harness. */
-public record TestedGate(OperatorMoney money, Approvals approvals, ApprovalStore store) {
+public record TestedGate(DualControl money, Approvals approvals, ApprovalStore store) {
 
   /** With settings such as {@code 5 EUR}, or null for none. */
   public static TestedGate of(
@@ -28,13 +28,13 @@ public record TestedGate(OperatorMoney money, Approvals approvals, ApprovalStore
             new MoneyGate(
                 new ApprovalThresholds(
                     Optional.ofNullable(threshold), Optional.ofNullable(dailyLimit)),
-                new DailyStakes(container.database),
+                new ApprovalExposure(container.database),
                 store,
                 TestedAudit.on(container)));
-    OperatorMoney money =
+    DualControl money =
         container.managed(
-            OperatorMoney.class,
-            new OperatorMoney(
+            DualControl.class,
+            new DualControl(
                 gate,
                 shop.stakes,
                 shop.orders,

@@ -40,7 +40,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
-import org.justonce.order.EventAudience;
+import org.justonce.order.value.EventAudience;
 
 /** The AsyncAPI document is valid, and describes the messages that really travel. */
 @ExtendWith(TestBedExtension.class)

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
-import org.justonce.application.SchemaMigration;
+import org.justonce.application.schema.SchemaMigration;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**

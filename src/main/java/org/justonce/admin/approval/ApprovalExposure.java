@@ -1,0 +1,74 @@
+package org.justonce.admin.approval;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.justonce.order.value.Stake;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
+import org.justonce.security.ApiClient;
+
+/**
+ * What each person has decided alone in the last 24 hours, under each of their ids.
+ *
+ * <p>Transaction: the caller's.
+ */
+@ApplicationScoped
+class ApprovalExposure {
+
+  private static final Duration DAY = Duration.ofDays(1);
+
+  private Database database;
+
+  /** For the container. */
+  ApprovalExposure() {}
+
+  @Inject
+  ApprovalExposure(Database database) {
+    this.database = database;
+  }
+
+  /** In minor units. The person's other decisions wait until the transaction ends. */
+  long lockAndSum(ApiClient caller, String currency) {
+    Map<String, Long> byDecision = new HashMap<>();
+    for (String person : caller.personIds().stream().sorted().toList()) {
+      database.insertIfAbsent("INSERT INTO daily_stake (person, id) VALUES (?, ?)", person, "lock");
+      database.execute(
+          "UPDATE daily_stake SET stake_minor = 0 WHERE person = ? AND id = 'lock'", person);
+      database.execute(
+          "DELETE FROM daily_stake WHERE person = ? AND decided_at < "
+              + database.nowPlus(DAY.negated()),
+          person);
+      database
+          .read(
+              new SqlQuery<>(
+                  "SELECT id, stake_minor FROM daily_stake WHERE person = ? AND currency = ?"
+                      + database.withoutWaiting(),
+                  row -> Map.entry(row.getString(1), row.getLong(2))),
+              person,
+              currency)
+          .forEach(decision -> byDecision.put(decision.getKey(), decision.getValue()));
+    }
+    return byDecision.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** After {@link #lockAndSum}. */
+  void add(ApiClient caller, Stake stake) {
+    if (stake.minor() == 0) {
+      return;
+    }
+    String id = Identifiers.next();
+    for (String person : caller.personIds()) {
+      database.execute(
+          "INSERT INTO daily_stake (person, id, decided_at, currency, stake_minor) VALUES (?, ?, %s, ?, ?)"
+              .formatted(database.now()),
+          person,
+          id,
+          stake.currency(),
+          stake.minor());
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package org.justonce.application.http;
+
+import jakarta.inject.Inject;
+import jakarta.servlet.RequestDispatcher;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.regex.Pattern;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.EffectCheck;
+import org.justonce.platform.KeyHeader;
+import org.justonce.platform.Log;
+import org.justonce.platform.Problem;
+import org.justonce.platform.ProblemResponse;
+import org.justonce.platform.ProblemType;
+
+/**
+ * Answers where the server would answer with a page of its own: for a request that reached no
+ * resource, or whose resource could not be answered for. Tells the caller a problem and nothing of
+ * what it was thrown by.
+ */
+@WebServlet("/error")
+public class ErrorPage extends HttpServlet {
+
+  private static final long serialVersionUID = 1L;
+
+  /** Only pages to be read come here without it. */
+  private static final String ALLOW = "Allow";
+
+  private static final Pattern BACKSLASH = Pattern.compile("\\\\|%5[cC]");
+
+  private static final Log LOG = Log.of(ErrorPage.class);
+
+  @Inject private transient EffectCheck effect;
+  @Inject private transient KeyHeader keyHeader;
+
+  @Override
+  protected void service(HttpServletRequest request, HttpServletResponse response) {
+    ProblemType type = CommonProblem.ofStatus(status(request));
+    if (type.retryable() && !effect.isRepeatable(request)) {
+      type = CommonProblem.EFFECT_UNKNOWN;
+    }
+    Problem problem = Problem.of(type, type.description().explanation());
+    if (request.getAttribute(RequestDispatcher.ERROR_EXCEPTION) instanceof Throwable thrown
+        && type.status() >= 500) {
+      LOG.error("Request failed: " + problem.instance(), thrown);
+    }
+    if (problem.status() == HttpServletResponse.SC_METHOD_NOT_ALLOWED
+        && !response.containsHeader(ALLOW)) {
+      response.setHeader(ALLOW, "GET, HEAD, OPTIONS");
+    }
+    if (problem.status() == HttpServletResponse.SC_FORBIDDEN && keyHeader.isPresent(request)) {
+      problem = problem.withKeyAction(type.keyAction());
+    }
+    ProblemResponse.write(problem, request, response);
+  }
+
+  /**
+   * A method that the server does not know is one that the path does not have. A path with a
+   * backslash never reaches an operation: the server refuses it, or fails over it.
+   */
+  private static int status(HttpServletRequest request) {
+    if (request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String path
+        && BACKSLASH.matcher(path).find()) {
+      return HttpServletResponse.SC_BAD_REQUEST;
+    }
+    return request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE) instanceof Integer status
+        ? status == HttpServletResponse.SC_NOT_IMPLEMENTED
+            ? HttpServletResponse.SC_METHOD_NOT_ALLOWED
+            : status
+        : HttpServletResponse.SC_NOT_FOUND;
+  }
+}

@@ -1,0 +1,22 @@
+package org.justonce.application.json;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonValue;
+import java.util.Optional;
+
+/** A text of an answer that may be absent: its member is there, and null. */
+public final class NullableText {
+
+  private NullableText() {}
+
+  /** The text, or JSON's null. */
+  public static JsonValue of(String text) {
+    return text == null ? JsonValue.NULL : JSON.createValue(text);
+  }
+
+  /** The text, or JSON's null. */
+  public static JsonValue of(Optional<String> text) {
+    return of(text.orElse(null));
+  }
+}

@@ -1,0 +1,41 @@
+package org.justonce.application.paging;
+
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Optional;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * A place in a list of orders, payments or API keys: behind the entry with this instant and id.
+ * Opaque to clients.
+ *
+ * @param createdAt of the last entry seen
+ * @param id of the last entry seen
+ */
+public record ListCursor(Instant createdAt, String id) {
+
+  /** As clients send it back. */
+  public String encode() {
+    return Base64.getUrlEncoder()
+        .withoutPadding()
+        .encodeToString((createdAt + " " + id).getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Reads what {@link #encode} wrote; empty for anything else. */
+  public static Optional<ListCursor> decode(String text) {
+    try {
+      String plain = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.US_ASCII);
+      int blank = Math.max(0, plain.indexOf(' '));
+      return Optional.of(
+              new ListCursor(Instant.parse(plain.substring(0, blank)), plain.substring(blank + 1)))
+          .filter(cursor -> Identifiers.isWellFormed(cursor.id))
+          .filter(cursor -> StoredInstant.isStorable(cursor.createdAt))
+          .filter(cursor -> cursor.encode().equals(text));
+    } catch (IllegalArgumentException | DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package org.justonce.application.schema;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationInfo;
+
+/** What {@code java -jar justonce-server.jar migrate} does, on PostgreSQL. */
+public final class MigrateCommand {
+
+  /** As Flyway makes it. */
+  private static final String HISTORY =
+      """
+      CREATE TABLE IF NOT EXISTS schema_history (
+        installed_rank INT CONSTRAINT schema_history_pk PRIMARY KEY, version VARCHAR(50), description VARCHAR(200) NOT NULL,
+        type VARCHAR(20) NOT NULL, script VARCHAR(1000) NOT NULL, checksum INTEGER, installed_by VARCHAR(100) NOT NULL,
+        installed_on TIMESTAMP NOT NULL DEFAULT now(), execution_time INTEGER NOT NULL, success BOOLEAN NOT NULL);
+      CREATE INDEX IF NOT EXISTS schema_history_s_idx ON schema_history (success);
+      """;
+
+  /** Its row comes first: with that rank taken, the migration cannot run a second time. */
+  private static final String STEP =
+      """
+
+      BEGIN;
+      SET LOCAL lock_timeout = '1s';
+      INSERT INTO schema_history VALUES (%d, '%s', '%s', 'SQL', '%s', %d, current_user, now(), 0, TRUE);
+      %s
+      COMMIT;
+      """;
+
+  private MigrateCommand() {}
+
+  /** Returns the SQL of the pending migrations, or applies them and says so. */
+  public static String run(String url, String user, String password, boolean printsSql)
+      throws SQLException, IOException {
+    System.setProperty("java.util.logging.SimpleFormatter.format", "%5$s%n");
+    DataSource dataSource = Flyway.configure().dataSource(url, user, password).getDataSource();
+
+    SessionCheck.require(dataSource);
+    Flyway schema = SchemaMigration.schema(dataSource);
+    if (printsSql) {
+      return sql(schema);
+    }
+    SchemaUpgrade.apply(schema);
+    return "The schema has version " + schema.info().current().getVersion() + "\n";
+  }
+
+  private static String sql(Flyway schema) throws IOException {
+    MigrationInfo[] pending = schema.info().pending();
+    if (pending.length == 0) {
+      return "-- The schema is up to date.\n";
+    }
+    int rank =
+        Stream.of(schema.info().applied())
+            .mapToInt(MigrationInfo::getInstalledRank)
+            .max()
+            .orElse(0);
+    StringBuilder sql =
+        new StringBuilder(
+            "-- For psql: no migration may follow one that has failed.\n\\set ON_ERROR_STOP on\nSET timezone = 'UTC';\n"
+                + HISTORY);
+    for (MigrationInfo step : pending) {
+      rank++;
+      sql.append(
+          STEP.formatted(
+              rank,
+              step.getVersion(),
+              step.getDescription(),
+              step.getScript(),
+              step.getChecksum(),
+              text(step, schema.getConfiguration().getPlaceholders())));
+    }
+    return sql.toString();
+  }
+
+  private static String text(MigrationInfo step, Map<String, String> placeholders)
+      throws IOException {
+    try (InputStream file =
+        MigrateCommand.class.getResourceAsStream("/sql/migration/" + step.getScript())) {
+      return Pattern.compile("\\$\\{(\\w+)}")
+          .matcher(new String(file.readAllBytes(), StandardCharsets.UTF_8).strip())
+          .replaceAll(name -> placeholders.get(name.group(1)));
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package org.justonce.application.schema;
+
+import java.io.IOException;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+
+/**
+ * Shows Flyway the folders of migrations. Open Liberty finds a folder only by a file in it;
+ * Flyway's own way round that fails where the server's path has a blank.
+ */
+final class MigrationFiles extends ClassLoader {
+
+  private static final String MARKER = "/flyway.location";
+
+  MigrationFiles() {
+    super(MigrationFiles.class.getClassLoader());
+  }
+
+  @Override
+  public Enumeration<URL> getResources(String name) throws IOException {
+    List<URL> folders = new ArrayList<>();
+    for (URL marker : Collections.list(super.getResources(name + MARKER))) {
+      String file = marker.toExternalForm();
+      folders.add(new URL(file.substring(0, file.length() - MARKER.length())));
+    }
+    return folders.isEmpty() ? super.getResources(name) : Collections.enumeration(folders);
+  }
+}

@@ -1,0 +1,48 @@
+package org.justonce.messaging;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Id and text of a message, as the inbox can keep them. Throws {@link UnusableMessageException}.
+ */
+final class MessageValidator {
+
+  private MessageValidator() {}
+
+  static String messageId(Message message) throws JMSException {
+    return id(MessageOrigin.of(message).inboxId());
+  }
+
+  static String id(String id) {
+    if (id == null || id.isBlank()) {
+      throw new UnusableMessageException("The message has no id.");
+    }
+    if (!MessageIdentity.isUsable(id)) {
+      throw new UnusableMessageException(
+          "The message id is too long, starts or ends with a space, or contains control"
+              + " characters.");
+    }
+    return id;
+  }
+
+  static String text(Message message) throws JMSException {
+    String text =
+        MessageText.of(message)
+            .orElseThrow(() -> new UnusableMessageException("The message is not a text message."));
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+      throw new UnusableMessageException("The message's text contains broken Unicode.");
+    }
+    return text;
+  }
+
+  /** What cannot be read is none: a trace is no reason to fail. */
+  static String traceField(Message message, String name) {
+    try {
+      return message.getStringProperty(name);
+    } catch (JMSException | RuntimeException e) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package org.justonce.order;
+
+import jakarta.annotation.Resource;
+import jakarta.persistence.PersistenceException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.SqlQuery;
+
+/**
+ * Reads an order for a shop, which asks again and again whether it is paid: one round trip while it
+ * is not, without a transaction and without JPA.
+ */
+@NodeSingleton
+public class OrderReader {
+
+  private static final SqlQuery<Row> WITH_LINES =
+      new SqlQuery<>(
+          """
+          SELECT o.id, o.tenant, o.status, o.last_sequence, o.version, o.created_at, o.expires_at,
+                 o.reference, o.metadata, o.adjustments, o.currency, o.total_minor,
+                 o.partial_payments, o.paid_minor, o.refunded_minor, o.disputed_minor,
+                 o.provider_wait, l.line_number, l.sku, l.quantity, l.unit_price_minor, l.untracked_sku, l.name
+          FROM customer_order o JOIN order_line l ON l.order_id = o.id WHERE o.id = ?""",
+          Row::new);
+
+  private static final SqlQuery<Payment> PAYMENTS =
+      new SqlQuery<>(
+          """
+          SELECT id, provider, provider_ref, amount_minor, currency, recorded_at, resolved_at
+          FROM payment WHERE order_id = ? ORDER BY recorded_at, id""",
+          Payment::new);
+
+  private record Row(Order order, OrderLine line) {
+
+    Row(ResultSet row) throws SQLException {
+      this(new Order(row), new OrderLine(row));
+    }
+  }
+
+  @Resource(name = "jdbc/justonce")
+  private DataSource database;
+
+  /**
+   * The tenant's order with this id, as {@link org.justonce.order.query.OrderQueries#find} shows
+   * it.
+   *
+   * <p>Transaction: none may be active.
+   *
+   * @throws PersistenceException when the database fails: 503
+   */
+  public Optional<OrderView> find(String tenant, String orderId) {
+    return OrderStore.known(orderId).flatMap(id -> read(tenant, id));
+  }
+
+  private Optional<OrderView> read(String tenant, String id) {
+    try (Connection connection = database.getConnection()) {
+      List<Row> rows = WITH_LINES.on(connection, id);
+      if (rows.isEmpty() || !rows.get(0).order().belongsTo(tenant)) {
+        return Optional.empty();
+      }
+      Order order = rows.get(0).order();
+      List<OrderLine> lines =
+          rows.stream()
+              .map(Row::line)
+              .sorted(Comparator.comparingInt(OrderLine::lineNumber))
+              .toList();
+      List<Payment> payments = order.paidMinor() > 0 ? PAYMENTS.on(connection, id) : List.of();
+      return Optional.of(OrderView.of(order, lines, payments));
+    } catch (SQLException e) {
+      throw new PersistenceException(e);
+    }
+  }
+}

@@ -1,0 +1,281 @@
+package org.justonce.order;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.time.Instant;
+import java.util.Optional;
+import org.justonce.application.json.Nfc;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.RefundRequest;
+import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.Refusal;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.Log;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Decides whether a refund may be sent, and takes the provider's response. A refund is sent again
+ * until there is one, or until an operator must look, since the provider may have forgotten its
+ * key.
+ */
+@ApplicationScoped
+public class RefundOutcomeService {
+
+  private static final Log LOG = Log.of(RefundOutcomeService.class);
+
+  private OrderStore orders;
+  private PaymentLedger payments;
+  private PaymentReversalLedger ledger;
+  private PaymentReversalService moneyBack;
+  private RefundStore refunds;
+  private Refundables refundables;
+  private OrderHistory history;
+  private Database database;
+
+  /** For the container. */
+  public RefundOutcomeService() {}
+
+  @Inject
+  RefundOutcomeService(
+      OrderStore orders,
+      PaymentLedger payments,
+      PaymentReversalLedger ledger,
+      PaymentReversalService moneyBack,
+      RefundStore refunds,
+      Refundables refundables,
+      OrderHistory history,
+      Database database) {
+    this.orders = orders;
+    this.payments = payments;
+    this.ledger = ledger;
+    this.moneyBack = moneyBack;
+    this.refunds = refunds;
+    this.refundables = refundables;
+    this.history = history;
+    this.database = database;
+  }
+
+  /**
+   * Decides under the lock whether the refund is sent now. If less is left of its payment by now,
+   * it fails; one that the provider may have made is left to an operator instead.
+   *
+   * <p>Transaction: a new one.
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public boolean beginSending(String id) {
+    Refund refund = lock(id);
+    if (!refund.isToBeTried()) {
+      return false;
+    }
+    Optional<Order> order = orders.lock(null, refund.orderId());
+    if (refund.amountMinor() <= refundables.leftFor(refund, order)) {
+      refund.beginSending(StoredInstant.now());
+      return true;
+    }
+    if (refund.wasSent() || ledger.findUnclaimed(refund).isPresent()) {
+      LOG.warn("Refund " + id + " needs an operator: less is left of its payment");
+      refund.needsDecision();
+    } else {
+      fail(refund, OrderProblem.REFUND_TOO_HIGH.code(), Arrival.byNobody());
+    }
+    return false;
+  }
+
+  /** Notes that its provider was asked how it stands. Transaction: a new one. */
+  public void noteChecked(String id) {
+    refunds.noteChecked(id);
+  }
+
+  /** The refund with this id, unless it has ended. Transaction: a new one. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public Optional<RefundRequest> pending(String id) {
+    database.connect();
+    return refunds.find(id).filter(Refund::isPending).map(this::request);
+  }
+
+  private RefundRequest request(Refund refund) {
+    return refund.request(
+        payments
+            .find(refund.provider(), refund.providerRef())
+            .map(Payment::reportedRef)
+            .orElse(refund.providerRef()));
+  }
+
+  /**
+   * Whether its provider has an equal refund of ours that this database has lost by a restore.
+   *
+   * <p>Transaction: a new one.
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public boolean mayRepeatALostOne(RefundRequest request) {
+    return refunds.reported(request.provider(), request.providerRef()).stream()
+        .filter(
+            one ->
+                Identifiers.isWellFormed(one.refundId()) && refunds.find(one.refundId()).isEmpty())
+        .filter(one -> refunds.find(request.provider(), one.refundRef()).isEmpty())
+        .anyMatch(lost -> refunds.find(request.id()).orElseThrow().mayRepeat(lost));
+  }
+
+  /** Leaves the refund to an operator, who asks the provider. Transaction: a new one. */
+  public void leaveToOperator(String id) {
+    refunds.leaveToOperator(id);
+  }
+
+  /**
+   * Takes what the provider has answered; what it has told otherwise meanwhile counts more. A name
+   * that belongs to another refund tells nothing about this one, which is left to an operator.
+   *
+   * <p>Transaction: a new one.
+   *
+   * @param reference the provider's name of the refund
+   * @param failure the provider's code, up to 64 characters; null for none
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public void take(RefundRequest request, String reference, RefundStatus status, String failure) {
+    Refund refund = lock(request.id());
+    if (!refund.isPending()) {
+      return;
+    }
+    Optional<PaymentReversal> told = ledger.find(refund.provider(), reference);
+    if (isAnothers(refund, reference) || told.filter(one -> !one.isLike(refund)).isPresent()) {
+      LOG.warn(
+          "The provider calls refund " + refund.id() + " as it calls another one: " + reference);
+      refund.needsDecision();
+      orders.flush();
+      return;
+    }
+    refund.isKnownAs(reference);
+    orders.flush();
+    if (told.isPresent()) {
+      refund.endAs(told.get().fact(), StoredInstant.now());
+    } else if (status != RefundStatus.PENDING) {
+      moneyBack.take(
+          refund.fact(PaymentReversalFact.Change.to(status), failure), Arrival.byNobody());
+    }
+  }
+
+  /**
+   * Ends a refund that the provider will not make. Transaction: a new one.
+   *
+   * @param why a code, up to 64 characters
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  public void refuse(RefundRequest request, String why) {
+    Refund refund = lock(request.id());
+    if (refund.isPending()) {
+      fail(refund, why, Arrival.byNobody());
+    }
+  }
+
+  private void fail(Refund refund, String why, Arrival arrival) {
+    Instant now = StoredInstant.now();
+    Optional<Order> found = orders.lock(null, refund.orderId());
+    refund.end(RefundStatus.FAILED, why, now);
+    found.ifPresent(
+        order -> {
+          history.noted(order.id(), refund.note("refund-failed", arrival), now);
+          orders.tellMoneyBack(
+              order, refund.fact(PaymentReversalFact.Change.REFUND_FAILED, why), now);
+        });
+    orders.flush();
+  }
+
+  /**
+   * Ends a refund by an operator's word: the provider takes no such orders from here, or nobody
+   * knows whether it has made the refund.
+   *
+   * <p>Refused: 404 {@code refund-not-found}; 409 {@code refund-state-conflict} while the provider
+   * is asked, and when it has ended otherwise.
+   *
+   * <p>Transaction: required.
+   *
+   * @param isMade whether the customer has the money back
+   * @param reference the provider's name of the refund; null for none
+   */
+  @Transactional
+  public RefundResult decide(String id, boolean isMade, String reference, Decision decision) {
+    database.connect();
+    Optional<Refund> found = refunds.find(id);
+    if (found.isEmpty()) {
+      return new RefundResult.Refused(
+          new Refusal(OrderProblem.REFUND_NOT_FOUND, "No refund has the id '" + id + "'."));
+    }
+    Refund refund = lock(found.get().id());
+    RefundStatus wanted = isMade ? RefundStatus.DONE : RefundStatus.FAILED;
+    if (refund.is(wanted)) {
+      return new RefundResult.DoneBefore(refund);
+    }
+    if (!refund.isPending() || refund.isToBeTried()) {
+      return new RefundResult.Refused(refund.conflict());
+    }
+    if (!isMade) {
+      refund.decide(decision);
+      fail(refund, Refund.BY_OPERATOR, Arrival.byOperator(decision));
+      return new RefundResult.Asked(refund);
+    }
+    return isMadeAs(refund, Nfc.of(reference), decision)
+        ? new RefundResult.Asked(refund)
+        : new RefundResult.Refused(
+            new Refusal(
+                OrderProblem.REFUND_STATE_CONFLICT,
+                "The provider's reference belongs to another refund, or to one that failed."));
+  }
+
+  /**
+   * Ends a refund as made: as the one that the provider has told of, if it has, or as a new one.
+   *
+   * @param reference the provider's name of it; null when it is known, or there is none
+   * @return false when the name belongs to something else, and nothing was changed
+   */
+  private boolean isMadeAs(Refund refund, String reference, Decision decision) {
+    String name = reference == null ? refund.backRef() : reference;
+    Optional<PaymentReversal> told =
+        name == null ? ledger.findUnclaimed(refund) : ledger.find(refund.provider(), name);
+    if ((name != null && isAnothers(refund, name))
+        || told.filter(one -> !one.isDoneFor(refund)).isPresent()) {
+      return false;
+    }
+    Arrival arrival = Arrival.byOperator(decision);
+    refund.decide(decision);
+    refund.isKnownAs(
+        told.map(PaymentReversal::reference).orElse(name == null ? refund.id() : name));
+    orders.flush();
+    if (told.isPresent()) {
+      Instant now = StoredInstant.now();
+      refund.end(RefundStatus.DONE, null, now);
+      if (refund.orderId() != null) {
+        history.noted(refund.orderId(), refund.note("refunded", arrival), now);
+      }
+      orders.flush();
+      return true;
+    }
+    moneyBack.take(refund.fact(PaymentReversalFact.Change.REFUNDED, null), arrival);
+    return refund.is(RefundStatus.DONE);
+  }
+
+  private boolean isAnothers(Refund refund, String name) {
+    return refunds
+        .find(refund.provider(), name)
+        .filter(other -> !other.id().equals(refund.id()))
+        .isPresent();
+  }
+
+  /** Locks its order, or its payment and the order that this names, and reads it anew. */
+  Refund lock(String id) {
+    database.connect();
+    Refund refund = refunds.find(id).orElseThrow();
+    orders.lock(null, refund.orderId());
+    if (refund.orderId() == null) {
+      Optional<Payment> payment = payments.find(refund.provider(), refund.providerRef());
+      orders.lock(null, payment.map(Payment::claimedOrderId).orElse(null));
+      payment.ifPresent(found -> payments.lock(found.id()));
+    }
+    refunds.refresh(refund);
+    return refund;
+  }
+}

@@ -1,0 +1,71 @@
+package org.justonce.order;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import org.justonce.catalogue.Inventory;
+import org.justonce.catalogue.Product;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
+
+/**
+ * The stock rows of whoever puts pieces of an order back. All methods join the caller's
+ * transaction, and wait for rivals up to the database's lock timeout.
+ *
+ * <p>They are locked before the order: a repeated placement reads the order while it holds them.
+ */
+@ApplicationScoped
+class Reservations {
+
+  private static final SqlQuery<OrderStatus> STATUS =
+      new SqlQuery<>(
+          "SELECT status FROM customer_order WHERE id = ?",
+          row -> OrderStatus.valueOf(row.getString(1)));
+
+  private static final SqlQuery<String> SKUS =
+      new SqlQuery<>(
+          "SELECT sku FROM order_line WHERE order_id = ? AND sku IS NOT NULL",
+          row -> row.getString(1));
+
+  private Inventory inventory;
+  private OrderStore orders;
+  private Database database;
+
+  /** For the container. */
+  Reservations() {}
+
+  @Inject
+  Reservations(Inventory inventory, OrderStore orders, Database database) {
+    this.inventory = inventory;
+    this.orders = orders;
+    this.database = database;
+  }
+
+  /**
+   * Locks the products of an order that waits for its payment. Not by JPA, which would keep the
+   * order as it was before its lock.
+   */
+  void lockBeforeOrder(String orderId) {
+
+    OrderStore.known(orderId)
+        .filter(id -> database.read(STATUS, id).contains(OrderStatus.INVENTORY_RESERVED))
+        .ifPresent(id -> inventory.lock(database.read(SKUS, id)));
+  }
+
+  /** Locks the products of lines that come back. */
+  void lockBeforeOrder(List<PlaceOrder.Line> returned) {
+
+    inventory.lock(returned.stream().map(PlaceOrder.Line::sku).toList());
+  }
+
+  /** Puts back all pieces of an order that the caller has locked. */
+  void release(Order order) {
+    List<OrderLine> lines = order.lines().stream().filter(OrderLine::holdsStock).toList();
+    Map<String, Product> products = inventory.lock(lines.stream().map(OrderLine::sku).toList());
+    lines.forEach(line -> products.get(line.sku()).release(line.quantity()));
+    orders.write(inventory.writing(products.values()));
+  }
+}

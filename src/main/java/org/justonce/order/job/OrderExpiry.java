@@ -1,0 +1,112 @@
+package org.justonce.order.job;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.EJB;
+import jakarta.ejb.EJBException;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.order.OrderService;
+import org.justonce.order.query.OrderQueries;
+import org.justonce.order.value.Overdue;
+import org.justonce.platform.CallContext;
+import org.justonce.platform.Database;
+import org.justonce.platform.Log;
+import org.justonce.platform.PeriodicWork;
+import org.justonce.platform.SparingLook;
+
+/**
+ * Expires the orders whose time is over, on every node; each order in a transaction of its own. The
+ * nodes take their orders in different sequence, so that they seldom wait for one another.
+ */
+@Singleton
+@Startup
+@DependsOn("PeriodicWork")
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class OrderExpiry {
+
+  private static final Log LOG = Log.of(OrderExpiry.class);
+  private static final int BATCH = 200;
+
+  @EJB private PeriodicWork work;
+  @EJB private OrderService orders;
+
+  @Inject private OrderQueries queries;
+  @Inject private Database database;
+
+  @Inject
+  @ConfigProperty(name = "justonce.order.expiry-interval", defaultValue = "PT5S")
+  private Duration interval;
+
+  @Inject
+  @ConfigProperty(name = "justonce.order.reservation", defaultValue = "PT30M")
+  private Duration reservation;
+
+  @Inject
+  @ConfigProperty(name = "justonce.order.payment-term", defaultValue = "P90D")
+  private Duration paymentTerm;
+
+  private final SparingLook look = new SparingLook();
+
+  @PostConstruct
+  void begin() {
+    if (reservation.toMillis() < 1 || interval.toMillis() < 1) {
+      throw new IllegalArgumentException(
+          "justonce.order.reservation and justonce.order.expiry-interval must be above 0");
+    }
+    if (paymentTerm.toMillis() < 1) {
+      throw new IllegalArgumentException("justonce.order.payment-term must be above 0");
+    }
+    work.every(interval, "Expiry of unpaid orders", this::expireOverdue);
+  }
+
+  /**
+   * An order that cannot be expired must not hold up the others: the first failure is thrown when
+   * all have had their turn, and at once only when the database is gone.
+   */
+  private void expireOverdue() {
+    List<EJBException> failures = new ArrayList<>();
+    List<Overdue> batch = look.look(() -> queries.overdue(null, BATCH)).orElse(List.of());
+    while (!batch.isEmpty()) {
+      List<Overdue> shuffled = new ArrayList<>(batch);
+      Collections.shuffle(shuffled);
+      for (Overdue order : shuffled) {
+        if (Thread.currentThread().isInterrupted()) {
+          return;
+        }
+        CallContext.ofWork().order(order.orderId()).run(() -> expire(order.orderId(), failures));
+      }
+      batch = queries.overdue(batch.get(batch.size() - 1), BATCH);
+    }
+    if (!failures.isEmpty()) {
+      throw failures.get(0);
+    }
+  }
+
+  /** An order whose rows are in use is left to the next run. */
+  private void expire(String orderId, List<EJBException> failures) {
+    try {
+      orders.expire(orderId);
+    } catch (EJBException e) {
+      switch (database.classify(e)) {
+        case UNAVAILABLE -> throw e;
+        case BUSY -> LOG.trace("Order is locked and expires later: " + orderId, e);
+        case OTHER -> {
+          LOG.trace("Cannot expire an order: " + orderId, e);
+          failures.add(e);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Periodic work: expires orders, and purges their history. */
+package org.justonce.order.job;

@@ -1,0 +1,138 @@
+package org.justonce.order.query;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.order.HistoryEntry;
+import org.justonce.order.HistoryView;
+import org.justonce.order.Order;
+import org.justonce.order.OrderNote;
+import org.justonce.order.OrderStore;
+import org.justonce.order.OrderView;
+import org.justonce.order.Payment;
+import org.justonce.order.PaymentLedger;
+import org.justonce.order.value.OrderFilter;
+import org.justonce.order.value.Overdue;
+import org.justonce.platform.Database;
+
+/**
+ * What there is to read of orders. Changes nothing, locks nothing. What the database throws reaches
+ * the caller as it is: whoever asks again and again while it is down decides what is logged.
+ */
+@ApplicationScoped
+@Transactional
+public class OrderQueries {
+
+  @PersistenceContext(unitName = "justonce")
+  private EntityManager entityManager;
+
+  @Inject private OrderStore orders;
+  @Inject private PaymentLedger payments;
+  @Inject private Database database;
+
+  /** For the container. */
+  public OrderQueries() {}
+
+  public OrderQueries(
+      EntityManager entityManager, OrderStore orders, PaymentLedger payments, Database database) {
+    this.entityManager = entityManager;
+    this.orders = orders;
+    this.payments = payments;
+    this.database = database;
+  }
+
+  /**
+   * The order with this id, if there is one. Transaction: required.
+   *
+   * @param tenant who must own it; null for any
+   */
+  public Optional<OrderView> find(String tenant, String orderId) {
+    database.connect();
+    return orders.read(tenant, orderId).map(this::view);
+  }
+
+  private OrderView view(Order order) {
+    return OrderView.of(order, payments.of(order));
+  }
+
+  /**
+   * A page of orders, newest first.
+   *
+   * <p>Transaction: required.
+   *
+   * @param after the last order of the page before; null for the first page
+   * @param limit at least 1
+   */
+  public List<OrderView> list(OrderFilter filter, ListCursor after, int limit) {
+    database.connect();
+    List<Order> page = OrderPage.query(entityManager, filter, after, limit);
+    Map<String, List<Payment>> paid = payments.applied(page.stream().map(Order::id).toList());
+    return page.stream()
+        .map(order -> OrderView.of(order, paid.getOrDefault(order.id(), List.of())))
+        .toList();
+  }
+
+  /**
+   * What has happened to an order, oldest first; empty when there is no such order.
+   *
+   * <p>Transaction: required.
+   *
+   * @param tenant who must own it; null for any, and for what operators have noted
+   * @param after the last entry of the page before; null for the first page
+   * @param limit of entries beside the order's being placed, at least 1
+   */
+  public Optional<List<HistoryView>> history(
+      String tenant, String orderId, String after, int limit) {
+    database.connect();
+    return orders.find(tenant, orderId).map(order -> history(order, after, limit, tenant == null));
+  }
+
+  private List<HistoryView> history(Order order, String after, int limit, boolean withNotes) {
+    List<HistoryView> views =
+        HistoryView.of(
+            order,
+            behind("HistoryEntry", HistoryEntry.class, order, after, limit),
+            after == null,
+            withNotes);
+    List<OrderNote> notes = behind("OrderNote", OrderNote.class, order, after, limit);
+    int most = limit + (after == null ? 1 : 0);
+    return Stream.concat(views.stream(), notes.stream().map(note -> note.view(withNotes)))
+        .sorted(Comparator.comparing(HistoryView::entryId))
+        .limit(most)
+        .toList();
+  }
+
+  private <T> List<T> behind(String entity, Class<T> type, Order order, String after, int limit) {
+    return entityManager
+        .createQuery(
+            "SELECT h FROM %s h WHERE h.orderId = :order AND h.id > :after ORDER BY h.id"
+                .formatted(entity),
+            type)
+        .setParameter("order", order.id())
+        .setParameter("after", after == null ? "" : after)
+        .setMaxResults(limit)
+        .getResultList();
+  }
+
+  /**
+   * Orders that wait for a payment and whose time is over by the database's clock, those that wait
+   * longest first.
+   *
+   * <p>Transaction: required.
+   *
+   * @param after the last of those seen before; null for the first
+   * @param limit at least 1
+   */
+  public List<Overdue> overdue(Overdue after, int limit) {
+    database.connect();
+    return orders.overdue(after, limit);
+  }
+}

@@ -1,0 +1,90 @@
+package org.justonce.order.query;
+
+import jakarta.ejb.Stateless;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.order.Payment;
+import org.justonce.order.PaymentLedger;
+import org.justonce.order.PaymentReversalLedger;
+import org.justonce.order.PaymentView;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
+
+/** What there is to read of payments, of all tenants: for operators. Changes and locks nothing. */
+@Stateless
+public class PaymentQueries {
+
+  private PaymentLedger payments;
+  private PaymentReversalLedger moneyBack;
+  private Database database;
+
+  /** For the container. */
+  public PaymentQueries() {}
+
+  @Inject
+  public PaymentQueries(
+      PaymentLedger payments, PaymentReversalLedger moneyBack, Database database) {
+    this.payments = payments;
+    this.moneyBack = moneyBack;
+    this.database = database;
+  }
+
+  /**
+   * How much of a payment was given back or is disputed, in minor units; 0 for one that is unknown.
+   * Transaction: required.
+   */
+  public long missingMinor(String paymentId) {
+    database.connect();
+    return payments.find(paymentId).filter(Payment::isReadable).map(moneyBack::missing).orElse(0L);
+  }
+
+  /** The payment with this id, with the event that was received. Transaction: required. */
+  public Optional<PaymentView> find(String paymentId) {
+    database.connect();
+    return payments.find(paymentId).map(PaymentView::withEvent);
+  }
+
+  /**
+   * A page of payments, those that were recorded first, and so wait longest, first: whoever walks
+   * through the pages sees also what arrives meanwhile. What was recorded just before and commits
+   * just after may stand behind him; the next walk shows it.
+   *
+   * <p>Transaction: required.
+   *
+   * @param status null for any
+   * @param after the last payment of the page before; null for the first page
+   * @param limit at least 1
+   */
+  public List<PaymentView> list(String tenant, Payment.Status status, ListCursor after, int limit) {
+    database.connect();
+    return payments.page(tenant, status, after, limit).stream().map(PaymentView::of).toList();
+  }
+
+  /**
+   * The payments that have settled the order or claim it, those that were recorded first first.
+   *
+   * <p>Transaction: required.
+   *
+   * @param limit at least 1
+   */
+  public List<PaymentView> ofOrder(String orderId, int limit) {
+    database.connect();
+    return payments.ofOrder(orderId, limit).stream().map(PaymentView::of).toList();
+  }
+
+  /** The name of a payment's provider, if there is such a payment. Transaction: required. */
+  public Optional<String> providerOf(String paymentId) {
+    return Identifiers.isWellFormed(paymentId)
+        ? database
+            .read(
+                new SqlQuery<>(
+                    "SELECT provider FROM payment WHERE id = ?", row -> row.getString(1)),
+                paymentId)
+            .stream()
+            .findFirst()
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,2 @@
+/** Reads orders and payments. Changes and locks nothing. */
+package org.justonce.order.query;

@@ -1,0 +1,2 @@
+/** Stock levels, as they follow from orders. */
+package org.justonce.order.stock;

@@ -1,0 +1,36 @@
+package org.justonce.provider;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.time.Instant;
+
+/**
+ * What a provider is asked for: a page on which the customer pays an order. It is the same each
+ * time an attempt is sent, since providers reject another request under a known key.
+ *
+ * @param key the idempotency key of the attempt
+ * @param body JSON, as the generic protocol sends it: {@code orderId}, {@code amountMinor}, {@code
+ *     currency}, and optionally {@code returnUrl}, {@code cancelUrl} and {@code locale}
+ * @param begunAt when the attempt was first sent
+ * @param orderReference the shop's number of the order; null for none
+ * @param orderExpiresAt until when the order waits for its payment
+ * @param installation the mark by which this installation knows its payments again
+ */
+public record CheckoutRequest(
+    String key,
+    String body,
+    Instant begunAt,
+    String orderReference,
+    Instant orderExpiresAt,
+    String installation) {
+
+  /** The body, parsed. */
+  public JsonObject json() {
+    try (JsonReader reader = JSON.createReader(new StringReader(body))) {
+      return reader.readObject();
+    }
+  }
+}

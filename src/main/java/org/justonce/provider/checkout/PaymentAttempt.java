@@ -1,0 +1,206 @@
+package org.justonce.provider.checkout;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.IdClass;
+import jakarta.persistence.Table;
+import java.io.Serializable;
+import java.time.Instant;
+import java.util.Objects;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.json.NullableText;
+import org.justonce.platform.StoredInstant;
+
+/** A try to have an order paid at a provider. It ends once, and the next one has another key. */
+@Entity
+@Table(name = "payment_attempt")
+@IdClass(PaymentAttempt.Key.class)
+public class PaymentAttempt {
+
+  /** Why an attempt ends that has surely opened nothing. */
+  static final String REFUSED = "payment-refused";
+
+  @Id
+  @Column(name = "order_id")
+  private String orderId;
+
+  @Id private String provider;
+
+  @Id private int attempt;
+
+  @Column(name = "provider_key")
+  private String providerKey;
+
+  private String body;
+
+  /** Null when a release without attempts has opened the payment. */
+  @Column(name = "amount_minor")
+  private Long amountMinor;
+
+  @Column(name = "begun_at")
+  private Instant begunAt;
+
+  @Column(name = "provider_payment_id")
+  private String providerPaymentId;
+
+  @Column(name = "ended_at")
+  private Instant endedAt;
+
+  @Column(name = "end_reason")
+  private String endReason;
+
+  /** Null unless its page is watched: it may still bring money, and can be looked up. */
+  @Column(name = "checked_at")
+  private Instant checkedAt;
+
+  private int processing;
+
+  /** For JPA. */
+  protected PaymentAttempt() {}
+
+  PaymentAttempt(
+      String orderId,
+      String provider,
+      int attempt,
+      String providerKey,
+      String body,
+      Long amountMinor,
+      Instant now) {
+    this.orderId = orderId;
+    this.provider = provider;
+    this.attempt = attempt;
+    this.providerKey = providerKey;
+    this.body = body;
+    this.amountMinor = amountMinor;
+    this.begunAt = now;
+  }
+
+  /** Under way, by a node that knows no attempts. */
+  static PaymentAttempt ofOldRelease(String orderId, String provider, int attempt) {
+    return new PaymentAttempt(orderId, provider, attempt, "", "", null, StoredInstant.now());
+  }
+
+  String orderId() {
+    return orderId;
+  }
+
+  int number() {
+    return attempt;
+  }
+
+  /** Which the provider gets with every question of this attempt. */
+  String key() {
+    return providerKey;
+  }
+
+  Instant begunAt() {
+    return begunAt;
+  }
+
+  /** What the provider is asked, JSON. */
+  String body() {
+    return body;
+  }
+
+  /** Whether the provider is asked for this amount, in minor units. */
+  boolean asksFor(long dueMinor) {
+    return amountMinor == null || amountMinor == dueMinor;
+  }
+
+  boolean isEnded() {
+    return endedAt != null;
+  }
+
+  /** Whether the provider has named its payment so. */
+  boolean isOf(String paymentId) {
+    return paymentId.equals(Nfc.of(providerPaymentId));
+  }
+
+  /** Whether it has ended before anybody knew if the provider has opened a payment. */
+  boolean isUncertain() {
+    return isEnded() && providerPaymentId == null && !REFUSED.equals(endReason);
+  }
+
+  /** Notes which payment the provider had opened. */
+  void remember(String paymentId) {
+    providerPaymentId = paymentId;
+  }
+
+  void end(String paymentId, String reason, Instant now) {
+    providerPaymentId = paymentId;
+    endReason = reason;
+    endedAt = now;
+  }
+
+  /** Has its page looked up again some time after now. */
+  void watch(Instant now) {
+    checkedAt = now;
+  }
+
+  void stopWatching() {
+    checkedAt = null;
+    processing = 0;
+  }
+
+  void beginProcessing() {
+    processing = 1;
+  }
+
+  boolean isWatched() {
+    return checkedAt != null;
+  }
+
+  boolean isProcessing() {
+    return processing == 1;
+  }
+
+  boolean hasEndedBy(String reason) {
+    return reason.equals(endReason);
+  }
+
+  /** As operators see it. */
+  JsonObject json(String openPaymentId) {
+    return JSON.createObjectBuilder()
+        .add("provider", provider)
+        .add("attempt", attempt)
+        .add("begunAt", begunAt.toString())
+        .add("providerPaymentId", NullableText.of(isEnded() ? providerPaymentId : openPaymentId))
+        .add("endedAt", NullableText.of(isEnded() ? endedAt.toString() : null))
+        .add("endReason", NullableText.of(endReason))
+        .build();
+  }
+
+  String provider() {
+    return provider;
+  }
+
+  /** The primary key, as JPA wants it. */
+  public static class Key implements Serializable {
+
+    private static final long serialVersionUID = 1L;
+
+    private String orderId;
+    private String provider;
+    private int attempt;
+
+    /** For JPA. */
+    public Key() {}
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Key key
+          && Objects.equals(orderId, key.orderId)
+          && Objects.equals(provider, key.provider)
+          && attempt == key.attempt;
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(orderId, provider, attempt);
+    }
+  }
+}

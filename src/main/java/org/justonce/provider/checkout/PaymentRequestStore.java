@@ -1,0 +1,125 @@
+package org.justonce.provider.checkout;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.sql.Timestamp;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.order.value.ProviderWait;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.StoredInstant;
+import org.justonce.provider.ProviderPayment;
+
+/**
+ * The rows about payments at providers: attempts, and the payment that is open. All methods join
+ * the caller's transaction, and who changes something has locked the order.
+ */
+@ApplicationScoped
+public class PaymentRequestStore {
+
+  @PersistenceContext(unitName = "justonce")
+  private EntityManager entityManager;
+
+  @Inject private Database database;
+
+  /** For the container. */
+  PaymentRequestStore() {}
+
+  public PaymentRequestStore(EntityManager entityManager, Database database) {
+    this.entityManager = entityManager;
+    this.database = database;
+  }
+
+  /** All attempts of an order, the first ones first. */
+  List<PaymentAttempt> attempts(String orderId) {
+    return entityManager
+        .createQuery(
+            "SELECT a FROM PaymentAttempt a WHERE a.orderId = :order ORDER BY a.begunAt, a.attempt",
+            PaymentAttempt.class)
+        .setParameter("order", orderId)
+        .getResultList();
+  }
+
+  /** Those at one provider by their number: the clocks of nodes differ. */
+  List<PaymentAttempt> attempts(String orderId, String provider) {
+    return attempts(orderId).stream()
+        .filter(one -> one.provider().equals(provider))
+        .sorted(Comparator.comparingInt(PaymentAttempt::number))
+        .toList();
+  }
+
+  void add(PaymentAttempt attempt) {
+    entityManager.persist(attempt);
+    entityManager.flush();
+  }
+
+  /** Notes how an attempt has ended, and forgets the payment that it has opened. */
+  void end(PaymentAttempt attempt, String paymentId, String reason) {
+    attempt.end(paymentId, reason, StoredInstant.now());
+    entityManager.flush();
+    close(attempt.orderId(), attempt.provider());
+  }
+
+  /** The payments of an order that are open, at most one at each provider. */
+  List<PaymentRequest> open(String orderId) {
+    return entityManager
+        .createQuery(
+            "SELECT r FROM PaymentRequest r WHERE r.orderId = :orderId ORDER BY r.openedAt",
+            PaymentRequest.class)
+        .setParameter("orderId", orderId)
+        .getResultList();
+  }
+
+  Optional<ProviderPayment> open(String orderId, String provider) {
+    return open(orderId).stream()
+        .filter(one -> one.provider().equals(provider))
+        .findFirst()
+        .map(PaymentRequest::payment);
+  }
+
+  /**
+   * Records a payment as open.
+   *
+   * @return false when another order has a payment of this provider with this id
+   */
+  boolean record(String orderId, String provider, ProviderPayment payment) {
+    return database.insertIfAbsent(
+        """
+        INSERT INTO payment_request
+          (id, order_id, provider, provider_payment_id, payment_url, opened_at)
+        VALUES (?, ?, ?, ?, ?, ?)""",
+        Identifiers.next(),
+        orderId,
+        provider,
+        payment.id(),
+        payment.url(),
+        Timestamp.from(StoredInstant.now()));
+  }
+
+  void close(String orderId, String provider) {
+    database.execute(
+        "DELETE FROM payment_request WHERE order_id = ? AND provider = ?", orderId, provider);
+  }
+
+  /** The attempt that has opened this payment, ended or not. */
+  Optional<PaymentAttempt> attemptOf(String orderId, String provider, String paymentId) {
+    boolean isOpen =
+        open(orderId, provider).filter(open -> open.id().equals(paymentId)).isPresent();
+    return attempts(orderId, provider).stream()
+        .filter(one -> one.isEnded() ? one.isOf(paymentId) : isOpen)
+        .findFirst();
+  }
+
+  /** What the order has to wait for by its attempts; null for nothing. */
+  ProviderWait providerWait(String orderId) {
+    return attempts(orderId).stream()
+        .filter(PaymentAttempt::isWatched)
+        .map(one -> one.isProcessing() ? ProviderWait.PROCESSING : ProviderWait.PAGE)
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+}

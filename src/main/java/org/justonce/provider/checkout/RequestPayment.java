@@ -1,0 +1,73 @@
+package org.justonce.provider.checkout;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObjectBuilder;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.DueResult;
+import org.justonce.order.value.ProviderName;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredText;
+import org.justonce.provider.WebAddress;
+
+/**
+ * The command to open the payment of an order.
+ *
+ * @param provider {@code [a-z0-9-]}, 1 to 32 characters
+ * @param returnUrl where the customer goes after paying; null for none
+ * @param cancelUrl where the customer goes without having paid; null for none
+ * @param locale in which the provider is to speak, such as {@code de-AT}; null for none
+ */
+public record RequestPayment(
+    @NotNull @Size(min = 1, max = ProviderName.MAX_LENGTH) @ProviderName String provider,
+    @Size(min = 1, max = 2048)
+        @StoredText
+        @WebAddress(secure = true, message = RequestPayment.SECURE)
+        String returnUrl,
+    @Size(min = 1, max = 2048)
+        @StoredText
+        @WebAddress(secure = true, message = RequestPayment.SECURE)
+        String cancelUrl,
+    @Size(min = 2, max = 35) @LanguageTag String locale) {
+
+  private static final String SECURE = "must be an https URL, or an http URL on loopback";
+
+  /**
+   * Reads the command.
+   *
+   * @throws ProblemException 422 {@code validation-failed}
+   */
+  static RequestPayment read(RequestDocument document) {
+    RequestPayment command =
+        new RequestPayment(
+            document.text("provider"),
+            document.optionalText("returnUrl"),
+            document.optionalText("cancelUrl"),
+            document.optionalText("locale"));
+    document.check(command);
+    document.refuseUnknownMembers();
+    document.throwIfInvalid();
+    return command;
+  }
+
+  /** What the provider is asked. */
+  String body(String orderId, DueResult.Due due) {
+    JsonObjectBuilder body =
+        JSON.createObjectBuilder()
+            .add("orderId", orderId)
+            .add("amountMinor", due.amountMinor())
+            .add("currency", due.currency());
+    addIfWished(body, "returnUrl", returnUrl);
+    addIfWished(body, "cancelUrl", cancelUrl);
+    addIfWished(body, "locale", locale);
+    return body.build().toString();
+  }
+
+  private static void addIfWished(JsonObjectBuilder body, String name, String value) {
+    if (value != null) {
+      body.add(name, value);
+    }
+  }
+}

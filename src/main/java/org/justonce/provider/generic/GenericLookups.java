@@ -1,0 +1,144 @@
+package org.justonce.provider.generic;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObjectBuilder;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import org.justonce.application.json.NullableText;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
+import org.justonce.provider.Callback;
+import org.justonce.provider.ProviderHttp;
+import org.justonce.provider.ProviderLookups;
+import org.justonce.provider.ProviderLookups.PageState;
+import org.justonce.provider.ProviderPayment;
+import org.justonce.provider.ProviderRefund;
+import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.ProviderStatusException;
+
+/** The optional calls of the generic protocol. */
+final class GenericLookups implements ProviderLookups {
+
+  private static final int MAX_BODY_BYTES = 1024 * 1024;
+  private static final int MOST_REFUNDS = 1000;
+  private static final Set<Integer> NO_SUCH_CALL = Set.of(404, 405, 501);
+
+  private final ProviderSettings provider;
+  private final ProviderHttp http;
+
+  GenericLookups(ProviderSettings provider, ProviderHttp http) {
+    this.provider = provider;
+    this.http = http;
+  }
+
+  @Override
+  public Page page(String orderId, String paymentId)
+      throws IOException, TimeoutException, InterruptedException {
+    RequestDocument page = ProviderPayment.document(send("GET", paymentId, ""));
+    String status = String.valueOf(page.text("status")).toLowerCase(Locale.ROOT);
+    JsonObjectBuilder data =
+        JSON.createObjectBuilder().add("orderId", orderId).add("providerRef", paymentId);
+    return switch (status) {
+      case "open" -> Page.OPEN;
+      case "processing" -> new Page(PageState.PROCESSING, event("payment.processing", data, page));
+      case "failed", "expired", "cancelled" ->
+          new Page(PageState.ENDED, event("payment." + status, data, page));
+      case "paid" ->
+          new Page(
+              PageState.PAID,
+              event(
+                  "payment.settled",
+                  money(page)
+                      .add("orderId", orderId)
+                      .add("providerRef", NullableText.of(page.text("providerRef"))),
+                  page));
+      default ->
+          throw new IOException(
+              "status must be open, processing, paid, failed, expired or cancelled.");
+    };
+  }
+
+  @Override
+  public boolean cancel(String paymentId)
+      throws IOException, TimeoutException, InterruptedException {
+    try {
+      send("POST", paymentId, "/cancel");
+    } catch (ProviderStatusException e) {
+      if (NO_SUCH_CALL.contains(e.status())) {
+        return false;
+      }
+      if (e.status() != 409) {
+        throw e;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public List<Callback.Genuine> refunds(String providerRef)
+      throws IOException, TimeoutException, InterruptedException {
+    RequestDocument list = ProviderPayment.document(send("GET", providerRef, "/refunds"));
+    List<Callback.Genuine> events = new ArrayList<>();
+    for (RequestDocument item : list.objects("items", MOST_REFUNDS)) {
+      ProviderRefund refund =
+          new ProviderRefund(
+              item.text("id"), ProviderRefund.status(item), item.optionalText("reason"));
+      ProviderPayment.check(item, refund);
+      events.add(
+          event(
+              PaymentReversalFact.Change.to(refund.status()).type(),
+              money(item)
+                  .add("providerRef", providerRef)
+                  .add("refundRef", refund.id())
+                  .add("refundId", NullableText.of(item.optionalText("refundId")))
+                  .add("reason", NullableText.of(refund.failure())),
+              item));
+    }
+    ProviderPayment.requireValid(list);
+    return events;
+  }
+
+  @Override
+  public boolean listsEvents() {
+    return false;
+  }
+
+  @Override
+  public Events events(String cursor, Instant until) {
+    throw new UnsupportedOperationException("the generic protocol lists no events");
+  }
+
+  private static JsonObjectBuilder money(RequestDocument source) {
+    return JSON.createObjectBuilder()
+        .add("amountMinor", source.int64("amountMinor"))
+        .add("currency", NullableText.of(source.text("currency")));
+  }
+
+  private static Callback.Genuine event(String type, JsonObjectBuilder data, RequestDocument source)
+      throws IOException {
+    ProviderPayment.requireValid(source);
+    return Callback.Genuine.found(
+        JSON.createObjectBuilder().add("type", type).add("data", data).build().toString());
+  }
+
+  private byte[] send(String method, String payment, String below)
+      throws IOException, TimeoutException, InterruptedException {
+    OutboundRequest request =
+        GenericProtocol.request(
+            provider, method, "/payments/" + ProviderHttp.encoded(payment) + below, Map.of(), "");
+    OutboundResponse response = http.send(provider, request, MAX_BODY_BYTES);
+    if (response.statusCode() / 100 != 2) {
+      throw new ProviderStatusException(response.statusCode(), false);
+    }
+    return response.body();
+  }
+}

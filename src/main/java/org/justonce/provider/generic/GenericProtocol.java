@@ -1,0 +1,169 @@
+package org.justonce.provider.generic;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.justonce.application.LoopbackListeners;
+import org.justonce.application.json.NullableText;
+import org.justonce.order.value.RefundRequest;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
+import org.justonce.platform.CallContext;
+import org.justonce.platform.StoredInstant;
+import org.justonce.provider.Callback;
+import org.justonce.provider.CheckoutRequest;
+import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderHttp;
+import org.justonce.provider.ProviderLookups;
+import org.justonce.provider.ProviderPayment;
+import org.justonce.provider.ProviderProtocol;
+import org.justonce.provider.ProviderRefund;
+import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.ProviderStatusException;
+import org.justonce.provider.RefusedByProviderException;
+
+/**
+ * The protocol that our API documents, for providers that speak it or have a translator in front:
+ * JSON by HTTP, and callbacks that are signed as Standard Webhooks 1.0 says.
+ */
+@ApplicationScoped
+public class GenericProtocol implements ProviderProtocol {
+
+  private static final int MAX_BODY_BYTES = 64 * 1024;
+  private static final Set<Integer> SUCCESS = Set.of(200, 201);
+
+  private LoopbackListeners listeners;
+  private ProviderHttp http;
+
+  /** For the container. */
+  GenericProtocol() {}
+
+  @Inject
+  public GenericProtocol(LoopbackListeners listeners, ProviderHttp http) {
+    this.listeners = listeners;
+    this.http = http;
+  }
+
+  private WebhookVerifier verifier;
+
+  @Override
+  public String type() {
+    return ProviderSettings.DEFAULT_TYPE;
+  }
+
+  @Override
+  public void begin(Collection<ProviderSettings> providers, Duration tolerance) {
+    Map<String, List<WebhookSecret>> secrets = new TreeMap<>();
+    for (ProviderSettings provider : providers) {
+      provider.requireUrlOrSecrets();
+      secrets.put(provider.name(), WebhookSecret.parseAll(provider));
+    }
+    if (secrets.values().stream().flatMap(List::stream).anyMatch(WebhookSecret::isOfDevelopment)) {
+      listeners.require(
+          "A payment provider uses the published development secret (webhook-secrets)",
+          "Use another secret");
+    }
+    verifier = new WebhookVerifier(secrets, tolerance, StoredInstant::now);
+  }
+
+  @Override
+  public boolean opensPayments(ProviderSettings provider) {
+    return provider.url().isPresent();
+  }
+
+  @Override
+  public ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
+      throws IOException, TimeoutException, InterruptedException {
+    return ProviderPayment.read(ask(provider, "/payments", request.key(), request.body()));
+  }
+
+  @Override
+  public Optional<ProviderLookups> lookups(ProviderSettings provider) {
+    return provider
+        .url()
+        .filter(url -> provider.hasLookups())
+        .map(url -> new GenericLookups(provider, http));
+  }
+
+  @Override
+  public ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
+      throws IOException, TimeoutException, InterruptedException {
+
+    JsonObjectBuilder body =
+        JSON.createObjectBuilder()
+            .add("refundId", refund.id())
+            .add("orderId", NullableText.of(refund.orderId()))
+            .add("providerRef", refund.providerRef())
+            .add("amountMinor", refund.amountMinor())
+            .add("currency", refund.currency());
+    if (refund.reason() != null) {
+      body.add("reason", refund.reason());
+    }
+    String key = provider.keys().ofRefund(refund.id());
+    return ProviderRefund.read(ask(provider, "/refunds", key, body.build().toString()));
+  }
+
+  private byte[] ask(ProviderSettings provider, String path, String key, String body)
+      throws IOException, TimeoutException, InterruptedException {
+    OutboundRequest request =
+        request(
+            provider,
+            "POST",
+            path,
+            Map.of("Content-Type", "application/json", "Idempotency-Key", key),
+            body);
+    return read(http.send(provider, request, MAX_BODY_BYTES));
+  }
+
+  static OutboundRequest request(
+      ProviderSettings provider, String method, String path, Map<String, String> own, String body) {
+    Map<String, String> headers = new TreeMap<>(own);
+    headers.put("Accept", "application/json");
+    CallContext.current().trace().passTo(headers::put);
+    provider.apiKey().ifPresent(apiKey -> headers.put("Authorization", "Bearer " + apiKey));
+    return new OutboundRequest(
+        method, URI.create(provider.url().orElseThrow() + path), headers, body);
+  }
+
+  private static byte[] read(OutboundResponse answer) throws IOException {
+    int status = answer.statusCode();
+    if (RefusedByProviderException.isMeantBy(status)) {
+      throw new RefusedByProviderException(status);
+    }
+    if (!SUCCESS.contains(status)) {
+      throw new ProviderStatusException(status, false);
+    }
+    return answer.body();
+  }
+
+  @Override
+  public Callback read(String provider, Function<String, List<String>> headers, byte[] body) {
+    Optional<WebhookHeaders> signed = WebhookHeaders.read(headers);
+    if (signed.isEmpty()) {
+      return new Callback.Refused(null);
+    }
+    if (verifier.isGenuine(provider, signed.get(), body)) {
+      return Callback.Genuine.of(signed.get().id(), body);
+    }
+    if (!verifier.knows(provider)) {
+      return new Callback.Refused(null);
+    }
+    return new Callback.Refused(
+        verifier.isSigned(provider, signed.get(), body)
+            ? ProviderEvents.Reason.WRONG_TIME
+            : ProviderEvents.Reason.WRONG_SIGNATURE);
+  }
+}

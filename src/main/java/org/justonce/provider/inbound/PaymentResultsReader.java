@@ -1,0 +1,31 @@
+package org.justonce.provider.inbound;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.jms.Message;
+import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.Destinations;
+import org.justonce.messaging.IdempotentReceiver;
+import org.justonce.messaging.QueueReader;
+
+/** Applies the payment facts that come by message. */
+@ApplicationScoped
+class PaymentResultsReader implements QueueReader {
+
+  @Inject private IdempotentReceiver receiver;
+  @Inject private PaymentDeliveries deliveries;
+
+  @Override
+  public ConsumedQueue queue() {
+    return Destinations.configured().queue(PaymentResultsListener.CONSUMER);
+  }
+
+  @Override
+  public void take(Message message) {
+    receiver.receive(
+        PaymentResultsListener.CONSUMER,
+        message,
+        deliveries::applyMessage,
+        deliveries::noteDuplicateMessage);
+  }
+}

@@ -1,0 +1,105 @@
+package org.justonce.provider.inbound;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.ejb.EJB;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.justonce.messaging.Delivery;
+import org.justonce.messaging.MessageFailures;
+import org.justonce.messaging.MessageIdReusedException;
+import org.justonce.platform.AnswerException;
+import org.justonce.platform.CallContext;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.ProblemException;
+import org.justonce.provider.Callback;
+import org.justonce.provider.PaymentEventReader;
+import org.justonce.provider.PaymentProvider;
+import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.ProviderEvents;
+
+/**
+ * Takes the callbacks of payment providers. Nothing is asked of the database for one that is not
+ * genuine; of those that are, so many take effect at once that others keep their connections.
+ */
+@ApplicationScoped
+class WebhookService {
+
+  private static final long LONGEST_WAIT_MS = 2000;
+
+  @Inject private PaymentProviders providers;
+  @Inject private PaymentDeliveries deliveries;
+  @Inject private MessageFailures failures;
+  @Inject private ProviderEvents events;
+  @EJB private RefusedCallbacks refused;
+
+  private Semaphore permits;
+
+  @PostConstruct
+  void open() {
+    permits = new Semaphore(providers.webhooks().maxConcurrent(), true);
+  }
+
+  /**
+   * Takes a callback. Of deliveries of one event at once the first takes effect, and the others
+   * wait for its end.
+   *
+   * <p>Transaction: a new one, committed when this returns; an id that came with another body is
+   * noted in one of its own.
+   *
+   * @param headers all values that the request has for a name
+   * @param body as received
+   * @throws AnswerException 401 {@code signature-invalid}
+   * @throws ProblemException 400 {@code malformed-request} when the body is no event; 409 {@code
+   *     message-id-reused}; 503 {@code busy} when too many are under way. Nothing has taken effect.
+   */
+  DeliveryOutcome receive(String provider, Function<String, List<String>> headers, byte[] body) {
+    Callback read = providers.callback(provider, headers, body);
+    if (read instanceof Callback.NothingNew) {
+      return DeliveryOutcome.NOTHING_NEW;
+    }
+    if (!(read instanceof Callback.Genuine callback)) {
+      ProviderEvents.Reason reason = ((Callback.Refused) read).reason();
+      if (reason != null) {
+        refused.add(provider, reason);
+      }
+      throw WebhookProblem.notSigned();
+    }
+    Delivery delivery = callback.from(provider);
+    CallContext.current().message(delivery.messageId());
+    if (!callback.isText()) {
+      events.keepAnyway(provider, delivery, ProviderEvents.Reason.UNREADABLE);
+      throw new ProblemException(CommonProblem.MALFORMED_REQUEST, "The body is not UTF-8.");
+    }
+    acquire();
+    try {
+      return deliveries.receiveCallback(provider, delivery);
+    } catch (PaymentEventReader.Unreadable e) {
+      events.keepAnyway(provider, delivery, ProviderEvents.Reason.UNREADABLE);
+      throw new ProblemException(CommonProblem.MALFORMED_REQUEST, e.getMessage());
+    } catch (MessageIdReusedException e) {
+      if (providers.find(provider).filter(PaymentProvider::listsEvents).isPresent()) {
+        // the id identifies the event: another release or API version may have worded it otherwise
+        return DeliveryOutcome.DUPLICATE;
+      }
+      failures.note(delivery, 1, e.getMessage());
+      throw WebhookProblem.MESSAGE_ID_REUSED.thrown();
+    } finally {
+      permits.release();
+    }
+  }
+
+  private void acquire() {
+    try {
+      if (permits.tryAcquire(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS)) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    throw new ProblemException(CommonProblem.BUSY, "Too many callbacks are being processed.");
+  }
+}

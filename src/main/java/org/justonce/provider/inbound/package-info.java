@@ -1,0 +1,6 @@
+/**
+ * What providers report, by webhook or queue. {@link
+ * org.justonce.provider.inbound.PaymentDeliveries} passes each event through the inbox to the
+ * order.
+ */
+package org.justonce.provider.inbound;

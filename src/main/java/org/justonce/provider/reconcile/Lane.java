@@ -1,0 +1,90 @@
+package org.justonce.provider.reconcile;
+
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import org.justonce.platform.CallContext;
+import org.justonce.platform.Log;
+
+/**
+ * The threads of this node that work for one provider, so that no provider waits for another. At
+ * most half of them retry, so that items which fail slowly leave room for new ones.
+ */
+final class Lane {
+
+  private static final Log LOG = Log.of(Lane.class);
+
+  /** How many items are worked on at once. */
+  static final int WIDTH = 16;
+
+  /** What a lane does. */
+  interface Work {
+
+    /** Stores what has become due. */
+    WorkItems.Backlog findDue(String lane);
+
+    /** As {@link WorkItems#claim}. */
+    Optional<WorkItem> claim(String lane, boolean mayRetry);
+
+    /** Makes the attempt, and ends its claim. */
+    void attempt(WorkItem item);
+  }
+
+  private final String name;
+  private final Work work;
+  private final Executor threads;
+  private final Semaphore workers = new Semaphore(WIDTH);
+  private final Semaphore retries = new Semaphore(WIDTH / 2);
+
+  Lane(String name, Work work, Executor threads) {
+    this.name = name;
+    this.work = work;
+    this.threads = threads;
+  }
+
+  /** Starts threads for what is due, and does not wait for them. */
+  WorkItems.Backlog run() {
+    WorkItems.Backlog backlog = work.findDue(name);
+    for (long i = 0; i < Math.min(backlog.due(), WIDTH) && workers.tryAcquire(); i++) {
+      try {
+        threads.execute(this::workWhileDue);
+      } catch (RejectedExecutionException e) {
+        // the application stops
+        workers.release();
+      }
+    }
+    return backlog;
+  }
+
+  private void workWhileDue() {
+    try {
+      boolean hasWorked = true;
+      while (hasWorked && !Thread.currentThread().isInterrupted()) {
+        hasWorked = attemptNext();
+      }
+    } catch (RuntimeException e) {
+      // the database has failed, which the next run reports; the claim runs out
+      LOG.trace("A thread of lane " + name + " has failed", e);
+    } finally {
+      workers.release();
+    }
+  }
+
+  private boolean attemptNext() {
+    boolean isRetry = retries.tryAcquire();
+    try {
+      Optional<WorkItem> next = work.claim(name, isRetry);
+      if (isRetry && next.filter(item -> item.attempts() == 1).isPresent()) {
+        isRetry = false;
+        retries.release();
+      }
+      next.ifPresent(item -> CallContext.ofWork().run(() -> work.attempt(item)));
+      return next.isPresent();
+    } finally {
+      if (isRetry) {
+        retries.release();
+      }
+    }
+  }
+}

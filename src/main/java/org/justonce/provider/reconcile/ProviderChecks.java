@@ -1,0 +1,124 @@
+package org.justonce.provider.reconcile;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.platform.Log;
+import org.justonce.provider.Callback;
+import org.justonce.provider.PaymentEvent;
+import org.justonce.provider.PaymentEventReader;
+import org.justonce.provider.PaymentProvider;
+import org.justonce.provider.ProviderLookups;
+import org.justonce.provider.ProviderLookups.PageState;
+import org.justonce.provider.ProviderOutcome;
+import org.justonce.provider.checkout.CheckoutSessionStore;
+import org.justonce.provider.inbound.PaymentDeliveries;
+
+/**
+ * Asks a provider about one page or payment, and takes what it says through the inbox.
+ *
+ * <p>Transaction: none is held during a call; each finding has its own.
+ */
+@ApplicationScoped
+class ProviderChecks {
+
+  private static final Log LOG = Log.of(ProviderChecks.class);
+
+  /** After this the page of an order that has ended is given up: its webhooks are over too. */
+  private static final Duration LONGEST_FAILURE = Duration.ofDays(3);
+
+  private PaymentDeliveries deliveries;
+  private CheckoutSessionStore pages;
+
+  /** For the container. */
+  ProviderChecks() {}
+
+  @Inject
+  ProviderChecks(PaymentDeliveries deliveries, CheckoutSessionStore pages) {
+    this.deliveries = deliveries;
+    this.pages = pages;
+  }
+
+  /**
+   * Looks up the watched pages of an order, and returns a failure if there is one.
+   *
+   * @param failsAlone whether the provider works otherwise
+   */
+  ProviderOutcome<?> pages(
+      PaymentProvider provider, String orderId, Duration failingFor, boolean failsAlone) {
+    ProviderOutcome<?> result = ProviderOutcome.finished();
+    for (CheckoutSessionStore.Page page : pages.watched(orderId, provider.name())) {
+      ProviderOutcome<?> outcome = page(provider, page);
+      if (outcome.done().isPresent()) {
+        continue;
+      }
+      boolean isDenied =
+          outcome instanceof ProviderOutcome.NotDone<?> rejected
+              && rejected.reason().equals(PaymentProvider.DENIED);
+      Duration longest = failsAlone && !isDenied ? LONGEST_FAILURE : CheckoutSessionStore.LONGEST;
+      if (page.isWanted() || failingFor.compareTo(longest) < 0) {
+        result = outcome;
+      } else {
+        LOG.warn(
+            "Payment page " + page.paymentId() + " cannot be looked up, and is left to webhooks");
+        pages.giveUp(page);
+      }
+    }
+    return result;
+  }
+
+  /** Looks a page up, and ends it if it is open and no longer wanted. */
+  ProviderOutcome<?> page(PaymentProvider provider, CheckoutSessionStore.Page page) {
+    ProviderOutcome<ProviderLookups.Page> found = provider.page(page.orderId(), page.paymentId());
+    if (!page.isWanted() && isOpen(found)) {
+      ProviderOutcome<Boolean> cancelled = provider.cancel(page.paymentId());
+      if (!cancelled.done().orElse(false)) {
+        cancelled.done().ifPresent(unsupported -> pages.giveUp(page));
+        return cancelled;
+      }
+      found = provider.page(page.orderId(), page.paymentId());
+      if (isOpen(found)) {
+        return new ProviderOutcome.Unknown<>(
+            ProviderOutcome.Cause.OF_ITEM, "has not ended a page that was cancelled");
+      }
+    }
+    if (found instanceof ProviderOutcome.Done<ProviderLookups.Page> done) {
+      done.result()
+          .event()
+          .ifPresent(event -> deliveries.receiveFound(provider.name(), event, true));
+      pages.checked(page, done.result().state());
+    }
+    return found;
+  }
+
+  private static boolean isOpen(ProviderOutcome<ProviderLookups.Page> found) {
+    return found.done().filter(page -> page.state() == PageState.OPEN).isPresent();
+  }
+
+  /** Books all refunds that a payment has at its provider, and returns them. */
+  ProviderOutcome<List<PaymentReversalFact>> refunds(PaymentProvider provider, String providerRef) {
+    ProviderOutcome<List<Callback.Genuine>> listed = provider.refunds(providerRef);
+    if (listed instanceof ProviderOutcome.NotDone<?> rejected) {
+      return new ProviderOutcome.NotDone<>(rejected.reason(), rejected.detail());
+    }
+    if (listed instanceof ProviderOutcome.Unknown<?> unknown) {
+      return new ProviderOutcome.Unknown<>(unknown.cause(), unknown.detail());
+    }
+    List<Callback.Genuine> events = listed.done().orElseThrow();
+    List<PaymentReversalFact> refunds = new ArrayList<>();
+    for (Callback.Genuine event : events) {
+      deliveries.receiveFound(provider.name(), event, false);
+      if (PaymentEventReader.ofCallback(provider.name(), event.event())
+          instanceof PaymentEvent.GivenBack refund) {
+        refunds.add(refund.fact());
+      }
+    }
+    return refunds.size() == events.size()
+        ? new ProviderOutcome.Done<>(refunds)
+        : new ProviderOutcome.Unknown<>(
+            ProviderOutcome.Cause.OF_ITEM, "lists a refund that cannot be read");
+  }
+}

@@ -1,0 +1,146 @@
+package org.justonce.provider.reconcile;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.EJB;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eclipse.microprofile.metrics.Metadata;
+import org.eclipse.microprofile.metrics.Tag;
+import org.justonce.order.value.RefundAsked;
+import org.justonce.platform.Log;
+import org.justonce.platform.Meters;
+import org.justonce.platform.PeriodicWork;
+import org.justonce.platform.WakeUp;
+import org.justonce.provider.PaymentProvider;
+import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderEventCounts;
+
+/**
+ * Runs a {@link Lane} for each provider, on every node: every few seconds, and at once when a
+ * refund is committed.
+ */
+@Singleton
+@Startup
+@DependsOn({"PeriodicWork", "PaymentProviders"})
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class ReconciliationWork {
+
+  private static final Log LOG = Log.of(ReconciliationWork.class);
+  private static final int STOP_SECONDS = 5;
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  @EJB private PeriodicWork work;
+  @EJB private PaymentProviders providers;
+  @Resource private ManagedThreadFactory containersThreads;
+  @Inject private Reconciliation reconciliation;
+  @Inject private ProviderAccounts accounts;
+  @Inject private ProviderEventCounts counts;
+  @Inject private Meters metrics;
+
+  private ExecutorService threads;
+  private final Map<String, WakeUp> wakeUps = new HashMap<>();
+
+  @PostConstruct
+  void begin() {
+    // not the container's executor, whose few threads one provider could hold
+    threads = Executors.newCachedThreadPool(containersThreads);
+    List<PaymentProvider> all = providers.all();
+    all.forEach(provider -> counts.begin(provider.name()));
+    all.forEach(this::begin);
+    Lane manual = lane(DueWork.MANUAL);
+    work.every(INTERVAL, "Refunds for operators", manual::run, wakeUps.get(DueWork.MANUAL));
+    work.every(INTERVAL, "Notes of the last webhooks", () -> all.forEach(this::noteLastWebhook));
+  }
+
+  private void begin(PaymentProvider provider) {
+    String name = provider.name();
+    AtomicLong failing =
+        gauge(
+            "justonce_reconciliation_failing_seconds",
+            "For how long reconciliation with a payment provider has failed.",
+            name);
+    AtomicLong due =
+        gauge("justonce_provider_work_due", "Lookups and refunds that wait for a thread.", name);
+    AtomicLong oldest =
+        gauge(
+            "justonce_provider_work_oldest_due_seconds",
+            "For how long the oldest lookup or refund has waited for a thread.",
+            name);
+    AtomicLong stuck =
+        gauge(
+            "justonce_provider_work_stuck",
+            "Lookups and refunds whose attempts have failed for five minutes.",
+            name);
+    if (!provider.opensPayments()) {
+      return;
+    }
+    Lane lane = lane(name);
+    work.every(
+        INTERVAL,
+        "Work at payment provider " + name,
+        () -> {
+          WorkItems.Backlog backlog = lane.run();
+          due.set(backlog.due());
+          oldest.set(backlog.oldestWait().toSeconds());
+          stuck.set(backlog.stuck());
+          failing.set(accounts.of(name).failingFor().toSeconds());
+        },
+        wakeUps.get(name));
+  }
+
+  private Lane lane(String name) {
+    wakeUps.put(name, new WakeUp());
+    return new Lane(name, reconciliation, threads);
+  }
+
+  private AtomicLong gauge(String metric, String description, String provider) {
+    AtomicLong value = new AtomicLong();
+    metrics.gauge(
+        Metadata.builder().withName(metric).withDescription(description).build(),
+        value::doubleValue,
+        new Tag("provider", provider));
+    return value;
+  }
+
+  /** For the container. */
+  public void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) RefundAsked refund) {
+    wakeUps.getOrDefault(refund.provider(), wakeUps.get(DueWork.MANUAL)).now();
+  }
+
+  @PreDestroy
+  void stop() {
+    threads.shutdownNow();
+    try {
+      if (!threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+        LOG.warn("Calls to payment providers did not stop in time; shutting down anyway");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void noteLastWebhook(PaymentProvider provider) {
+    provider.takeLastWebhook().ifPresent(at -> accounts.noteWebhook(provider.name(), at));
+  }
+}

@@ -1,0 +1,69 @@
+package org.justonce.provider.stripe;
+
+import java.math.BigDecimal;
+import java.util.Currency;
+import java.util.Set;
+import org.justonce.provider.RefusedByProviderException;
+
+/**
+ * Amounts as Stripe writes them. It counts most currencies in hundredths, also some that ISO 4217
+ * gives no minor unit, such as ISK and UGX.
+ *
+ * <p>Source: Stripe, "Supported currencies", with its special cases.
+ */
+final class StripeAmount {
+
+  private static final Set<String> WITHOUT_MINOR_UNIT =
+      Set.of(
+          "BIF", "CLP", "DJF", "GNF", "JPY", "KMF", "KRW", "MGA", "PYG", "RWF", "VND", "VUV", "XAF",
+          "XOF", "XPF");
+
+  private static final Set<String> IN_THOUSANDTHS = Set.of("BHD", "JOD", "KWD", "OMR", "TND");
+
+  private StripeAmount() {}
+
+  /**
+   * What Stripe is asked for.
+   *
+   * @param amountMinor in minor units of ISO 4217
+   * @throws RefusedByProviderException when Stripe cannot take this amount: the last of three
+   *     digits must be 0, and MGA has none
+   */
+  static long of(long amountMinor, String currency) {
+    BigDecimal amount = BigDecimal.valueOf(amountMinor, isoDigits(currency));
+    int digits = IN_THOUSANDTHS.contains(currency) ? 2 : digits(currency);
+    if (amount.stripTrailingZeros().scale() > digits) {
+      throw new RefusedByProviderException(
+          "amount-not-possible",
+          "Stripe takes %s with at most %d decimal places, not %s."
+              .formatted(currency, digits, amount.toPlainString()));
+    }
+    return amount.movePointRight(digits(currency)).longValueExact();
+  }
+
+  /**
+   * What Stripe has told, in minor units of ISO 4217; with decimal places if it is no whole number
+   * of them.
+   */
+  static BigDecimal toMinor(long amount, String currency) {
+    BigDecimal minor =
+        BigDecimal.valueOf(amount, digits(currency)).movePointRight(isoDigits(currency));
+    return minor.stripTrailingZeros().scale() <= 0 ? minor.setScale(0) : minor;
+  }
+
+  private static int digits(String currency) {
+    if (WITHOUT_MINOR_UNIT.contains(currency)) {
+      return 0;
+    }
+    return IN_THOUSANDTHS.contains(currency) ? 3 : 2;
+  }
+
+  private static int isoDigits(String currency) {
+    try {
+      return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
+    } catch (IllegalArgumentException e) {
+      // whoever reads the event refuses the currency
+      return digits(currency);
+    }
+  }
+}

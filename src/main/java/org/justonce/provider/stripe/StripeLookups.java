@@ -1,0 +1,179 @@
+package org.justonce.provider.stripe;
+
+import com.stripe.StripeClient;
+import com.stripe.net.ApiResource.RequestMethod;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.justonce.platform.StrictJson;
+import org.justonce.provider.Callback;
+import org.justonce.provider.ProviderHttp;
+import org.justonce.provider.ProviderLookups;
+import org.justonce.provider.ProviderLookups.PageState;
+import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.ProviderStatusException;
+import org.justonce.provider.RefusedByProviderException;
+
+/**
+ * Asks Stripe. Responses are read as JSON, like its webhooks.
+ *
+ * <p>Source: Stripe, "Process undelivered webhook events", and the API reference of Checkout
+ * Sessions.
+ */
+final class StripeLookups implements ProviderLookups {
+
+  /** Read again each time: clocks differ, and an event may be listed later than it is dated. */
+  private static final Duration OVERLAP = Duration.ofMinutes(5);
+
+  private static final String SESSIONS = "/v1/checkout/sessions/";
+
+  private final StripeClient client;
+  private final ProviderSettings provider;
+
+  StripeLookups(StripeClient client, ProviderSettings provider) {
+    this.client = client;
+    this.provider = provider;
+  }
+
+  @Override
+  public Page page(String orderId, String paymentId)
+      throws IOException, TimeoutException, InterruptedException {
+    JsonObject session = get(SESSIONS + ProviderHttp.encoded(paymentId));
+    return switch (session.getString("status")) {
+      case "open" -> Page.OPEN;
+      case "expired" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
+      case "complete" -> completed(session);
+      default -> throw new IOException("The session has an unknown status.");
+    };
+  }
+
+  private Page completed(JsonObject session)
+      throws IOException, TimeoutException, InterruptedException {
+    boolean isPaid = session.getString("payment_status").equals("paid");
+    return !isPaid && hasFailed(session.getString("payment_intent"))
+        ? new Page(PageState.ENDED, StripeEvent.found(StripeEvent.FAILED, session))
+        : new Page(
+            isPaid ? PageState.PAID : PageState.PROCESSING,
+            StripeEvent.found(StripeEvent.COMPLETED, session));
+  }
+
+  /** A session whose debit has failed looks like one whose debit is on its way. */
+  private boolean hasFailed(String intent)
+      throws IOException, TimeoutException, InterruptedException {
+    try {
+      String status =
+          get("/v1/payment_intents/" + ProviderHttp.encoded(intent)).getString("status");
+      return status.equals("requires_payment_method") || status.equals("canceled");
+    } catch (ProviderStatusException e) {
+      if (e.isForbidden()) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public boolean cancel(String paymentId)
+      throws IOException, TimeoutException, InterruptedException {
+    try {
+      StripeHttp.answer(() -> client.v1().checkout().sessions().expire(paymentId));
+    } catch (RefusedByProviderException e) {
+      // it is no longer open, and the caller looks up what it is
+    }
+    return true;
+  }
+
+  @Override
+  public List<Callback.Genuine> refunds(String providerRef)
+      throws IOException, TimeoutException, InterruptedException {
+    List<Callback.Genuine> events = new ArrayList<>();
+    String after = "";
+    do {
+      JsonObject page =
+          list("/v1/refunds?payment_intent=" + ProviderHttp.encoded(providerRef), after);
+      items(page).forEach(refund -> events.add(0, StripeEvent.found("refund.updated", refund)));
+      after = next(page);
+    } while (!after.isEmpty());
+    return events;
+  }
+
+  @Override
+  public boolean listsEvents() {
+    return true;
+  }
+
+  /**
+   * The cursor is a time, since Stripe forgets the ids of old events. Stripe lists the newest
+   * first; until a span of time is read whole, its end and the last id follow.
+   */
+  @Override
+  public Events events(String cursor, Instant until)
+      throws IOException, TimeoutException, InterruptedException {
+    String[] parts = cursor.split(" ", 3);
+    long from = Long.parseLong(parts[0]);
+    long to = parts.length > 1 ? Long.parseLong(parts[1]) : until.getEpochSecond();
+    String types =
+        StripeEvent.POLLED.stream()
+            .map(type -> "&types%5B%5D=" + type)
+            .collect(Collectors.joining());
+    JsonObject page =
+        list(
+            "/v1/events?created%5Bgte%5D="
+                + (Math.min(from, to) - OVERLAP.toSeconds())
+                + "&created%5Blte%5D="
+                + to
+                + types,
+            parts.length > 1 ? parts[2] : "");
+    List<Callback.Genuine> events = new ArrayList<>();
+    for (JsonObject item : items(page)) {
+      if (StripeEvent.read(item, provider) instanceof Callback.Genuine event) {
+        events.add(0, event);
+      }
+    }
+    String after = next(page);
+    return new Events(
+        events,
+        after.isEmpty() ? String.valueOf(to) : from + " " + to + " " + after,
+        !after.isEmpty());
+  }
+
+  /** Begins again when Stripe has forgotten the item after which to go on. */
+  private JsonObject list(String query, String after)
+      throws IOException, TimeoutException, InterruptedException {
+    try {
+      return get(
+          query
+              + "&limit=100"
+              + (after.isEmpty() ? "" : "&starting_after=" + ProviderHttp.encoded(after)));
+    } catch (RefusedByProviderException e) {
+      if (!after.startsWith("evt_")) {
+        throw e;
+      }
+      return list(query, "");
+    }
+  }
+
+  private static List<JsonObject> items(JsonObject page) {
+    return page.getJsonArray("data").getValuesAs(JsonObject.class);
+  }
+
+  /** The id after which the next page begins; empty on the last. */
+  private static String next(JsonObject page) {
+    List<JsonObject> items = items(page);
+    return page.getBoolean("has_more") ? items.get(items.size() - 1).getString("id") : "";
+  }
+
+  private JsonObject get(String path) throws IOException, TimeoutException, InterruptedException {
+    try {
+      return StrictJson.object(
+          StripeHttp.answer(() -> client.rawRequest(RequestMethod.GET, path, "")).body());
+    } catch (StrictJson.Malformed e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,302 @@
+package org.justonce.provider.stripe;
+
+import com.stripe.Stripe;
+import com.stripe.StripeClient;
+import com.stripe.exception.SignatureVerificationException;
+import com.stripe.model.Refund;
+import com.stripe.model.checkout.Session;
+import com.stripe.net.RequestOptions;
+import com.stripe.net.Webhook;
+import com.stripe.param.RefundCreateParams;
+import com.stripe.param.checkout.SessionCreateParams;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.justonce.order.value.RefundRequest;
+import org.justonce.order.value.RefundStatus;
+import org.justonce.provider.Callback;
+import org.justonce.provider.CheckoutRequest;
+import org.justonce.provider.PaymentEventReader;
+import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderHttp;
+import org.justonce.provider.ProviderLookups;
+import org.justonce.provider.ProviderPayment;
+import org.justonce.provider.ProviderProtocol;
+import org.justonce.provider.ProviderRefund;
+import org.justonce.provider.ProviderSettings;
+
+/**
+ * Stripe. A payment request opens a Checkout Session, a page at Stripe where the customer pays. The
+ * money is known by its payment intent, which later refunds and disputes name too.
+ *
+ * <p>Source: Stripe, "API Reference", "Idempotent requests" and "Receive Stripe events in your
+ * webhook endpoint".
+ */
+@ApplicationScoped
+public class StripeProtocol implements ProviderProtocol {
+
+  /** What the metadata of Stripe's objects call our order and our refund. */
+  static final String ORDER_ID = "orderId";
+
+  static final String REFUND_ID = "refundId";
+
+  static final String INSTALLATION = PaymentEventReader.INSTALLATION;
+
+  private static final String SIGNATURE = "Stripe-Signature";
+  private static final String SECRET_PREFIX = "whsec_";
+  private static final String PUBLIC_KEY_PREFIX = "pk_";
+
+  /** Stripe takes 30 minutes to 24 hours from the moment in which it gets the request. */
+  private static final Duration SHORTEST_SESSION = Duration.ofMinutes(35);
+
+  private static final Duration LONGEST_SESSION = Duration.ofHours(23);
+
+  private final Map<String, StripeClient> clients = new TreeMap<>();
+  private final Map<String, ProviderSettings> accounts = new TreeMap<>();
+  private long toleranceSeconds;
+
+  private ProviderHttp http;
+
+  /** For the container. */
+  StripeProtocol() {}
+
+  @Inject
+  public StripeProtocol(ProviderHttp http) {
+    this.http = http;
+  }
+
+  @Override
+  public String type() {
+    return "stripe";
+  }
+
+  @Override
+  public void begin(Collection<ProviderSettings> providers, Duration tolerance) {
+    toleranceSeconds = tolerance.toSeconds();
+    for (ProviderSettings provider : providers) {
+      check(provider);
+      accounts.put(provider.name(), provider);
+      provider.apiKey().ifPresent(key -> clients.put(provider.name(), client(provider, key)));
+    }
+  }
+
+  private static void check(ProviderSettings provider) {
+    String apiKey = provider.setting("api-key");
+    String webhookSecrets = provider.setting("webhook-secrets");
+    if (provider.apiKey().filter(key -> key.startsWith(PUBLIC_KEY_PREFIX)).isPresent()) {
+      throw new IllegalArgumentException(apiKey + " must be a secret key, not the publishable one");
+    }
+    if (provider.webhookSecrets().isEmpty()) {
+      throw new IllegalArgumentException(
+          webhookSecrets + " must be set: without it no order is ever paid");
+    }
+    for (String secret : provider.webhookSecrets()) {
+      if (!secret.startsWith(SECRET_PREFIX) || secret.equals(SECRET_PREFIX)) {
+        throw new IllegalArgumentException(
+            webhookSecrets + ": a secret must begin with " + SECRET_PREFIX);
+      }
+    }
+  }
+
+  private StripeClient client(ProviderSettings provider, String apiKey) {
+    Stripe.enableTelemetry = false;
+    StripeClient.StripeClientBuilder client =
+        StripeClient.builder()
+            .setApiKey(apiKey)
+            .setMaxNetworkRetries(0)
+            .setHttpClient(new StripeHttp(http, provider));
+    provider.url().ifPresent(url -> client.setApiBase(url.toString()));
+    return client.build();
+  }
+
+  @Override
+  public boolean opensPayments(ProviderSettings provider) {
+    return provider.apiKey().isPresent();
+  }
+
+  @Override
+  public boolean marksPayments() {
+    return true;
+  }
+
+  @Override
+  public boolean needsReturnUrl() {
+    return true;
+  }
+
+  @Override
+  public ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
+      throws IOException, TimeoutException, InterruptedException {
+    SessionCreateParams wish = session(request);
+    RequestOptions options = RequestOptions.builder().setIdempotencyKey(request.key()).build();
+    StripeClient client = clients.get(provider.name());
+    Session session =
+        StripeHttp.answer(() -> client.v1().checkout().sessions().create(wish, options));
+    return ProviderPayment.read(session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static SessionCreateParams session(CheckoutRequest request) {
+    JsonObject wish = request.json();
+    String orderId = wish.getString("orderId");
+    String number = Objects.requireNonNullElse(request.orderReference(), orderId);
+    String currency = wish.getString("currency");
+    long amount = StripeAmount.of(wish.getJsonNumber("amountMinor").longValueExact(), currency);
+    Map<String, String> metadata = Map.of(ORDER_ID, orderId, INSTALLATION, request.installation());
+    return SessionCreateParams.builder()
+        .setMode(SessionCreateParams.Mode.PAYMENT)
+        .addLineItem(line("Order " + number, amount, currency))
+        .setExpiresAt(end(request.begunAt(), request.orderExpiresAt()).getEpochSecond())
+        // the order takes its own currency only
+        .setAdaptivePricing(SessionCreateParams.AdaptivePricing.builder().setEnabled(false).build())
+        // else Stripe is the seller, and demands a tax code
+        .setManagedPayments(SessionCreateParams.ManagedPayments.builder().setEnabled(false).build())
+        .setClientReferenceId(orderId)
+        .putAllMetadata(metadata)
+        .setPaymentIntentData(
+            SessionCreateParams.PaymentIntentData.builder().putAllMetadata(metadata).build())
+        .setSuccessUrl(wish.getString("returnUrl", null))
+        .setCancelUrl(wish.getString("cancelUrl", null))
+        .setLocale(locale(wish.getString("locale", null)))
+        .build();
+  }
+
+  /** With the order, as near as Stripe lets it: nobody should pay what has expired. */
+  private static Instant end(Instant begun, Instant orderExpiresAt) {
+    Instant first = begun.plus(SHORTEST_SESSION);
+    Instant last = begun.plus(LONGEST_SESSION);
+    Instant end = orderExpiresAt.isBefore(first) ? first : orderExpiresAt;
+    return end.isAfter(last) ? last : end;
+  }
+
+  private static SessionCreateParams.LineItem line(String name, long amount, String currency) {
+    return SessionCreateParams.LineItem.builder()
+        .setQuantity(1L)
+        .setPriceData(
+            SessionCreateParams.LineItem.PriceData.builder()
+                .setCurrency(currency.toLowerCase(Locale.ROOT))
+                .setUnitAmount(amount)
+                .setProductData(
+                    SessionCreateParams.LineItem.PriceData.ProductData.builder()
+                        .setName(name)
+                        .build())
+                .build())
+        .build();
+  }
+
+  /** The closest one that Stripe speaks; null for the browser's. */
+  static SessionCreateParams.Locale locale(String tag) {
+    if (tag == null) {
+      return null;
+    }
+    List<SessionCreateParams.Locale> all = Arrays.asList(SessionCreateParams.Locale.values());
+    String found =
+        Locale.lookupTag(
+            Locale.LanguageRange.parse(tag),
+            all.stream().map(SessionCreateParams.Locale::getValue).toList());
+    return all.stream().filter(one -> one.getValue().equals(found)).findFirst().orElse(null);
+  }
+
+  @Override
+  public Optional<ProviderLookups> lookups(ProviderSettings provider) {
+    return Optional.ofNullable(clients.get(provider.name()))
+        .map(client -> new StripeLookups(client, provider));
+  }
+
+  @Override
+  public Optional<String> mode(ProviderSettings provider) {
+    return modeOfKey(provider);
+  }
+
+  static Optional<String> modeOfKey(ProviderSettings provider) {
+    return Stream.of("live", "test")
+        .filter(mode -> provider.apiKey().orElse("").startsWith("k_" + mode + "_", 1))
+        .findFirst();
+  }
+
+  @Override
+  public Optional<String> faultOfReference(String providerRef) {
+    return providerRef.startsWith("pi_")
+        ? Optional.empty()
+        : Optional.of(
+            "must be the id of the payment intent, which begins with pi_: Stripe reports the money under that");
+  }
+
+  @Override
+  public ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
+      throws IOException, TimeoutException, InterruptedException {
+    StripeClient client = clients.get(provider.name());
+    RefundCreateParams.Builder wish =
+        RefundCreateParams.builder()
+            .setPaymentIntent(refund.providerRef())
+            .setAmount(StripeAmount.of(refund.amountMinor(), refund.currency()))
+            .putMetadata(REFUND_ID, refund.id());
+    if (refund.orderId() != null) {
+      wish.putMetadata(ORDER_ID, refund.orderId());
+    }
+    String key = provider.keys().ofRefund(refund.id());
+    RequestOptions options = RequestOptions.builder().setIdempotencyKey(key).build();
+    Refund made = StripeHttp.answer(() -> client.v1().refunds().create(wish.build(), options));
+    return new ProviderRefund(
+        Objects.requireNonNull(made.getId(), "the refund has no id"),
+        refundStatus(made.getStatus()),
+        made.getFailureReason());
+  }
+
+  /** How a refund stands, by Stripe's word for it. */
+  static RefundStatus refundStatus(String status) {
+    return switch (status == null ? "" : status) {
+      case "succeeded" -> RefundStatus.DONE;
+      case "failed", "canceled" -> RefundStatus.FAILED;
+      default -> RefundStatus.PENDING;
+    };
+  }
+
+  @Override
+  public Callback read(String provider, Function<String, List<String>> headers, byte[] body) {
+    List<String> signature = headers.apply(SIGNATURE);
+    if (signature.isEmpty()) {
+      return new Callback.Refused(null);
+    }
+    String event = new String(body, StandardCharsets.UTF_8);
+    String signed = String.join(",", signature);
+    if (!isSigned(provider, event, signed, 0)) {
+      return new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE);
+    }
+    if (!isSigned(provider, event, signed, toleranceSeconds)) {
+      return new Callback.Refused(ProviderEvents.Reason.WRONG_TIME);
+    }
+    return StripeEvent.read(event, accounts.get(provider));
+  }
+
+  /**
+   * Whether one of the provider's secrets has signed the event.
+   *
+   * @param seconds how old the signature may be; 0 for any age
+   */
+  private boolean isSigned(String provider, String event, String signature, long seconds) {
+    boolean signed = false;
+    for (String secret : accounts.get(provider).webhookSecrets()) {
+      try {
+        signed |= Webhook.Signature.verifyHeader(event, signature, secret, seconds);
+      } catch (SignatureVerificationException | RuntimeException e) {
+        // another secret may have signed it; of a malformed header the library throws anything
+      }
+    }
+    return signed;
+  }
+}

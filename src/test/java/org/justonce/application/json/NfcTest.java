@@ -1,0 +1,25 @@
+package org.justonce.application.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NfcTest {
+
+  private static final String COMPOSED = "caf\u00e9";
+  private static final String DECOMPOSED = "cafe\u0301";
+
+  @ParameterizedTest
+  @ValueSource(strings = {COMPOSED, DECOMPOSED})
+  void aTextIsTheSameInEveryForm(String text) {
+    assertThat(Nfc.of(text)).isEqualTo(COMPOSED);
+    assertThat(Nfc.stored(text)).containsExactly(COMPOSED, DECOMPOSED);
+  }
+
+  @Test
+  void mostTextsHaveOneForm() {
+    assertThat(Nfc.stored("tx-1")).containsExactly("tx-1");
+  }
+}

@@ -1,0 +1,41 @@
+package org.justonce.application.paging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.ProblemException;
+
+class QueryParameterTest {
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tx 1", " tx 1", "tx 1  ", "\ttx 1\r\n"})
+  void blanksAroundATextAreIgnored(String typed) {
+    assertThat(QueryParameter.text("providerRef", typed)).isEqualTo("tx 1");
+  }
+
+  @Test
+  void blanksAroundATimeAreIgnored() {
+    assertThat(QueryParameter.instant("createdAfter", " 2026-01-01T00:00:00Z "))
+        .isEqualTo(Instant.parse("2026-01-01T00:00:00Z"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " ", "\n"})
+  void nothingButBlanksIsNoText(String typed) {
+    assertThat(QueryParameter.text("providerRef", typed)).isNull();
+    assertThat(QueryParameter.instant("createdAfter", typed)).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a\tb", "a\0b", "\0", "\ud800"})
+  void whatNoColumnHoldsIsRefused(String typed) {
+    assertThatThrownBy(() -> QueryParameter.text("providerRef", typed))
+        .isInstanceOfSatisfying(
+            ProblemException.class,
+            e -> assertThat(e.problem().detail()).startsWith("'providerRef' must not contain"));
+  }
+}

@@ -1,0 +1,176 @@
+package org.justonce.application.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.OnPostgres;
+import org.justonce.platform.Rivals;
+import org.justonce.platform.TestDatabase;
+import org.postgresql.ds.PGSimpleDataSource;
+
+@OnPostgres
+class SchemaMigrationPostgresTest extends SchemaMigrationContract {
+
+  private static final Duration SOON = Duration.ofMillis(10);
+
+  private final Logger log = Logger.getLogger(SchemaUpgrade.class.getName());
+
+  /** As one does that makes an index on a large table. */
+  @Test
+  void aMigrationMayLastLongerThanAnyAnswerOrPauseOfACall(
+      DataSource dataSource, @TempDir Path folder) throws Exception {
+    PGSimpleDataSource hasty = (PGSimpleDataSource) dataSource;
+    hasty.setSocketTimeout(5);
+    hasty.setOptions("-c idle_in_transaction_session_timeout=5s -c timezone=UTC");
+    Files.writeString(
+        folder.resolve("V1__slow.sql"),
+        "SELECT pg_sleep(6); CREATE TABLE made_slowly (id INTEGER);");
+    assertThat(
+            SchemaUpgrade.configure(hasty, "filesystem:" + folder, "slow_history")
+                .load()
+                .migrate()
+                .migrationsExecuted)
+        .isOne();
+  }
+
+  /** The library's own 50 tries, a second each, are over before a long migration is. */
+  @Test
+  void aNodeThatStartsBesideALongMigrationWaitsForItsEnd(DataSource dataSource) {
+    assertThat(
+            SchemaUpgrade.configure(dataSource, "classpath:sql/migration", "any")
+                .getLockRetryCount())
+        .isEqualTo(-1);
+  }
+
+  /** As by a long transaction of a node that is still to be upgraded. */
+  @Test
+  void aTableThatIsInUseIsWaitedFor(DataSource dataSource) throws Exception {
+    SchemaMigration.migrate(dataSource, false);
+    ((PGSimpleDataSource) dataSource).setOptions("-c lock_timeout=1s -c timezone=UTC");
+    try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
+        EntityManager entityManager = unit.createEntityManager();
+        Rivals rivals = new Rivals();
+        Connection holder = dataSource.getConnection();
+        Statement statement = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      statement.execute("LOCK TABLE customer_order IN ACCESS EXCLUSIVE MODE");
+      SchemaMigration migration =
+          new SchemaMigration(dataSource, entityManager, Duration.ofMinutes(1));
+      Future<Boolean> start =
+          rivals.start(
+              () -> {
+                migration.prepare();
+                return true;
+              });
+      await("it waits for the table").until(() -> isWaitedFor(statement));
+      await("its time is over").until(() -> !isWaitedFor(statement));
+      holder.rollback();
+      assertThat(Rivals.result(start)).isTrue();
+    }
+  }
+
+  /**
+   * It holds its locks until it ends, and whoever comes after a waiting ALTER TABLE queues behind
+   * it.
+   */
+  @Test
+  void anUpgradeWaitsForABackupToEndAndWritersGetThroughMeanwhile(DataSource dataSource)
+      throws Exception {
+    SchemaUpgrade.configure(dataSource, "classpath:sql/migration", "schema_history")
+        .target("16")
+        .load()
+        .migrate();
+    // only the upgrade's own limit lets a writer through
+    ((PGSimpleDataSource) dataSource).setOptions("-c lock_timeout=0 -c timezone=UTC");
+    assertThat(SchemaUpgrade.LOCK_WAIT_MS).isLessThan(500);
+    List<LogRecord> told = new CopyOnWriteArrayList<>();
+    log.setFilter(told::add);
+    try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
+        EntityManager entityManager = unit.createEntityManager();
+        Rivals rivals = new Rivals();
+        Connection backup = dataSource.getConnection();
+        Connection client = dataSource.getConnection();
+        Statement dump = backup.createStatement();
+        Statement write = client.createStatement()) {
+
+      write.execute("SET lock_timeout = '30s'");
+      dump.execute("SET application_name = 'pg_dump'");
+      backup.setAutoCommit(false);
+      dump.execute("LOCK TABLE customer_order IN ACCESS SHARE MODE");
+      SchemaMigration migration = new SchemaMigration(dataSource, entityManager, Duration.ZERO);
+      Future<Boolean> start =
+          rivals.start(
+              () -> {
+                migration.prepare();
+                return true;
+              });
+      for (int tries = 0; tries < 3; tries++) {
+        await("it waits for the table").pollInterval(SOON).until(() -> isWaitedFor(dump));
+        assertThatCode(() -> write.execute("DELETE FROM customer_order"))
+            .doesNotThrowAnyException();
+        await("writers have a pause").pollInterval(SOON).until(() -> !isWaitedFor(dump));
+      }
+      assertThat(start).isNotDone();
+      assertThat(told)
+          .singleElement()
+          .extracting(LogRecord::getMessage)
+          .asString()
+          .startsWith("Waiting to upgrade the database schema")
+          .contains("in use by pg_dump (process ");
+      backup.rollback();
+      assertThat(Rivals.result(start)).isTrue();
+      assertThat(migration.applied()).contains(migration.needed());
+    } finally {
+      log.setFilter(null);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SQL_ASCII", "LATIN1"})
+  void aDatabaseThatCannotStoreEveryTextIsRefused(String encoding, DataSource dataSource)
+      throws Exception {
+    PGSimpleDataSource other = (PGSimpleDataSource) dataSource;
+    String name = encoding.toLowerCase(Locale.ROOT) + "_" + other.getDatabaseName();
+    try (Connection connection = other.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "CREATE DATABASE %s ENCODING '%s' TEMPLATE template0 LC_COLLATE 'C' LC_CTYPE 'C'"
+              .formatted(name, encoding));
+    }
+    other.setDatabaseName(name);
+    SchemaMigration migration = new SchemaMigration(other, null, Duration.ZERO);
+    assertThatThrownBy(migration::prepare)
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContainingAll(name, encoding, "ENCODING 'UTF8' TEMPLATE template0");
+  }
+
+  private static boolean isWaitedFor(Statement statement) throws Exception {
+    try (var row =
+        statement.executeQuery(
+            """
+            SELECT count(*) > 0 FROM pg_locks WHERE NOT granted AND relation = 'customer_order'::regclass""")) {
+      row.next();
+      return row.getBoolean(1);
+    }
+  }
+}

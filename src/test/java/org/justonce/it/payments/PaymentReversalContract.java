@@ -1,0 +1,414 @@
+package org.justonce.it.payments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+
+/** Refunds and disputes that a provider tells, on every database. */
+abstract class PaymentReversalContract {
+
+  private static final String NOTED = "NOTED";
+
+  private final String id = UUID.randomUUID().toString();
+  private final Site site;
+  private final Api shop;
+  private String order;
+  private int deliveries;
+
+  PaymentReversalContract(Site site) {
+    this.site = site;
+    this.shop = site.acme();
+  }
+
+  @BeforeEach
+  void sell() {
+    order = shop.newOrder();
+    assertThat(shop.pay(payment()).send().status()).isEqualTo(201);
+  }
+
+  private Settlement payment() {
+    return Settlement.of(order).withReference(id);
+  }
+
+  /** Each time as another delivery. */
+  private String tell(String type, String reference, Settlement about) {
+    String member = type.startsWith("payment.refund") ? "refundRef" : "disputeRef";
+    String event =
+        about
+            .asCallback()
+            .replace("payment.settled", type)
+            .replace(
+                "\"orderId\"", "\"%s\":\"%s-%s\",\"orderId\"".formatted(member, reference, id));
+    deliveries++;
+    Answer answer =
+        site.webhooks().as(about.provider()).deliver(id + "-" + deliveries, event).send();
+    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    return answer.json().getString("outcome");
+  }
+
+  private String orderInParts() {
+    String body = Api.orderBody(TestArchive.sku(0), 1).strip();
+    String inParts = body.substring(0, body.length() - 1) + ",\"partialPayments\":true}";
+    return shop.post(Api.ORDERS, inParts).send().orderId();
+  }
+
+  private Answer refund(long amountMinor) {
+    return shop.post(Api.ORDERS + "/" + order + "/refunds", "{\"amountMinor\":" + amountMinor + "}")
+        .send();
+  }
+
+  private String balance() {
+    JsonObject json = shop.get(Api.ORDERS + "/" + order).send().json();
+    return "%s refunded %s disputed %s"
+        .formatted(json.getString("status"), json.get("refundedMinor"), json.get("disputedMinor"));
+  }
+
+  @Test
+  void refundsAddUpOnceEach() {
+    assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
+    for (int again = 0; again < 2; again++) {
+      assertThat(tell("payment.refunded", "re-1", payment().withAmount(50))).isEqualTo(NOTED);
+    }
+    assertThat(tell("payment.refunded", "re-2", payment().withAmount(20))).isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("PAID refunded 70 disputed 0");
+    assertThat(site.rows().events(order, "order.refunded")).isEqualTo(2);
+    assertThat(
+            site.rows()
+                .run(
+                    "SELECT payload FROM outbox WHERE stream = ? AND type = 'order.refunded' ORDER BY sequence",
+                    order))
+        .last()
+        .asString()
+        .contains("\"refundedMinor\":70", "\"disputedMinor\":0");
+    assertThat(shop.get(Api.ORDERS + "/" + order + "/history").send().text())
+        .contains("\"type\":\"refunded\"", "\"amountMinor\":50");
+  }
+
+  /** In either form of Unicode, also that of a row which an earlier release has stored. */
+  @ParameterizedTest
+  @CsvSource({"caf\u00e9, cafe\u0301, caf\u00e9", "cafe\u0301, caf\u00e9, cafe\u0301"})
+  void aReferenceIsTheSameHoweverItsLettersAreWritten(String sent, String other, String stored) {
+    order = shop.newOrder();
+    String reference = "-" + id;
+    assertThat(shop.pay(payment().withReference(sent + reference)).send().status()).isEqualTo(201);
+    String store = "UPDATE payment SET provider_ref = ? WHERE order_id = ?";
+    site.rows().run(store, stored + reference, order);
+    Settlement again = payment().withReference(other + reference);
+    assertThat(shop.pay(again).send().status()).isEqualTo(200);
+    assertThat(site.webhooks().deliver(id, again.asCallback()).send().text())
+        .contains("ALREADY_PAID");
+    assertThat(shop.pay(again.withOrder(shop.newOrder())).send().summary())
+        .isEqualTo("409 payment-reference-used");
+    assertThat(
+            site.webhooks()
+                .deliver(id + "-o", again.withOrder("nothing").asCallback())
+                .send()
+                .text())
+        .contains("payment-reference-used");
+    assertThat(tell("payment.refunded", "re-" + sent, again.withAmount(30))).isEqualTo(NOTED);
+    assertThat(tell("payment.refunded", "re-" + other, again.withAmount(30))).isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
+    assertThat(tell("payment.disputed", "dp-" + sent, again.withAmount(10))).isEqualTo(NOTED);
+    assertThat(tell("payment.dispute-won", "dp-" + other, again.withAmount(10))).isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
+    assertThat(site.rows().payments(order)).isOne();
+  }
+
+  @Test
+  void aDisputeIsOpenUntilItIsDecided() {
+    assertThat(tell("payment.disputed", "dp-1", payment())).isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("PAID refunded 0 disputed " + Api.PRICE);
+    assertThat(tell("payment.dispute-won", "dp-1", payment())).isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
+    assertThat(tell("payment.dispute-lost", "dp-2", payment())).isEqualTo(NOTED);
+    assertThat(tell("payment.disputed", "dp-2", payment())).as("it came late").isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("PAID refunded 0 disputed " + Api.PRICE);
+    assertThat(site.rows().events(order, "order.disputed")).isOne();
+    assertThat(site.rows().events(order, "order.dispute-won")).isOne();
+    assertThat(site.rows().events(order, "order.dispute-lost")).isOne();
+  }
+
+  /** The customer has paid a cancelled order, and somebody gives it back at the provider. */
+  @Test
+  void aRefundResolvesAPaymentThatFitsNoOrder() {
+    Settlement second = payment().withReference(id + "-2");
+    site.webhooks().deliver(id, second.asCallback()).send();
+    String status = "SELECT status FROM payment WHERE provider_ref = ?";
+    assertThat(site.rows().run(status, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(tell("payment.refunded", "re-1", second.withAmount(1))).isEqualTo("IGNORED");
+    assertThat(site.rows().run(status, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(tell("payment.refunded", "re-2", second)).isEqualTo(NOTED);
+    assertThat(tell("payment.refunded", "re-2", second)).isEqualTo(NOTED);
+    assertThat(site.rows().run(status, id + "-2")).containsExactly("REFUNDED");
+    assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
+  }
+
+  /** The customer would never get the money. */
+  @Test
+  void aPaymentWhoseRefundHasFailedWaitsAgain() {
+    Settlement second = payment().withReference(id + "-2");
+    site.webhooks().deliver(id, second.asCallback()).send();
+    String status = "SELECT status FROM payment WHERE provider_ref = ?";
+    assertThat(tell("payment.refunded", "re-1", second)).isEqualTo(NOTED);
+
+    assertThat(tell("payment.refund-failed", "re-1", second)).isEqualTo(NOTED);
+    tell("payment.refunded", "re-1", second);
+    assertThat(site.rows().run(status, id + "-2")).containsExactly("UNAPPLIED");
+
+    assertThat(tell("payment.refunded", "re-2", second)).isEqualTo(NOTED);
+    tell("payment.refund-failed", "re-1", second);
+    assertThat(site.rows().run(status, id + "-2")).containsExactly("REFUNDED");
+  }
+
+  /** As after an operator has mistyped the reference of the payment. */
+  @Test
+  void whatWentBackUnderAnotherReferenceIsNotGivenBackAgain() {
+    Settlement otherName = payment().withReference(id + "-2").withAmount(30);
+    assertThat(tell("payment.refunded", "re-1", otherName)).isEqualTo(NOTED);
+    assertThat(tell("payment.refunded", "re-2", payment().withAmount(20))).isEqualTo(NOTED);
+
+    assertThat(refund(Api.PRICE - 49).summary()).isEqualTo("422 refund-too-high");
+    assertThat(refund(Api.PRICE - 50).status()).isEqualTo(201);
+  }
+
+  /** Shops read it by statements of its own, lists by JPA. */
+  @Test
+  void anOrderIsTheSameByItselfAndInAList() {
+    order =
+        shop.post(
+                Api.ORDERS,
+                """
+                {"currency":"EUR","lines":[{"sku":"%s","quantity":2},{"sku":"%s","quantity":1}],
+                 "reference":"%s","metadata":{"cart":"c-1"},"partialPayments":true,
+                 "adjustments":[{"label":"Postage","amountMinor":7}]}"""
+                    .formatted(TestArchive.sku(97), TestArchive.sku(0), id))
+            .send()
+            .orderId();
+    for (long part : List.of(3L * Api.PRICE, 7L)) {
+      Settlement paid = payment().withReference(id + "-" + part).withAmount(part);
+      assertThat(shop.pay(paid).send().status()).isEqualTo(201);
+      tell("payment.refunded", "re-" + part, paid.withAmount(2));
+      tell("payment.disputed", "dp-" + part, paid.withAmount(3));
+
+      assertThat(shop.get(Api.ORDERS + "?reference=" + id).send().json().getJsonArray("items"))
+          .containsExactly(shop.get(Api.ORDERS + "/" + order).send().json());
+    }
+    assertThat(balance()).isEqualTo("PAID refunded 4 disputed 6");
+  }
+
+  @Test
+  void whatWentBackUnderAnotherReferenceIsTakenFromItsOwnProvider() {
+    order = orderInParts();
+    Settlement other = payment().withProvider("other-pay").withAmount(50);
+    shop.pay(payment().withReference(id + "-first").withAmount(50)).send();
+    shop.pay(other).send();
+    assertThat(tell("payment.refunded", "re-1", other.withReference(id + "-2"))).isEqualTo(NOTED);
+
+    assertThat(refund(50).text()).contains(id + "-first");
+  }
+
+  @Test
+  void eachPartByCallbackChangesTheOrderAndItsTag() {
+    order = orderInParts();
+    for (int due : List.of(50, 0)) {
+      String tag = shop.get(Api.ORDERS + "/" + order).send().header("ETag").orElseThrow();
+      Settlement part = payment().withReference(id + due).withAmount(50);
+      site.webhooks().deliver(id + due, part.asCallback()).send();
+
+      Answer changed = shop.get(Api.ORDERS + "/" + order).header("If-None-Match", tag).send();
+      assertThat(changed.status()).isEqualTo(200);
+      assertThat(changed.json().getInt("dueMinor")).isEqualTo(due);
+    }
+  }
+
+  @Test
+  void partsCanBeRefundedOneByOneInAnyOrder() {
+    order = orderInParts();
+    shop.pay(payment().withReference(id + "-large").withAmount(60)).send();
+    shop.pay(payment().withReference(id + "-small").withAmount(40)).send();
+
+    assertThat(refund(40).text()).contains(id + "-small");
+    assertThat(refund(60).text()).contains(id + "-large");
+  }
+
+  /** Somebody would give it back once more. */
+  @Test
+  void aPartThatWasRefundedIsNotReleasedToBeRefunded() {
+    order = orderInParts();
+    shop.pay(payment().withReference(id + "-3").withAmount(40)).send();
+    shop.pay(payment().withReference(id + "-4").withAmount(30)).send();
+    Settlement part = payment().withReference(id + "-3");
+    assertThat(tell("payment.refunded", "re-1", part.withAmount(40))).isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("INVENTORY_RESERVED refunded 40 disputed 0");
+    shop.cancel(order).send();
+    String status = "SELECT status FROM payment WHERE provider_ref = ?";
+    assertThat(site.rows().run(status, id + "-3")).containsExactly("REFUNDED");
+    assertThat(site.rows().run(status, id + "-4")).containsExactly("UNAPPLIED");
+    assertThat(balance()).isEqualTo("CANCELLED refunded 0 disputed 0");
+  }
+
+  @Test
+  void aRefundThatComesBeforeItsPaymentResolvesIt() {
+    order = shop.newOrder();
+    shop.cancel(order).send();
+    Settlement late = payment().withReference(id + "-5");
+    assertThat(tell("payment.refunded", "re-1", late)).isEqualTo(NOTED);
+    assertThat(site.webhooks().deliver(id + "-late", late.asCallback()).send().text())
+        .contains("UNAPPLIED");
+    assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-5"))
+        .containsExactly("REFUNDED");
+    assertThat(tell("payment.dispute-lost", "dp-1", late)).as("lost twice").isEqualTo("IGNORED");
+    Settlement stray = payment().withReference(id + "-6").withOrder("nothing");
+    assertThat(tell("payment.refunded", "re-2", stray)).isEqualTo("IGNORED");
+    site.webhooks().deliver(id + "-stray", stray.asCallback()).send();
+    assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-6"))
+        .containsExactly("REFUNDED");
+  }
+
+  /** Also when an earlier release has stored the refund's payment in the other form of Unicode. */
+  @ParameterizedTest
+  @CsvSource({"cafe, cafe", "caf\u00e9, caf\u00e9", "caf\u00e9, cafe\u0301"})
+  void aRefundThatNamesNoOrderCountsWhenItsPaymentPaysOne(String sent, String stored) {
+    order = shop.newOrder();
+    Settlement late = payment().withReference(sent + id);
+    assertThat(tell("payment.refunded", "re-1", late.withOrder("nothing").withAmount(30)))
+        .isEqualTo("IGNORED");
+    site.rows()
+        .run(
+            "UPDATE money_back SET provider_ref = ? WHERE back_ref = ?", stored + id, "re-1-" + id);
+    assertThat(site.webhooks().deliver(id + "-late", late.asCallback()).send().text())
+        .contains("\"APPLIED\"");
+    assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
+  }
+
+  /** An operator has given the money to another order than the provider names. */
+  @Test
+  void theOrderThatWasPaidCounts() {
+    Settlement second = payment().withReference(id + "-2");
+    site.webhooks().deliver(id, second.asCallback()).send();
+    String payment =
+        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", id + "-2").get(0);
+    String other = shop.newOrder();
+    assertThat(tell("payment.refunded", "re-0", second.withAmount(20))).isEqualTo("IGNORED");
+    Api operator = site.as(Api.OPERATOR);
+    Answer refusal = operator.resolve(payment, Api.applyTo(other)).send();
+    assertThat(refusal.summary()).isEqualTo("409 payment-state-conflict");
+    assertThat(refusal.text()).contains("20 were given back or are disputed");
+    String accepted = Api.applyTo(other).replaceFirst("\\{", "{\"acceptDifference\":true,");
+    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
+    assertThat(shop.get(Api.ORDERS + "/" + other + "/history").send().text())
+        .contains("\"type\":\"refunded\"", "\"amountMinor\":20");
+    assertThat(tell("payment.refunded", "re-1", second.withAmount(30))).isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
+    order = other;
+    assertThat(balance()).isEqualTo("PAID refunded 50 disputed 0");
+  }
+
+  @Test
+  void whatFitsNoOrderIsKept() {
+    assertThat(
+            tell(
+                "payment.refunded",
+                "re-1",
+                payment().withOrder("nothing").withReference(id + "-9")))
+        .isEqualTo("IGNORED");
+    String kept = "SELECT reason FROM provider_event WHERE delivery_id = ?";
+    assertThat(site.rows().run(kept, id + "-1")).containsExactly("unknown-subject");
+    assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
+  }
+
+  @Test
+  void moreThanWasPaidIsCountedAndLookedAt() {
+    assertThat(tell("payment.refunded", "re-1", payment().withAmount(50))).isEqualTo(NOTED);
+    assertThat(tell("payment.refunded", "re-2", payment())).isEqualTo("IGNORED");
+    assertThat(balance()).isEqualTo("PAID refunded " + (50 + Api.PRICE) + " disputed 0");
+    assertThat(
+            site.rows().run("SELECT reason FROM provider_event WHERE delivery_id = ?", id + "-2"))
+        .containsExactly("other-amount");
+  }
+
+  @Test
+  void moneyInAnotherCurrencyIsNotCounted() {
+    Settlement dollars = new Settlement(Settlement.PROVIDER, id, order, Api.PRICE, "USD");
+    assertThat(tell("payment.refunded", "re-1", dollars)).isEqualTo("IGNORED");
+    assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
+    Settlement stray = payment().withReference(id + "-2").withOrder("nothing");
+    assertThat(tell("payment.refunded", "re-2", dollars.withReference(id + "-2")))
+        .isEqualTo("IGNORED");
+    site.webhooks().deliver(id, stray.asCallback()).send();
+    assertThat(tell("payment.refunded", "re-3", dollars.withReference(id + "-2")))
+        .isEqualTo("IGNORED");
+    assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-2"))
+        .containsExactly("UNAPPLIED");
+  }
+
+  @Test
+  void onlyRefundsOfTheWholeAmountResolveAPaymentThatFitsNoOrder() {
+    Settlement second = payment().withReference(id + "-2");
+    site.webhooks().deliver(id, second.asCallback()).send();
+    assertThat(tell("payment.disputed", "dp-1", second)).isEqualTo("IGNORED");
+    assertThat(tell("payment.refunded", "re-1", second.withAmount(60))).isEqualTo("IGNORED");
+    String status = "SELECT status FROM payment WHERE provider_ref = ?";
+    assertThat(site.rows().run(status, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(tell("payment.refunded", "re-2", second.withAmount(40))).isEqualTo(NOTED);
+    assertThat(site.rows().run(status, id + "-2")).containsExactly("REFUNDED");
+  }
+
+  @Test
+  void refundsOfTwoProvidersCanBeCalledTheSame() {
+    String first = order;
+    order = shop.newOrder();
+    Settlement other = payment().withProvider("other-pay");
+    assertThat(shop.pay(other).send().status()).isEqualTo(201);
+    assertThat(tell("payment.refunded", "re-1", other.withAmount(30))).isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
+    order = first;
+    assertThat(tell("payment.refunded", "re-1", payment().withAmount(20))).isEqualTo(NOTED);
+    assertThat(balance()).isEqualTo("PAID refunded 20 disputed 0");
+  }
+
+  /**
+   * Two providers call their payments the same, and the order has the second under another name.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRefundFindsThePaymentThatAnOperatorHasBookedAnew(boolean isCancelled) {
+    order = orderInParts();
+    shop.pay(payment().withReference(id + "-7").withAmount(40)).send();
+    Settlement second = payment().withReference(id + "-7").withProvider("other-pay").withAmount(30);
+    site.webhooks().as("other-pay").deliver(id, second.asCallback()).send();
+    String unapplied = "SELECT id FROM payment WHERE claimed_order_id = ? AND status = 'UNAPPLIED'";
+    String payment = site.rows().run(unapplied, order).get(0);
+    assertThat(site.as(Api.OPERATOR).resolve(payment, Api.applyTo(order)).send().status())
+        .isEqualTo(200);
+    if (isCancelled) {
+      shop.cancel(order).send();
+    }
+    assertThat(tell("payment.refunded", "re-1", second)).isEqualTo(NOTED);
+    assertThat(balance())
+        .isEqualTo(
+            isCancelled
+                ? "CANCELLED refunded 0 disputed 0"
+                : "INVENTORY_RESERVED refunded 30 disputed 0");
+    shop.cancel(order).send();
+    assertThat(
+            site.rows()
+                .run(
+                    "SELECT provider FROM payment WHERE claimed_order_id = ? AND status = 'UNAPPLIED'",
+                    order))
+        .as("money to be given back")
+        .containsExactly("acme-pay");
+  }
+}

@@ -1,6 +1,0 @@
-package org.justonce.provider;
-
-import org.justonce.platform.OnPostgres;
-
-@OnPostgres
-class SharedMoneyPostgresTest extends SharedMoneyContract {}

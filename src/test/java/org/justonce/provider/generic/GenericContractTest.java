@@ -1,0 +1,71 @@
+package org.justonce.provider.generic;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.justonce.application.LoopbackListeners;
+import org.justonce.application.WebhookSignature;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.provider.ProviderHttp;
+import org.justonce.provider.ProviderProtocol;
+import org.justonce.provider.ProviderProtocolContract;
+import org.justonce.stripe.StripeApi;
+
+class GenericContractTest extends ProviderProtocolContract {
+
+  private static final byte[] SECRET =
+      "a-secret-of-the-contract-tests".getBytes(StandardCharsets.UTF_8);
+
+  private final GenericAccount account = new GenericAccount(NAME);
+
+  @Override
+  protected ProviderProtocol protocol(ProviderHttp http) {
+    return new GenericProtocol(new LoopbackListeners(), http);
+  }
+
+  @Override
+  protected Map<String, String> settings() {
+    return Map.of(
+        "url",
+        "http://127.0.0.1:1",
+        "lookups",
+        "true",
+        "webhook-secrets",
+        "whsec_" + Base64.getEncoder().encodeToString(SECRET));
+  }
+
+  @Override
+  protected StripeApi.Response serve(OutboundRequest request) {
+    return account.serve(
+        request.method(),
+        request.uri().getPath(),
+        request.headers().get("Idempotency-Key"),
+        request.body());
+  }
+
+  @Override
+  protected String pay(String pageId) {
+    return account.pay(pageId);
+  }
+
+  @Override
+  protected List<JsonObject> takeEvents() {
+    return account.takeWebhooks().stream()
+        .map(event -> Json.createObjectBuilder(event.body()).add("id", event.id()).build())
+        .toList();
+  }
+
+  @Override
+  protected SignedWebhook sign(JsonObject event, Instant at) {
+    String id = event.getString("id");
+    String time = String.valueOf(at.getEpochSecond());
+    String body = event.toString();
+    String signature = WebhookSignature.of(SECRET, id, time, body.getBytes(StandardCharsets.UTF_8));
+    return new SignedWebhook(
+        Map.of("webhook-id", id, "webhook-timestamp", time, "webhook-signature", signature), body);
+  }
+}

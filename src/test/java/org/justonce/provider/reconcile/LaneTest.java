@@ -1,0 +1,94 @@
+package org.justonce.provider.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Items whose subject is {@code hangs} wait for a provider that never responds. */
+class LaneTest {
+
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Semaphore responses = new Semaphore(0);
+  private final List<WorkItem> due = new ArrayList<>();
+  private final Queue<String> done = new ConcurrentLinkedQueue<>();
+
+  private final Lane.Work work =
+      new Lane.Work() {
+        @Override
+        public WorkItems.Backlog findDue(String lane) {
+          return new WorkItems.Backlog(Lane.WIDTH, Duration.ZERO, 0, null);
+        }
+
+        @Override
+        public Optional<WorkItem> claim(String lane, boolean mayRetry) {
+          synchronized (due) {
+            Optional<WorkItem> next =
+                due.stream()
+                    .filter(item -> item.lane().equals(lane) && (mayRetry || item.attempts() == 1))
+                    .findFirst();
+            next.ifPresent(due::remove);
+            return next;
+          }
+        }
+
+        @Override
+        public void attempt(WorkItem item) {
+          if (item.subject().equals("hangs")) {
+            responses.acquireUninterruptibly();
+          }
+          done.add(item.subject());
+        }
+      };
+
+  @AfterEach
+  void stop() {
+    responses.release(1000);
+    threads.shutdown();
+  }
+
+  private void add(int count, String lane, String subject, int attempt) {
+    synchronized (due) {
+      for (int i = 0; i < count; i++) {
+        due.add(
+            new WorkItem(
+                lane, WorkItem.Kind.REFUND, subject, "", attempt, null, null, Instant.EPOCH));
+      }
+    }
+  }
+
+  private void runUntilHanging(Lane lane, int hanging) {
+    await().until(() -> lane.run() != null && responses.getQueueLength() == hanging);
+  }
+
+  @Test
+  void twoHundredRefundsAtADeadProviderDelayNoOther() {
+    add(200, "dead", "hangs", 1);
+    runUntilHanging(new Lane("dead", work, threads), Lane.WIDTH);
+    add(1, "alive", "refund", 1);
+    new Lane("alive", work, threads).run();
+    await().until(() -> done.contains("refund"));
+    assertThat(responses.getQueueLength()).isEqualTo(Lane.WIDTH);
+  }
+
+  @Test
+  void retriesThatHangLeaveRoomForNewItems() {
+    add(200, "slow", "hangs", 2);
+    Lane lane = new Lane("slow", work, threads);
+    runUntilHanging(lane, Lane.WIDTH / 2);
+    add(50, "slow", "new", 1);
+    await().until(() -> lane.run() != null && done.size() == 50);
+    assertThat(responses.getQueueLength()).isEqualTo(Lane.WIDTH / 2);
+  }
+}

@@ -1,0 +1,52 @@
+package org.justonce.provider.reconcile;
+
+import jakarta.json.JsonObject;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+import org.justonce.stripe.StripeLedger;
+
+/** Each test has empty books but for an order whose customer has a payment page. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class StripeShopContract {
+
+  TestedShop shop;
+  StripeLedger stripe;
+  String order;
+  String session;
+
+  @BeforeAll
+  void wire(DataSource empty) {
+    shop = new TestedShop(empty);
+  }
+
+  @BeforeEach
+  void checkOut() {
+    shop.reset();
+    stripe = shop.stripe;
+    order = shop.place();
+    session = shop.open(order).orElseThrow();
+  }
+
+  @AfterAll
+  void close() {
+    shop.close();
+  }
+
+  JsonObject order() {
+    return shop.books.order(order);
+  }
+
+  String status() {
+    return order().getString("status");
+  }
+
+  /** Pays the order, with its webhooks; returns the payment intent. */
+  String pay() {
+    String intent = stripe.pay(session);
+    shop.deliverAll();
+    return intent;
+  }
+}

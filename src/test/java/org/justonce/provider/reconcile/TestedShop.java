@@ -1,0 +1,339 @@
+package org.justonce.provider.reconcile;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.justonce.order.TestedOrders.TENANT;
+
+import com.stripe.net.Webhook;
+import jakarta.json.JsonObject;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import javax.sql.DataSource;
+import org.justonce.application.LoopbackListeners;
+import org.justonce.messaging.TestedMessaging;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundResult;
+import org.justonce.order.TestedOrders;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AskRefund;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.platform.StoredInstant;
+import org.justonce.platform.Transactions;
+import org.justonce.platform.VirtualClock;
+import org.justonce.provider.Callback;
+import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderEventCounts;
+import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderHttp;
+import org.justonce.provider.StandInHttp;
+import org.justonce.provider.checkout.CheckoutSessionStore;
+import org.justonce.provider.checkout.PaymentRequestService;
+import org.justonce.provider.checkout.PaymentRequestState;
+import org.justonce.provider.checkout.PaymentRequestStore;
+import org.justonce.provider.checkout.PaymentRequests;
+import org.justonce.provider.checkout.RequestPayment;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.provider.generic.GenericProtocol;
+import org.justonce.provider.inbound.PaymentDeliveries;
+import org.justonce.provider.inbound.SharedAccounts;
+import org.justonce.provider.stripe.StripeProtocol;
+import org.justonce.stripe.StripeApi;
+import org.justonce.stripe.StripeLedger;
+
+/** The real services and the providers' stand-ins under a virtual clock, without a server. */
+public final class TestedShop implements AutoCloseable {
+
+  public static final int TOTAL = 1300;
+
+  private static final String NAME = "stripe";
+  private static final String SECRET = "whsec_of-the-tests";
+  private static final String PREFIX = "justonce.payment.providers.";
+
+  /** Each after those to which it refers. */
+  private static final List<String> TABLES =
+      List.of(
+          "customer_order",
+          "order_line",
+          "order_history",
+          "order_note",
+          "payment",
+          "payment_attempt",
+          "payment_request",
+          "refund",
+          "money_back",
+          "pending_refund",
+          "inbox",
+          "outbox",
+          "provider_event",
+          "provider_account",
+          "work_item",
+          "approval",
+          "audit_entry",
+          "daily_stake");
+
+  public final VirtualClock clock;
+  public final TestedOrders books;
+  public final PaymentProviders providers = new PaymentProviders();
+  public final ProviderAccounts accounts;
+  final WorkItems items;
+  final Reconciliation reconciliation;
+  public final OperatorInquiries operator;
+  public StripeLedger stripe;
+  public StripeApi api;
+
+  /** By the provider's name. */
+  public final Map<String, GenericAccount> generic = new TreeMap<>();
+
+  private BiConsumer<OutboundRequest, StripeApi.Response> watcher;
+
+  private final PaymentRequestService requests;
+  private final PaymentDeliveries deliveries;
+  private final String sku;
+
+  public TestedShop(DataSource empty) {
+    clock = new VirtualClock(empty);
+    books = new TestedOrders(clock.database);
+    Transactions container = books.transactions;
+    PaymentRequestStore store =
+        new PaymentRequestStore(container.entityManager, container.database);
+    PaymentRequests attempts =
+        container.managed(PaymentRequests.class, new PaymentRequests(store, books.orders));
+    CheckoutSessionStore pages =
+        container.managed(
+            CheckoutSessionStore.class,
+            new CheckoutSessionStore(store, books.orders, container.database));
+    ProviderEventCounts uncounted =
+        new ProviderEventCounts() {
+          @Override
+          public void count(String provider, ProviderEvents.Reason reason, String type) {}
+        };
+    accounts = container.managed(ProviderAccounts.class, new ProviderAccounts(container.database));
+    deliveries =
+        container.managed(
+            PaymentDeliveries.class,
+            new PaymentDeliveries(
+                TestedMessaging.inbox(container),
+                books.orders,
+                books.unapplied,
+                pages,
+                new SharedAccounts(providers, accounts, container.database),
+                providers,
+                books.moneyBack,
+                attempts,
+                new ProviderEvents(container.entityManager, container.database, uncounted)));
+    ProviderChecks checks = new ProviderChecks(deliveries, pages);
+    requests = new PaymentRequestService(attempts, accounts);
+    items = container.managed(WorkItems.class, new WorkItems(container.database));
+    reconciliation =
+        new Reconciliation(
+            providers,
+            accounts,
+            container.managed(DueWork.class, new DueWork(items, accounts, container.database)),
+            items,
+            checks,
+            deliveries,
+            new RefundSender(checks, books.answers));
+    operator =
+        new OperatorInquiries(
+            providers, checks, pages, books.paymentQueries, books.answers, reconciliation);
+    sku = books.product(Integer.MAX_VALUE / 2);
+    TABLES.forEach(
+        table ->
+            clock.database.execute(
+                "CREATE TABLE dump_%1$s AS SELECT * FROM %1$s WITH NO DATA".formatted(table)));
+  }
+
+  /** Empty books, and a new account at Stripe. */
+  void reset() {
+    reset(List.of(NAME));
+  }
+
+  /**
+   * Empty books, and new accounts. Names that begin with {@code stripe} share one; the others are
+   * generic providers, with lookups unless the name is {@code plain}.
+   */
+  public void reset(List<String> names) {
+    reset(names, Map.of());
+  }
+
+  /** With more settings, such as {@code stripe.account}. */
+  void reset(List<String> names, Map<String, String> more) {
+    clock.reset();
+    empty();
+    stripe = new StripeLedger(StoredInstant::now);
+    api = new StripeApi(stripe);
+    generic.clear();
+    watcher = (request, response) -> {};
+    Map<String, String> settings = new TreeMap<>();
+    for (String name : names) {
+      settings.put(PREFIX + name + ".url", "http://127.0.0.1:1");
+      if (name.startsWith(NAME)) {
+        settings.put(PREFIX + name + ".type", NAME);
+        settings.put(PREFIX + name + ".api-key", StripeApi.API_KEY);
+        settings.put(PREFIX + name + ".webhook-secrets", SECRET);
+      } else {
+        settings.put(PREFIX + name + ".lookups", String.valueOf(!name.equals("plain")));
+        generic.put(name, new GenericAccount(name));
+      }
+    }
+    more.forEach((name, value) -> settings.put(PREFIX + name, value));
+    ProviderHttp http = new StandInHttp(this::serve);
+    providers.configure(
+        List.of(new StripeProtocol(http), new GenericProtocol(new LoopbackListeners(), http)),
+        settings.keySet(),
+        name -> Optional.ofNullable(settings.get(name)));
+    work();
+  }
+
+  private StripeApi.Response serve(String provider, OutboundRequest request) {
+    Map<String, String> headers = request.headers();
+    StripeApi.Response response =
+        generic.containsKey(provider)
+            ? generic
+                .get(provider)
+                .serve(
+                    request.method(),
+                    request.uri().getPath(),
+                    headers.get("Idempotency-Key"),
+                    request.body())
+            : api.serve(request.method(), request.uri(), headers::get, request.body());
+    watcher.accept(request, response);
+    return response;
+  }
+
+  /** Shows each call to a provider, until the next reset. */
+  public void watch(BiConsumer<OutboundRequest, StripeApi.Response> each) {
+    watcher = each;
+  }
+
+  private void empty() {
+    for (int i = TABLES.size() - 1; i >= 0; i--) {
+      clock.database.execute("DELETE FROM " + TABLES.get(i));
+    }
+  }
+
+  public void dump() {
+    for (String table : TABLES) {
+      clock.database.execute("DELETE FROM dump_" + table);
+      clock.database.execute("INSERT INTO dump_%1$s SELECT * FROM %1$s".formatted(table));
+    }
+  }
+
+  public void restore() {
+    empty();
+    TABLES.forEach(
+        table ->
+            clock.database.execute("INSERT INTO %1$s SELECT * FROM dump_%1$s".formatted(table)));
+  }
+
+  /** The id of a new order of {@link #TOTAL} that takes partial payments. */
+  String place() {
+    return place(true);
+  }
+
+  public String place(boolean takesParts) {
+    return books.place(sku, TOTAL / 100, takesParts);
+  }
+
+  /** The id of the order's page at Stripe; empty when the order takes no payment request. */
+  Optional<String> open(String order) {
+    return open(order, NAME);
+  }
+
+  public Optional<String> open(String order, String provider) {
+    return requests.open(
+                TENANT,
+                order,
+                providers.find(provider).orElseThrow(),
+                new RequestPayment(provider, "https://shop.example/", null, null))
+            instanceof PaymentRequestState.Opened opened
+        ? Optional.of(opened.payment().id())
+        : Optional.empty();
+  }
+
+  public RefundResult refund(String order, long amountMinor, String reference, String key) {
+    return books.refunds.ask(
+        TENANT,
+        order,
+        new AskRefund(amountMinor, null, reference, List.of(), null, key),
+        Arrival.byApi());
+  }
+
+  /** As the API lists them. */
+  List<JsonObject> refunds(String order) {
+    return books.refunds.ofOrder(TENANT, order).orElseThrow().stream().map(Refund::json).toList();
+  }
+
+  void deliver(JsonObject event) {
+    deliver(NAME, event);
+  }
+
+  public void deliver(String provider, GenericAccount.Event event) {
+    deliveries.receiveCallback(
+        provider, new Callback.Genuine(event.id(), event.body().toString(), true).from(provider));
+  }
+
+  /** An event of Stripe. */
+  public void deliver(String provider, JsonObject event) {
+    try {
+      String signature =
+          Webhook.Signature.generateSignatureHeader(
+              event.toString(), SECRET, Instant.now().getEpochSecond());
+      if (providers.callback(provider, name -> List.of(signature), event.toString().getBytes(UTF_8))
+          instanceof Callback.Genuine genuine) {
+        deliveries.receiveCallback(provider, genuine.from(provider));
+      }
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  public void deliverAll() {
+    stripe.takeWebhooks().forEach(this::deliver);
+    generic.forEach(
+        (name, account) -> account.takeWebhooks().forEach(event -> deliver(name, event)));
+  }
+
+  /** One run of each background job, the expiry first, which is the worst order. */
+  void work() {
+    api.catchUp();
+    books.queries.overdue(null, 100).forEach(order -> books.orders.expire(order.orderId()));
+    providers.all().forEach(provider -> work(provider.name()));
+    work(DueWork.MANUAL);
+  }
+
+  /** On this thread. */
+  private void work(String lane) {
+    for (long due = reconciliation.findDue(lane).due(); due > 0; due--) {
+      reconciliation.claim(lane, true).ifPresent(reconciliation::attempt);
+    }
+  }
+
+  /** Lets time pass, with a run of the background jobs after each step. */
+  public void pass(int steps, Duration each) {
+    for (int i = 0; i < steps; i++) {
+      clock.advance(each);
+      work();
+    }
+  }
+
+  void passMinutes(int minutes) {
+    pass(minutes, Duration.ofMinutes(1));
+  }
+
+  /** The reasons of the provider events that were kept for an operator. */
+  List<String> kept() {
+    return books.strings("SELECT reason FROM provider_event");
+  }
+
+  @Override
+  public void close() {
+    clock.close();
+  }
+}

@@ -1,0 +1,58 @@
+package org.justonce.provider.stripe;
+
+import com.stripe.net.Webhook;
+import jakarta.json.JsonObject;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.justonce.outbound.OutboundRequest;
+import org.justonce.provider.ProviderHttp;
+import org.justonce.provider.ProviderProtocol;
+import org.justonce.provider.ProviderProtocolContract;
+import org.justonce.stripe.StripeApi;
+import org.justonce.stripe.StripeLedger;
+
+class StripeContractTest extends ProviderProtocolContract {
+
+  private static final String SECRET = "whsec_of-the-tests";
+
+  private final StripeLedger ledger = new StripeLedger(Instant::now);
+  private final StripeApi api = new StripeApi(ledger);
+
+  @Override
+  protected ProviderProtocol protocol(ProviderHttp http) {
+    return new StripeProtocol(http);
+  }
+
+  @Override
+  protected Map<String, String> settings() {
+    return Map.of(
+        "url", "http://127.0.0.1:1", "api-key", StripeApi.API_KEY, "webhook-secrets", SECRET);
+  }
+
+  @Override
+  protected StripeApi.Response serve(OutboundRequest request) {
+    return api.serve(request.method(), request.uri(), request.headers()::get, request.body());
+  }
+
+  @Override
+  protected String pay(String pageId) {
+    return ledger.pay(pageId);
+  }
+
+  @Override
+  protected List<JsonObject> takeEvents() {
+    return ledger.takeWebhooks();
+  }
+
+  @Override
+  protected SignedWebhook sign(JsonObject event, Instant at) throws GeneralSecurityException {
+    String body = event.toString();
+    return new SignedWebhook(
+        Map.of(
+            "Stripe-Signature",
+            Webhook.Signature.generateSignatureHeader(body, SECRET, at.getEpochSecond())),
+        body);
+  }
+}

@@ -1,0 +1,161 @@
+package org.justonce.provider.stripe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.stripe.net.Webhook;
+import com.stripe.param.checkout.SessionCreateParams;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.provider.Callback;
+import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderSettings;
+
+/** What Stripe sends, without a server. */
+class StripeProtocolTest {
+
+  private static final String PREFIX = "justonce.payment.providers.stripe.";
+  private static final String OLD_SECRET = "whsec_old";
+  private static final String SECRET = "whsec_new";
+  private static final String EVENT =
+      """
+      {"id":"evt_1","type":"%s","pending_webhooks":%d,"data":{"object":%s}}""";
+
+  private final StripeProtocol stripe = with(Map.of("webhook-secrets", OLD_SECRET + "," + SECRET));
+
+  private static StripeProtocol with(Map<String, String> settings) {
+    StripeProtocol protocol = new StripeProtocol();
+    ProviderSettings provider =
+        ProviderSettings.read(
+            "stripe",
+            name ->
+                name.equals(PREFIX + "type")
+                    ? Optional.of("stripe")
+                    : Optional.ofNullable(settings.get(name.substring(PREFIX.length()))),
+            Set.of("generic", "stripe"));
+    protocol.begin(List.of(provider), Duration.ofMinutes(5));
+    return protocol;
+  }
+
+  private static String sign(String body, String secret, Instant time) {
+    try {
+      return Webhook.Signature.generateSignatureHeader(body, secret, time.getEpochSecond());
+    } catch (java.security.GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private Callback read(String body, String... signatures) {
+    return stripe.read(
+        "stripe",
+        name -> name.equals("Stripe-Signature") ? List.of(signatures) : List.of(),
+        body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private Callback tell(String type, String object) {
+    return tell(type, 1, object);
+  }
+
+  private Callback tell(String type, int pending, String object) {
+    String body = EVENT.formatted(type, pending, object);
+    return read(body, sign(body, SECRET, Instant.now()));
+  }
+
+  @Test
+  void anySecretSigns() {
+    String body = EVENT.formatted("payment_intent.succeeded", 1, "{}");
+    assertThat(read(body, sign(body, OLD_SECRET, Instant.now())))
+        .isInstanceOf(Callback.Genuine.class);
+    assertThat(read(body, sign(body, SECRET, Instant.now()))).isInstanceOf(Callback.Genuine.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "t", "t=", "t=x,v1=y", "t=1,v1", "v1=00", "t=99999999999999999999"})
+  void aMalformedSignatureIsAWrongOne(String signature) {
+    assertThat(read("{}", signature))
+        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          payment_intent.succeeded | {"id":"pi_1","amount":9,"amount_received":5,"currency":"isk","metadata":{"orderId":"o-1"}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"ISK","amountMinor":0.05,"orderId":"o-1"}}
+          payment_intent.succeeded | {"id":"pi_1","amount_received":500,"currency":"isk","metadata":{"orderId":"o-1"}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"ISK","amountMinor":5,"orderId":"o-1"}}
+          payment_intent.succeeded | {"id":"pi_1","amount_received":500,"currency":"eur","metadata":{}} | {"type":"payment.settled","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":500}}
+          checkout.session.expired | {"id":"cs_1","metadata":{"orderId":"o-1"}} | {"type":"payment.expired","data":{"providerRef":"cs_1","orderId":"o-1"}}
+          checkout.session.async_payment_failed | {"id":"cs_1","metadata":{"orderId":"o-1"}} | {"type":"payment.failed","data":{"providerRef":"cs_1","orderId":"o-1"}}
+          refund.created | {"id":"re_1","status":"succeeded","payment_intent":"pi_1","amount":5,"currency":"eur","metadata":{"orderId":"o-1","refundId":"r-1"}} | {"type":"payment.refunded","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"refundRef":"re_1","refundId":"r-1","orderId":"o-1"}}
+          charge.refund.updated | {"id":"re_1","status":"failed","payment_intent":"pi_1","amount":5,"currency":"eur","metadata":{}} | {"type":"payment.refund-failed","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"refundRef":"re_1"}}
+          refund.failed | {"id":"re_1","status":"canceled","payment_intent":null,"charge":"ch_1","amount":5,"currency":"eur"} | {"type":"payment.refund-failed","data":{"providerRef":"ch_1","currency":"EUR","amountMinor":5,"refundRef":"re_1"}}
+          refund.created | {"id":"re_1","status":"pending"} | {"type":"payment.refund-pending","data":{"refundRef":"re_1"}}
+          refund.updated | {"id":"re_1","status":"requires_action"} | {"type":"payment.refund-pending","data":{"refundRef":"re_1"}}
+          charge.dispute.created | {"id":"dp_1","status":"warning_needs_response","amount":5,"currency":"eur"} | {"type":"payment.inquiry","data":{"currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
+          charge.dispute.closed | {"id":"dp_1","status":"lost","amount":2000,"currency":"eur","balance_transactions":[{"amount":-2400,"currency":"usd"},{"amount":1800,"currency":"usd"}]} | {"type":"payment.dispute-lost","data":{"currency":"EUR","amountMinor":500,"disputeRef":"dp_1"}}
+          charge.dispute.created | {"id":"dp_1","status":"needs_response","payment_intent":"pi_1","amount":5,"currency":"eur","metadata":{}} | {"type":"payment.disputed","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
+          charge.dispute.closed | {"id":"dp_1","status":"won","payment_intent":"pi_1","amount":5,"currency":"eur"} | {"type":"payment.dispute-won","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
+          charge.dispute.closed | {"id":"dp_1","status":"lost","payment_intent":"pi_1","amount":5,"currency":"eur"} | {"type":"payment.dispute-lost","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
+          """)
+  void eventsAreTranslated(String type, String object, String told) {
+    assertThat(tell(type, object)).isEqualTo(new Callback.Genuine("evt_1", told, true));
+    assertThat(tell(type, 2, object)).as("once more").isEqualTo(tell(type, object));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          checkout.session.completed | {"id":"cs_1"}
+          charge.succeeded | {"id":"ch_1"}
+          checkout.session.expired | {"id":"cs_1","metadata":{}}
+          """)
+  void whatTellsNothingNewIsIgnored(String type, String object) {
+    assertThat(tell(type, object)).isEqualTo(new Callback.NothingNew());
+  }
+
+  /** For an operator, who finds it under its type. */
+  @Test
+  void whatIsUnknownIsHandedOnWithoutWhatChanges() {
+    assertThat(tell("payout.failed", 3, "{\"id\":\"po_1\"}"))
+        .isEqualTo(
+            new Callback.Genuine(
+                "evt_1",
+                "{\"id\":\"evt_1\",\"type\":\"payout.failed\",\"data\":{\"object\":{\"id\":\"po_1\"}}}",
+                true));
+    assertThat(tell("charge.dispute.closed", "{\"status\":\"new\"}"))
+        .isInstanceOf(Callback.Genuine.class);
+    for (String odd : List.of("{}", "no JSON", "{\"type\":1,\"id\":\"\"}")) {
+      assertThat(read(odd, sign(odd, SECRET, Instant.now()))).isInstanceOf(Callback.Genuine.class);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"de-AT, DE", "pt-br, PT_BR", "fr-CA, FR_CA", "en-US, EN", "ZH-Hant-TW, ZH", "sw,"})
+  void theClosestLanguageIsChosen(String wanted, SessionCreateParams.Locale chosen) {
+    assertThat(StripeProtocol.locale(wanted)).isEqualTo(chosen);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "api-key, pk_live_1, stripe.api-key must be a secret key",
+    "webhook-secrets, secret, stripe.webhook-secrets: a secret must begin with whsec_",
+    "webhook-secrets, 'whsec_1,', stripe.webhook-secrets: a secret must begin with whsec_",
+    "url, https://stripe.example, stripe.webhook-secrets must be set",
+  })
+  void wrongSettingsAreNamed(String name, String value, String message) {
+    assertThatThrownBy(() -> with(Map.of(name, value)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(message);
+  }
+}
