@@ -70,7 +70,22 @@
     <library name="client"/>
   </target>
 
-  <!-- only for `install`: javadoc takes some seconds -->
+  <!-- only for `install` and `deploy`: javadoc takes some seconds -->
+  <target name="publishing" depends="documents,repository"/>
+
+  <!-- splits -DaltDeploymentRepository=id::url for deploy-file. Properties reach pom.xml only through a file -->
+  <target name="repository">
+    <loadresource property="library.repository.id">
+      <string value="${altDeploymentRepository}"/>
+      <filterchain><replaceregex pattern="::.*" replace=""/></filterchain>
+    </loadresource>
+    <loadresource property="library.repository.url">
+      <string value="${altDeploymentRepository}"/>
+      <filterchain><replaceregex pattern="^[^:]*::(default::)?" replace=""/></filterchain>
+    </loadresource>
+    <echoproperties prefix="library.repository." destfile="${project.build.directory}/library-repository.properties"/>
+  </target>
+
   <target name="documents">
     <property name="documents" location="${project.build.directory}/javadoc"/>
     <delete dir="${documents}" quiet="true"/>

@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Site;
 
 /** Prints what the API layer costs beside the same orders without it. */
+@Tag("speed")
 class ApiLayerSpeed {
 
   private static final String DIRECT = "direct";

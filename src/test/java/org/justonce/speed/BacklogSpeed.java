@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
@@ -13,6 +14,7 @@ import org.justonce.it.rig.Site;
  * Prints whether events keep up with orders under a load that lasts, from the first order of a
  * server that has just started, and up to a durable subscriber.
  */
+@Tag("speed")
 class BacklogSpeed {
 
   private static final Duration LINE = Duration.ofSeconds(10);

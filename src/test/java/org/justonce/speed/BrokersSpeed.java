@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.TestArchive;
@@ -12,6 +13,7 @@ import org.justonce.it.rig.TestArchive;
  * Prints what a stand-alone broker costs orders with new keys, beside the embedded one and the
  * plain application. It shares the machine, and its processor time is not counted as the server's.
  */
+@Tag("speed")
 class BrokersSpeed {
   private static final String EMBEDDED = "embedded broker";
   private static final String PLAIN = "plain order";

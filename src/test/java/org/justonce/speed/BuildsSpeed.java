@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Rows;
@@ -22,6 +23,7 @@ import org.justonce.it.rig.TcpProxy;
  * 1 ms to the database, then without. Then this build in a flood, with larger orders and beside
  * unpaid ones; then starts.
  */
+@Tag("speed")
 class BuildsSpeed {
 
   private final SpeedSettings settings = SpeedSettings.given();

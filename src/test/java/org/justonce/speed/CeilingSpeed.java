@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.SentStatement;
@@ -17,6 +18,7 @@ import org.justonce.it.rig.Site;
  * Prints what the database alone makes of an order with a new key, and the most that other
  * statements could gain. No server can be faster.
  */
+@Tag("speed")
 class CeilingSpeed {
 
   private static final String AS_SENT = "with a key";

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.Receiver;
@@ -18,6 +19,7 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 
 /** Prints what hundreds of dead endpoints with millions of events cost one that works. */
+@Tag("speed")
 class EndpointsSpeed {
 
   private static final int DEAD = Integer.getInteger("speed.endpoints", 300);

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.RedisProcess;
@@ -21,6 +22,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.platform.Rivals;
 
 /** Prints what the gateway costs beside its service alone, and Redis beside PostgreSQL. */
+@Tag("speed")
 class GatewaySpeed {
 
   private static final String API_KEY = "key-of-the-measurement";

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Site;
@@ -12,6 +13,7 @@ import org.justonce.it.rig.Site;
  * Prints what a table of many answered keys costs: databases with a server each, of which one at a
  * time has work; then the statements of a claim at the largest size.
  */
+@Tag("speed")
 class ManyKeysSpeed {
 
   /** A server, its shop with answered keys, and the clients of the shop. */

@@ -3,11 +3,13 @@ package org.justonce.speed;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Site;
 import org.justonce.speed.archive.InboxForSome;
 
 /** Prints what the message layer costs and how soon events arrive. */
+@Tag("speed")
 class MessageSpeed {
 
   private static final String WITH = "inbox";

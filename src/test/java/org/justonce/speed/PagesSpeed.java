@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
@@ -29,6 +30,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 
 /** Prints whether reconciliation keeps up with new payment pages at a provider that is slow. */
+@Tag("speed")
 class PagesSpeed {
 
   private static final String PROVIDER = "slow-pay";

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.AppServer;
 
@@ -13,6 +14,7 @@ import org.justonce.it.rig.AppServer;
  * Prints how soon a server serves: at its first start, on an empty database; at its later ones; and
  * at later ones in a JVM that shares the classes of one before, or does not optimize.
  */
+@Tag("speed")
 class StartSpeed {
 
   private static final String FIRST = "first";

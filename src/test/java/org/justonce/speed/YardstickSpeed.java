@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
 
@@ -13,6 +14,7 @@ import org.justonce.it.rig.PostgresDatabase;
  * database. That sends no events; the product's work ends when the last of its events is sent. So
  * does that of the floor, a key and an event at the least cost.
  */
+@Tag("speed")
 class YardstickSpeed {
 
   private static final String PLAIN_ORDER = "plain order";

@@ -3,6 +3,7 @@ package org.justonce.it.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.TestBed;
@@ -10,6 +11,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** The long forms of the campaign; see src/docs/contributing.md. */
 @ExtendWith(TestBedExtension.class)
+@Tag("chaos")
 class Campaign {
 
   private static final int SERVER_BLOWS = Integer.getInteger("campaign.server-blows");

@@ -48,8 +48,8 @@ import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Two servers share a PostgreSQL and a stand-alone broker, and any of the four may go away in the
- * middle. Little traffic in the normal build; {@code ./mvnw verify -Pmessages} takes more. The name
- * of a run is the seed of its moments.
+ * middle. Little traffic in the normal build; {@code ./mvnw verify -Plong -Dtag=messages} takes
+ * more. The name of a run is the seed of its moments.
  */
 @OwnServers
 @Order(RunOrder.LONG)
@@ -57,6 +57,7 @@ import org.justonce.it.rig.TestBedExtension;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")
+@Tag("messages")
 class OutagesIT {
 
   private static final int TORN = Integer.getInteger("messages.torn", 400);

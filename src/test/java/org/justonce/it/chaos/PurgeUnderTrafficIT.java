@@ -24,12 +24,14 @@ import org.justonce.it.rig.TestBedExtension;
 
 /**
  * A server purges expired records by itself while clients place orders. Few records in the normal
- * build; {@code ./mvnw verify -Ppurge} takes millions, and its table says what clients notice.
+ * build; {@code ./mvnw verify -Plong -Dtag=purge} takes millions, and its table says what clients
+ * notice.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
+@Tag("purge")
 class PurgeUnderTrafficIT {
 
   private static final int ROWS = Integer.getInteger("purge.rows", 20_000);

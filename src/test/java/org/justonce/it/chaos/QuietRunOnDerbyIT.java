@@ -25,6 +25,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
+@Tag("messages")
 class QuietRunOnDerbyIT extends QuietRunContract {
 
   private static final int ORDERS = Integer.getInteger("messages.orders", 100);

@@ -35,6 +35,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
+@Tag("messages")
 class QuietRunOnPostgresIT extends QuietRunContract {
 
   private static final int ATTEMPTS = 2;

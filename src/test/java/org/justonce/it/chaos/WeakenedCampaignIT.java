@@ -25,6 +25,7 @@ import org.justonce.it.rig.TestBedExtension;
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
+@Tag("weakened-chaos")
 class WeakenedCampaignIT {
 
   private static final int CLIENTS = 6;

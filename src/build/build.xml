@@ -1,0 +1,59 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Packs the resource adapter, the executable jar and the files for other servers. pom.xml calls it. -->
+<project name="servers">
+
+  <property name="out" value="${project.build.directory}"/>
+  <!-- the jars that the Liberty plugin has copied beside the server -->
+  <property name="server.lib" value="${out}/liberty/wlp/usr/servers/justonce-package/lib"/>
+
+  <!-- what every build needs before it packs the WAR -->
+  <target name="parts">
+    <zip destfile="${liberty-config}/artemis-rar/adapter.jar" basedir="${project.build.outputDirectory}"
+         includes="org/justonce/adapter/**"/>
+    <ant antfile="src/library/build.xml" target="schemas"/>
+    <!-- the executable jar must also contain the Liberty features of optional parts -->
+    <copy todir="${liberty-config}-packaged"><fileset dir="${liberty-config}"/></copy>
+    <copy todir="${liberty-config}-packaged/configDropins/defaults"
+          file="src/main/resources/org/justonce/launcher/telemetry.xml"/>
+  </target>
+
+  <!-- what -Pserver adds -->
+  <target name="servers" depends="other-servers,server-jar"/>
+
+  <!-- target/servers: the set-up scripts for WildFly and Payara, with the libraries that they lack -->
+  <target name="other-servers">
+    <copy todir="${out}/servers"><fileset dir="src/servers"/></copy>
+    <copy file="${org.postgresql:postgresql:jar}" tofile="${out}/servers/postgresql.jar" overwrite="true"/>
+    <copy file="${org.eclipse.persistence:eclipselink:jar}" tofile="${out}/servers/eclipselink.jar" overwrite="true"/>
+    <zip destfile="${out}/servers/artemis.rar" compress="false">
+      <fileset dir="${liberty-config}/artemis-rar"/>
+      <fileset dir="${server.lib}/broker" excludes="artemis*server*,artemis-j*store*,artemis-journal*,micrometer*"/>
+    </zip>
+  </target>
+
+  <!-- adds Open Liberty to the SBOM: it is in the executable jar, but is not a Maven dependency -->
+  <target name="sbom">
+    <replaceregexp file="${out}/justonce.cdx.json" encoding="UTF-8" flags="m" match='^(  "components" : \[)'
+                   replace='\1 {"type":"framework","group":"io.openliberty","name":"openliberty-runtime","version":"${openliberty.version}","purl":"pkg:maven/io.openliberty/openliberty-runtime@${openliberty.version}?type=zip"},'/>
+  </target>
+
+  <target name="server-jar" depends="sbom">
+    <delete file="${out}/justonce-server.jar"/>
+    <jar destfile="${out}/justonce-server.jar" level="1">
+      <manifest>
+        <attribute name="Main-Class" value="org.justonce.launcher.Launcher"/>
+        <attribute name="Implementation-Version" value="${project.version}"/>
+        <attribute name="Premain-Class" value="org.justonce.launcher.Tether"/>
+      </manifest>
+      <fileset dir="${project.build.outputDirectory}" includes="org/justonce/launcher/**"/>
+      <fileset file="LICENSE"/>
+      <zipfileset file="${out}/justonce.cdx.json" prefix="META-INF/sbom"/>
+      <!-- the server in this zip has development settings, so the configuration comes from liberty/ instead -->
+      <zipfileset src="${out}/small-runtime.zip" includes="wlp/**" excludes="wlp/usr/**"/>
+      <zipfileset dir="liberty" includes="**/*.xml,jvm.options" prefix="wlp/usr/servers/justonce"/>
+      <zipfileset dir="${liberty-config}" includes="artemis-rar/adapter.jar" prefix="wlp/usr/servers/justonce"/>
+      <zipfileset dir="${server.lib}" prefix="wlp/usr/servers/justonce/lib"/>
+      <zipfileset file="${out}/justonce.war" prefix="wlp/usr/servers/justonce/apps"/>
+    </jar>
+  </target>
+</project>
