@@ -3,7 +3,7 @@
          xsi:schemaLocation="https://jakarta.ee/xml/ns/jakartaee https://jakarta.ee/xml/ns/jakartaee/web-app_6_0.xsd" version="6.0">
   <display-name>Justonce</display-name>
 
-  <!-- closed for all but operators, whatever a server makes of the roles in the code; the filter "login" knows the callers of the rest of the API -->
+  <!-- closed for all but operators, whatever a server makes of the roles in the code; the filter "entry" knows the callers of the rest of the API -->
   <security-constraint>
     <web-resource-collection>
       <web-resource-name>operators</web-resource-name>
@@ -132,26 +132,18 @@
     <param-name>SKIP_ENCODED_CHAR_VERIFICATION</param-name>
     <param-value>true</param-value>
   </context-param>
+
+  <!-- the servlet filters, in their order; annotated ones follow. First, so that nothing is done for unknown callers -->
   <filter>
-    <filter-name>path</filter-name>
-    <filter-class>org.justonce.application.http.EncodedPathFilter</filter-class>
+    <filter-name>entry</filter-name>
+    <filter-class>org.justonce.web.EntryFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
-    <filter-name>path</filter-name>
+    <filter-name>entry</filter-name>
     <url-pattern>/*</url-pattern>
   </filter-mapping>
-  <!-- here and not by annotation, so that nothing is done for callers that nobody knows -->
-  <filter>
-    <filter-name>login</filter-name>
-    <filter-class>org.justonce.security.ApiLoginFilter</filter-class>
-    <async-supported>true</async-supported>
-  </filter>
-  <filter-mapping>
-    <filter-name>login</filter-name>
-    <url-pattern>/api/*</url-pattern>
-  </filter-mapping>
-  <!-- here and not by annotation, so that it comes before all that ask for a parameter -->
+  <!-- before all that ask for a parameter -->
   <filter>
     <filter-name>form</filter-name>
     <filter-class>org.justonce.platform.FormFilter</filter-class>
@@ -161,7 +153,7 @@
     <filter-name>form</filter-name>
     <url-pattern>/api/*</url-pattern>
   </filter-mapping>
-  <!-- here and not by annotation, so that whatever the others log has its context; the error page's request has passed it before -->
+  <!-- gives log lines their context, also those of the error page -->
   <filter>
     <filter-name>context</filter-name>
     <filter-class>org.justonce.platform.RequestContextFilter</filter-class>
@@ -172,26 +164,6 @@
     <url-pattern>/*</url-pattern>
     <dispatcher>REQUEST</dispatcher>
     <dispatcher>ERROR</dispatcher>
-  </filter-mapping>
-  <!-- before whatever is led by the URL -->
-  <filter>
-    <filter-name>host</filter-name>
-    <filter-class>org.justonce.application.http.HostFilter</filter-class>
-    <async-supported>true</async-supported>
-  </filter>
-  <filter-mapping>
-    <filter-name>host</filter-name>
-    <url-pattern>/*</url-pattern>
-  </filter-mapping>
-  <!-- before whatever reads a body -->
-  <filter>
-    <filter-name>length</filter-name>
-    <filter-class>org.justonce.application.http.LengthFilter</filter-class>
-    <async-supported>true</async-supported>
-  </filter>
-  <filter-mapping>
-    <filter-name>length</filter-name>
-    <url-pattern>/*</url-pattern>
   </filter-mapping>
   <filter>
     <filter-name>flood</filter-name>

@@ -122,6 +122,10 @@ class ArchitectureTest {
                   "security",
                   "application",
                   "platform")),
+          entry(
+              "web",
+              Set.of(
+                  "admin", "inquiry", "provider", "order", "security", "application", "platform")),
           entry("inquiry", Set.of("order", "security", "application", "platform")),
           entry(
               "console",
@@ -273,10 +277,10 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAnyPackage(
             ROOT + "order..",
-            ROOT + "provider",
+            ROOT + "provider..",
             ROOT + "admin..",
             ROOT + "console..",
-            ROOT + "application",
+            ROOT + "application..",
             ROOT + "catalogue",
             ROOT + "security",
             ROOT + "broker")

@@ -42,7 +42,6 @@ public class IdempotencyFilter implements ContainerRequestFilter {
   @Inject private FailFastSwitch failFast;
   @Inject private Outcomes outcomes;
   @Inject private ProtectedOperations operations;
-  @Inject private OperationTimer timer;
   @Inject private Admission admission;
   @Inject private ProtectedCalls calls;
   @Inject private UnguardedCall unguarded;
@@ -56,7 +55,8 @@ public class IdempotencyFilter implements ContainerRequestFilter {
       return;
     }
     ProtectedOperation operation = operations.of(routed);
-    timer.routed(request, operation);
+    ProtectedRequest state = ProtectedRequest.of(request);
+    state.operation = operation;
     try {
       failFast.requireOpen();
       body.read(context, request);
@@ -66,8 +66,8 @@ public class IdempotencyFilter implements ContainerRequestFilter {
       ApiOutcome.of(e.problem().type()).ifPresent(outcomes::count);
       throw e;
     }
-    if (!ProtectedCallGuard.guards(request)) {
-      unguarded.endWithTheRequest(ProtectedCall.of(request));
+    if (!state.isGuarded) {
+      unguarded.endWithTheRequest(state.call);
     }
   }
 

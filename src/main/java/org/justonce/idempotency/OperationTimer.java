@@ -20,8 +20,6 @@ import org.justonce.platform.NodeSingleton;
 @NodeSingleton
 class OperationTimer {
 
-  private static final String OPERATION = "org.justonce.operation";
-
   private static final Metadata TIMES =
       Metadata.builder()
           .withName("justonce_operation")
@@ -34,14 +32,10 @@ class OperationTimer {
 
   private record Kind(String operation, int status, boolean replay) {}
 
-  /** Notes which operation the request was routed to. */
-  void routed(HttpServletRequest request, ProtectedOperation operation) {
-    request.setAttribute(OPERATION, operation);
-  }
-
   /** Notes the end of a request; one that was routed to no protected operation is left out. */
   void ended(HttpServletRequest request, HttpServletResponse response, Duration time) {
-    if (request.getAttribute(OPERATION) instanceof ProtectedOperation operation) {
+    ProtectedOperation operation = ProtectedRequest.of(request).operation;
+    if (operation != null) {
       Kind kind =
           new Kind(
               operation.name(),

@@ -12,8 +12,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Patience implements AutoCloseable {
 
-  private static final String WAITED = "org.justonce.waited-seconds";
-
   private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
   private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -33,9 +31,7 @@ public final class Patience implements AutoCloseable {
 
   /** For how many seconds the request has been made to wait at most, if it has waited at all. */
   public static OptionalInt waitedSeconds(HttpServletRequest request) {
-    return request.getAttribute(WAITED) instanceof Integer waited
-        ? OptionalInt.of(waited)
-        : OptionalInt.empty();
+    return ProtectedRequest.of(request).waitedSeconds;
   }
 
   /** Waits until the call on this node has ended; false when the patience is over before. */
@@ -82,7 +78,7 @@ public final class Patience implements AutoCloseable {
     }
     placed = true;
     deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-    request.setAttribute(WAITED, seconds);
+    ProtectedRequest.of(request).waitedSeconds = OptionalInt.of(seconds);
     return true;
   }
 

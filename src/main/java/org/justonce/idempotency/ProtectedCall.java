@@ -5,12 +5,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One call of a protected operation on this node: what it holds, and how far it is. Lives in an
- * attribute of the request and is used by the request's thread alone.
+ * One call of a protected operation on this node: what it holds, and how far it is. Used by the
+ * request's thread alone.
  */
 final class ProtectedCall {
-
-  private static final String ATTRIBUTE = "org.justonce.protected-call";
 
   private final ProtectedOperation operation;
   private final KeyClaim claim;
@@ -40,15 +38,7 @@ final class ProtectedCall {
 
   /** The call of this request, or null. */
   static ProtectedCall of(HttpServletRequest request) {
-    return (ProtectedCall) request.getAttribute(ATTRIBUTE);
-  }
-
-  void attachTo(HttpServletRequest request) {
-    request.setAttribute(ATTRIBUTE, this);
-  }
-
-  void detachFrom(HttpServletRequest request) {
-    request.removeAttribute(ATTRIBUTE);
+    return ProtectedRequest.of(request).call;
   }
 
   ProtectedOperation operation() {

@@ -19,21 +19,14 @@ import org.justonce.platform.RequestBody;
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public class ProtectedCallGuard implements Filter {
 
-  private static final String ATTRIBUTE = "org.justonce.guarded";
-
   @Inject private ProtectedCalls calls;
   @Inject private OperationTimer timer;
-
-  /** Whether the request has passed this filter, which a server does not find in each archive. */
-  static boolean guards(HttpServletRequest request) {
-    return request.getAttribute(ATTRIBUTE) != null;
-  }
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     long arrived = System.nanoTime();
-    request.setAttribute(ATTRIBUTE, true);
+    ProtectedRequest.of(request).isGuarded = true;
     try {
       chain.doFilter(RequestBody.keptIn((HttpServletRequest) request), response);
     } finally {

@@ -48,7 +48,8 @@ class ProtectedCalls {
    * @throws ProblemException 503 {@code overloaded}
    */
   void begin(HttpServletRequest request, ProtectedOperation operation) {
-    ProtectedCall.unkeyed(operation, takePermit(request, operation)).attachTo(request);
+    ProtectedRequest.of(request).call =
+        ProtectedCall.unkeyed(operation, takePermit(request, operation));
     if (operation.hold() == Idempotent.Hold.LEASED) {
       EffectCheck.expect(request, OnFailure.UNKNOWN);
     }
@@ -79,7 +80,7 @@ class ProtectedCalls {
       }
     }
     ProtectedCall call = ProtectedCall.keyed(operation, claim, permit);
-    call.attachTo(request);
+    ProtectedRequest.of(request).call = call;
     EffectCheck.expect(request, claim.isLeased() ? OnFailure.REPEATABLE : OnFailure.ROLLED_BACK);
     try {
       return claim(call);
@@ -240,7 +241,7 @@ class ProtectedCalls {
   void end(HttpServletRequest request) {
     ProtectedCall call = ProtectedCall.of(request);
     if (call != null) {
-      call.detachFrom(request);
+      ProtectedRequest.of(request).call = null;
       end(call);
     }
   }

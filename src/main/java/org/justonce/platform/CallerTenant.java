@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  */
 public final class CallerTenant {
 
-  private static final String ATTRIBUTE = "org.justonce.tenant";
   private static final int MAX_LENGTH = 64;
 
   /** Keeps callers apart from tenants that an authentication has set. */
@@ -21,9 +20,6 @@ public final class CallerTenant {
 
   /** What {@link #of} makes of a long name. */
   private static final Pattern OF_LONG_PRINCIPAL = Pattern.compile("[0-9a-f]{64}");
-
-  /** Stands in the place of a tenant, with the caller if the server does not know it. */
-  private record NoTenant(Principal caller) {}
 
   private CallerTenant() {}
 
@@ -37,13 +33,20 @@ public final class CallerTenant {
     if (tenant.isEmpty() || tenant.length() > MAX_LENGTH) {
       throw new IllegalArgumentException("a tenant has 1 to 64 characters: " + tenant);
     }
-    request.setAttribute(ATTRIBUTE, tenant);
+    put(request, tenant);
     CallContext.current().tenant(tenant);
   }
 
   /** Says that the caller belongs to no tenant, whoever it is; its keys are its own. */
   public static void setNone(HttpServletRequest request) {
-    request.setAttribute(ATTRIBUTE, new NoTenant(null));
+    put(request, null);
+  }
+
+  private static void put(HttpServletRequest request, String tenant) {
+    RequestState state = RequestState.of(request);
+    state.tenant = tenant;
+    state.hasNoTenant = tenant == null;
+    state.caller = null;
   }
 
   /**
@@ -53,10 +56,11 @@ public final class CallerTenant {
    *     for none. All callers without any principal share one tenant
    */
   public static void setIfUnknown(HttpServletRequest request, Principal principal) {
-    if (request.getAttribute(ATTRIBUTE) instanceof NoTenant && isNamed(principal)) {
-      request.setAttribute(ATTRIBUTE, new NoTenant(principal));
+    RequestState state = RequestState.of(request);
+    if (state.hasNoTenant && isNamed(principal)) {
+      state.caller = principal;
     }
-    if (request.getAttribute(ATTRIBUTE) != null) {
+    if (state.hasNoTenant || state.tenant != null) {
       return;
     }
     if (isNamed(principal)) {
@@ -79,7 +83,7 @@ public final class CallerTenant {
    *     said so, or nothing was set and nobody is logged in
    */
   public static String require(HttpServletRequest request) {
-    if (request.getAttribute(ATTRIBUTE) instanceof NoTenant) {
+    if (RequestState.of(request).hasNoTenant) {
       throw noTenant();
     }
     return keyScope(request);
@@ -93,13 +97,11 @@ public final class CallerTenant {
    * @throws ProblemException 403 {@code forbidden} when nothing was set and nobody is logged in
    */
   public static String keyScope(HttpServletRequest request) {
-    if (request.getAttribute(ATTRIBUTE) instanceof String tenant) {
-      return tenant;
+    RequestState state = RequestState.of(request);
+    if (state.tenant != null) {
+      return state.tenant;
     }
-    Principal caller =
-        request.getAttribute(ATTRIBUTE) instanceof NoTenant none && none.caller() != null
-            ? none.caller()
-            : request.getUserPrincipal();
+    Principal caller = state.caller != null ? state.caller : request.getUserPrincipal();
     if (!isNamed(caller)) {
       throw noTenant();
     }

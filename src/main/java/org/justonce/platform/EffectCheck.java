@@ -6,6 +6,7 @@ import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -13,17 +14,12 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /**
  * Tells whether a request that has failed may be sent again without harm. An operation may commit
  * something before it fails: in a transaction of its own, or without any.
- *
- * <p>What is known of a request lives in its attributes.
  */
 @NodeSingleton
 public class EffectCheck {
 
   /** Source: RFC 9110, section 9.2.2, and RFC 5789. */
   private static final Set<String> NOT_IDEMPOTENT = Set.of("POST", "PATCH");
-
-  private static final String OPERATION = "org.justonce.begun-operation";
-  private static final String ON_FAILURE = "org.justonce.on-failure";
 
   /** What becomes of an operation that fails. */
   public enum OnFailure {
@@ -56,13 +52,13 @@ public class EffectCheck {
 
   /** Notes what becomes of the request's operation if it fails. */
   public static void expect(HttpServletRequest request, OnFailure onFailure) {
-    request.setAttribute(ON_FAILURE, onFailure);
+    RequestState.of(request).onFailure = onFailure;
   }
 
   /** Notes that the request has reached its operation. What fails before has no effect. */
   public void operationBegins(HttpServletRequest request) {
     if (NOT_IDEMPOTENT.contains(request.getMethod())) {
-      request.setAttribute(OPERATION, commits.begin());
+      RequestState.of(request).operation = commits.begin();
     }
   }
 
@@ -81,7 +77,8 @@ public class EffectCheck {
    * @param thrown by the operation; null for nothing
    */
   public boolean isRepeatable(HttpServletRequest request, Throwable thrown) {
-    if (!(request.getAttribute(OPERATION) instanceof CommitWatch.Watched operation)) {
+    CommitWatch.Watched operation = RequestState.of(request).operation;
+    if (operation == null) {
       return true;
     }
     return switch (onFailure(request)) {
@@ -116,9 +113,8 @@ public class EffectCheck {
 
   /** Unless a layer has noted it, the application's word counts. */
   private OnFailure onFailure(HttpServletRequest request) {
-    if (request.getAttribute(ON_FAILURE) instanceof OnFailure noted) {
-      return noted;
-    }
-    return inTransactions ? OnFailure.ROLLED_BACK : OnFailure.UNKNOWN;
+    return Objects.requireNonNullElse(
+        RequestState.of(request).onFailure,
+        inTransactions ? OnFailure.ROLLED_BACK : OnFailure.UNKNOWN);
   }
 }

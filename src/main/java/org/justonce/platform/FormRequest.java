@@ -38,8 +38,6 @@ import java.util.regex.Pattern;
  */
 final class FormRequest extends HttpServletRequestWrapper {
 
-  static final String ATTRIBUTE = "org.justonce.form";
-
   /** The decoder takes signs and the digits of other scripts for digits. */
   private static final Pattern NO_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
@@ -61,7 +59,7 @@ final class FormRequest extends HttpServletRequestWrapper {
     super(request);
     this.form = isForm(request.getContentType());
     this.maxBytes = maxBytes;
-    request.setAttribute(ATTRIBUTE, this);
+    RequestState.of(request).form = this;
   }
 
   /** One whose body, of any type, has been read. */
@@ -76,7 +74,7 @@ final class FormRequest extends HttpServletRequestWrapper {
    * else no bytes.
    */
   static byte[] consumedOf(HttpServletRequest request) {
-    if (!isForm(request.getContentType()) || request.getAttribute(ATTRIBUTE) != null) {
+    if (!isForm(request.getContentType()) || RequestState.of(request).form != null) {
       return new byte[0];
     }
     Map<String, List<String>> ofQuery = new HashMap<>();
@@ -117,12 +115,13 @@ final class FormRequest extends HttpServletRequestWrapper {
 
   /** Takes the parameters of a form from these bytes. */
   static void takeParametersFrom(byte[] decoded, HttpServletRequest request) {
-    if (request.getAttribute(ATTRIBUTE) instanceof FormRequest wrapped) {
-      wrapped.decoded = decoded;
-      wrapped.parameters = null;
+    RequestState state = RequestState.of(request);
+    if (state.form != null) {
+      state.form.decoded = decoded;
+      state.form.parameters = null;
     }
-    if (request.getAttribute(ReadRequest.ATTRIBUTE) instanceof ReadRequest wrapped) {
-      wrapped.wasRead(decoded);
+    if (state.read != null) {
+      state.read.wasRead(decoded);
     }
   }
 

@@ -15,13 +15,12 @@ public interface LockedRows {
 
   /** Call it before the request is admitted. */
   static void announce(HttpServletRequest request, LockedRows rows) {
-    request.setAttribute(LockedRows.class.getName(), rows);
+    RequestState.of(request).lockedRows = rows;
   }
 
   /** Empty if none were announced. */
   static Set<String> of(HttpServletRequest request) {
-    return request.getAttribute(LockedRows.class.getName()) instanceof LockedRows rows
-        ? rows.names()
-        : Set.of();
+    LockedRows rows = RequestState.of(request).lockedRows;
+    return rows == null ? Set.of() : rows.names();
   }
 }

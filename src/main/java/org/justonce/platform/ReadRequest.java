@@ -27,8 +27,6 @@ import java.util.Objects;
  */
 final class ReadRequest extends HttpServletRequestWrapper {
 
-  static final String ATTRIBUTE = "org.justonce.read";
-
   private FormRequest read;
   private byte[] body;
   private Providers providers;
@@ -36,7 +34,7 @@ final class ReadRequest extends HttpServletRequestWrapper {
 
   ReadRequest(HttpServletRequest request) {
     super(request);
-    request.setAttribute(ATTRIBUTE, this);
+    RequestState.of(request).read = this;
   }
 
   static boolean isMultipart(ServletRequest request) {

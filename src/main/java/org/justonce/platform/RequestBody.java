@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -29,7 +30,6 @@ public class RequestBody {
   static final String DEFAULT_LIMIT = "1048576";
 
   private static final int FILE_BUFFER = 1 << 16;
-  private static final String PROPERTY = "org.justonce.raw-body";
 
   @Inject
   @ConfigProperty(name = LIMIT, defaultValue = DEFAULT_LIMIT)
@@ -39,14 +39,15 @@ public class RequestBody {
    * The request, such that an operation still finds its body and form in it after {@link #read}.
    */
   public static HttpServletRequest keptIn(HttpServletRequest request) {
-    return request.getAttribute(FormRequest.ATTRIBUTE) == null || ReadRequest.isMultipart(request)
+    return RequestState.of(request).form == null || ReadRequest.isMultipart(request)
         ? new ReadRequest(request)
         : request;
   }
 
   /** Lets such a request have the parts of a multipart body, too. */
   public static void parseWith(Providers providers, HttpServletRequest request) {
-    if (request.getAttribute(ReadRequest.ATTRIBUTE) instanceof ReadRequest kept) {
+    ReadRequest kept = RequestState.of(request).read;
+    if (kept != null) {
       kept.parseWith(providers);
     }
   }
@@ -58,7 +59,7 @@ public class RequestBody {
 
   /** The body bytes as received, before any decompression; empty when there is none. */
   public static byte[] received(ContainerRequestContext request) {
-    return request.getProperty(PROPERTY) instanceof byte[] bytes ? bytes : new byte[0];
+    return Objects.requireNonNullElse(RequestState.of(request).body, new byte[0]);
   }
 
   /**
@@ -69,7 +70,7 @@ public class RequestBody {
    *     announced and for corrupt gzip, 415 for another coding
    */
   public void read(ContainerRequestContext request, HttpServletRequest servletRequest) {
-    if (request.getProperty(PROPERTY) != null) {
+    if (RequestState.of(request).body != null) {
       return;
     }
     byte[] received = read(request.getEntityStream());
@@ -80,7 +81,7 @@ public class RequestBody {
       requireWhole(request, received.length);
     }
     byte[] decoded = decode(request, received);
-    request.setProperty(PROPERTY, received);
+    RequestState.of(request).body = received;
     request.setEntityStream(new ByteArrayInputStream(decoded));
     FormRequest.takeParametersFrom(decoded, servletRequest);
   }
@@ -124,7 +125,7 @@ public class RequestBody {
       }
     }
     requireWhole(request, length);
-    request.setProperty(PROPERTY, digest.digest());
+    RequestState.of(request).body = digest.digest();
     request.setEntityStream(InputStream.nullInputStream());
   }
 

@@ -18,7 +18,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Set;
 import org.justonce.application.http.FileBody;
-import org.justonce.application.http.FileBodyFilter;
+import org.justonce.application.http.FileUpload;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.CommonProblem;
@@ -47,7 +47,7 @@ public class ImportResource {
     refuseOthers(uri.getQueryParameters().keySet());
     boolean isDryRun = Boolean.TRUE.equals(QueryParameter.truth("dryRun", dryRun));
     ImportOptions options = ImportOptions.read(uri.getQueryParameters()::getFirst);
-    ProductFile file = new ProductFile(FileBodyFilter.take(request), options);
+    ProductFile file = new ProductFile(FileUpload.take(request), options);
     ProductImport begun = imports.begin(file, isDryRun, request.getUserPrincipal().getName());
     return Response.accepted(begun.json())
         .header(

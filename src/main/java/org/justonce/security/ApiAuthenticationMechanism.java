@@ -72,7 +72,7 @@ public class ApiAuthenticationMechanism implements HttpAuthenticationMechanism {
   }
 
   /** As the container has understood it: a session is no way to the API by another spelling. */
-  static String path(HttpServletRequest request) {
+  public static String path(HttpServletRequest request) {
     return request.getPathInfo() == null
         ? request.getServletPath()
         : request.getServletPath() + request.getPathInfo();

@@ -58,49 +58,16 @@ class WebDescriptorTest {
                     .isEqualTo("/error"));
   }
 
+  /**
+   * Nothing is done for unknown callers, no filter gets a form before the one that keeps it, and
+   * error pages have a log context. An annotated filter comes behind those of the descriptor.
+   */
   @Test
-  void noFilterGetsAPathThatCanBeReadInTwoWays() {
-    Element mapping = web.elements("filter-mapping").get(0);
-    assertThat(texts(mapping, "filter-name")).containsExactly("path");
-    assertThat(texts(mapping, "url-pattern")).containsExactly("/*");
-  }
-
-  @Test
-  void nothingIsDoneForCallersOfTheApiThatNobodyKnows() {
-    Element mapping = web.elements("filter-mapping").get(1);
-    assertThat(texts(mapping, "filter-name")).containsExactly("login");
-    assertThat(texts(mapping, "url-pattern")).containsExactly("/api/*");
-  }
-
-  @Test
-  void noFilterGetsAFormBeforeTheOneThatKeepsIt() {
-    Element mapping = web.elements("filter-mapping").get(2);
-    assertThat(texts(mapping, "filter-name")).containsExactly("form");
-    assertThat(texts(mapping, "url-pattern")).containsExactly("/api/*");
+  void theFiltersHaveTheirOrder() {
+    assertThat(web.elements("filter-mapping"))
+        .extracting(mapping -> mapping.getTextContent().strip().replaceAll("\\s+", " "))
+        .containsExactly("entry /*", "form /api/*", "context /* REQUEST ERROR", "flood /api/*");
     assertThat(web.elements("absolute-ordering")).isEmpty();
-  }
-
-  /** An annotated filter comes behind those of the descriptor. */
-  @Test
-  void theContextIsThereForWhateverTheOthersLogAndForErrorPages() {
-    Element mapping = web.elements("filter-mapping").get(3);
-    assertThat(texts(mapping, "filter-name")).containsExactly("context");
-    assertThat(texts(mapping, "url-pattern")).containsExactly("/*");
-    assertThat(texts(mapping, "dispatcher")).containsExactly("REQUEST", "ERROR");
-  }
-
-  @Test
-  void noFilterIsLedByAHostThatIsNone() {
-    Element mapping = web.elements("filter-mapping").get(4);
-    assertThat(texts(mapping, "filter-name")).containsExactly("host");
-    assertThat(texts(mapping, "url-pattern")).containsExactly("/*");
-  }
-
-  @Test
-  void noFilterReadsABodyWhoseLengthIsInDoubt() {
-    Element mapping = web.elements("filter-mapping").get(5);
-    assertThat(texts(mapping, "filter-name")).containsExactly("length");
-    assertThat(texts(mapping, "url-pattern")).containsExactly("/*");
   }
 
   /**

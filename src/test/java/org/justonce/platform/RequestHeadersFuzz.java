@@ -8,7 +8,7 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.util.List;
 import org.justonce.application.http.AcceptSyntax;
-import org.justonce.application.http.HostFilter;
+import org.justonce.application.http.HostSyntax;
 
 /** The headers by which a server and its JAX-RS implementation find the operation of a request. */
 class RequestHeadersFuzz {
@@ -18,8 +18,8 @@ class RequestHeadersFuzz {
   @FuzzTest(maxDuration = "1m")
   void aHostLeavesThePathAloneAndRangesCanBeWeighed(byte[] data) {
     String header = new String(data, ISO_8859_1);
-    assertThat(HostFilter.isOneHost(List.of(header, header), "HTTP/1.1")).isFalse();
-    if (HostFilter.isOneHost(List.of(header), "HTTP/1.1")) {
+    assertThat(HostSyntax.isOneHost(List.of(header, header), "HTTP/1.1")).isFalse();
+    if (HostSyntax.isOneHost(List.of(header), "HTTP/1.1")) {
       assertThat(pathAt(header.strip())).isEqualTo(PATH);
     }
     if (AcceptSyntax.hasWeights(header)) {

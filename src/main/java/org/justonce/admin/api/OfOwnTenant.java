@@ -7,7 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.justonce.inquiry.Owned;
 
-/** The {@code id} in the paths of this resource names such a row. See {@link OwnTenantFilter}. */
+/**
+ * The {@code id} in the paths of this resource names such a row. {@code ResourceFilter} checks
+ * whose it is.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited

@@ -1,25 +1,14 @@
 package org.justonce.application.http;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.container.ContainerRequestFilter;
-import jakarta.ws.rs.container.PreMatching;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.ext.Provider;
 import java.util.regex.Pattern;
-import org.justonce.platform.CommonProblem;
-import org.justonce.platform.ProblemException;
 
 /**
- * Refuses an Accept header whose weights are no weights, on which the matching of resources would
+ * Finds an Accept header whose weights are no weights, on which the matching of resources would
  * fail with a server error.
  *
  * <p>Source: RFC 9110, section 12.4.2.
  */
-@Provider
-@PreMatching
-@ApplicationScoped
-public class AcceptSyntax implements ContainerRequestFilter {
+public final class AcceptSyntax {
 
   /**
    * The matching takes control characters for blanks, and a weight without a value for a wrong one.
@@ -30,15 +19,7 @@ public class AcceptSyntax implements ContainerRequestFilter {
 
   private static final Pattern QVALUE = Pattern.compile("0(\\.[0-9]{0,3})?|1(\\.0{0,3})?");
 
-  @Override
-  public void filter(ContainerRequestContext request) {
-    String accept = request.getHeaderString(HttpHeaders.ACCEPT);
-    if (accept != null && !hasWeights(accept)) {
-      throw new ProblemException(
-          CommonProblem.INVALID_PARAMETER,
-          "A q value in the Accept header must be between 0 and 1.");
-    }
-  }
+  private AcceptSyntax() {}
 
   /** Whether whatever stands where a weight would is one. */
   public static boolean hasWeights(String accept) {

@@ -1,6 +1,5 @@
 package org.justonce.application.http;
 
-import jakarta.ws.rs.NameBinding;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -8,9 +7,8 @@ import java.lang.annotation.Target;
 
 /**
  * The body of the operation is a file, which may be larger than other bodies and is never in memory
- * as a whole. The operation has it from {@link FileBodyFilter#take}.
+ * as a whole. The operation has it from {@link FileUpload#take}.
  */
-@NameBinding
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface FileBody {}

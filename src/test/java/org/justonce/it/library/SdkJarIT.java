@@ -122,7 +122,7 @@ class SdkJarIT {
             "StoreReadiness",
             "ErrorPage",
             "AcceptSyntax",
-            "RequestBodyFilter",
+            "ResourceFilter",
             "RequestDocumentReader");
   }
 }

@@ -1,20 +1,12 @@
 package org.justonce.order.api;
 
-import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.container.ContainerResponseContext;
-import jakarta.ws.rs.container.ContainerResponseFilter;
-import jakarta.ws.rs.container.ResourceInfo;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
 import java.util.Optional;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.idempotency.Idempotent;
 import org.justonce.order.OrderService;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
@@ -27,29 +19,18 @@ import org.justonce.platform.StrictJson;
  * Notes in the history of an order that the API layer has stopped a duplicate: the operation, which
  * would have written there, did not run. The answer stands, whether or not the note can be written.
  */
-@Idempotent
-@Provider
 @ApplicationScoped
-@Priority(Priorities.USER)
-public class ReplayedPaymentFilter implements ContainerResponseFilter {
+public class ReplayedPayments {
 
-  private static final Log LOG = Log.of(ReplayedPaymentFilter.class);
-  private static final String REPLAYED = "Idempotent-Replayed";
-
-  @Context private HttpServletRequest request;
-  @Context private ResourceInfo routed;
+  private static final Log LOG = Log.of(ReplayedPayments.class);
 
   @Inject private OrderService orders;
 
-  @Override
-  public void filter(ContainerRequestContext context, ContainerResponseContext response) {
-    PaymentDoor way = routed.getResourceMethod().getAnnotation(PaymentDoor.class);
-    if (way == null || !response.getHeaders().containsKey(REPLAYED)) {
-      return;
-    }
+  /** For a request to a {@link PaymentDoor} whose response was replayed. */
+  public void note(Door channel, ContainerRequestContext context, HttpServletRequest request) {
     String orderId = context.getUriInfo().getPathParameters().getFirst("id");
     try {
-      boolean byOperator = way.value() == Door.OPERATOR;
+      boolean byOperator = channel == Door.OPERATOR;
       orders.noteReplay(
           byOperator ? null : CallerTenant.require(request),
           orderId,

@@ -1,4 +1,4 @@
-package org.justonce.order.api;
+package org.justonce.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,10 +6,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.UriInfo;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Handler;
@@ -20,15 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullAndEmptySource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.order.api.OfOrder;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
 
-class OrderContextFilterTest {
+class ResourceFilterTest {
 
   private static final String ORDER = "01a22c69-ad6a-7364-af32-2ddd15494557";
 
-  private final Log log = Log.of(OrderContextFilterTest.class);
-  private final Logger logger = Logger.getLogger(OrderContextFilterTest.class.getName());
+  private final Log log = Log.of(ResourceFilterTest.class);
+  private final Logger logger = Logger.getLogger(ResourceFilterTest.class.getName());
   private final List<String> lines = new ArrayList<>();
   private final Handler handler =
       new Handler() {
@@ -44,7 +41,7 @@ class OrderContextFilterTest {
         public void close() {}
       };
 
-  OrderContextFilterTest() {
+  ResourceFilterTest() {
     logger.addHandler(handler);
     logger.setUseParentHandlers(false);
   }
@@ -55,28 +52,11 @@ class OrderContextFilterTest {
     logger.setUseParentHandlers(true);
   }
 
-  private static <T> T only(Class<T> type, String name, Object answer) {
-    return type.cast(
-        Proxy.newProxyInstance(
-            type.getClassLoader(),
-            new Class<?>[] {type},
-            (proxy, method, arguments) -> {
-              assertThat(method.getName()).isEqualTo(name);
-              return answer;
-            }));
-  }
-
   private String lineOfRequestFor(String id) {
-    MultivaluedHashMap<String, String> path = new MultivaluedHashMap<>();
-    if (id != null) {
-      path.putSingle("id", id);
-    }
-    UriInfo uri = only(UriInfo.class, "getPathParameters", path);
     CallContext.ofWork()
         .run(
             () -> {
-              new OrderContextFilter()
-                  .filter(only(ContainerRequestContext.class, "getUriInfo", uri));
+              ResourceFilter.nameOrderInLog(id);
               log.warn("said");
             });
     return lines.get(0);

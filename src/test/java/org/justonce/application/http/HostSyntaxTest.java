@@ -6,13 +6,13 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HostFilterTest {
+class HostSyntaxTest {
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "shop.example", "a_b-c:9080", "a:", "127.0.0.1:80", "[::1]", "[::1]:80"})
   void aHostIsANameOrAnAddressAndMayHaveAPort(String host) {
-    assertThat(HostFilter.isOneHost(List.of(host), "HTTP/1.1")).isTrue();
+    assertThat(HostSyntax.isOneHost(List.of(host), "HTTP/1.1")).isTrue();
   }
 
   @ParameterizedTest
@@ -21,6 +21,6 @@ class HostFilterTest {
         "a/b", "a:80/b", "a:b", "a:1:2", "a@b", "a b", "::1", "a[::1]", "[::1]/b", "\u00e9"
       })
   void nothingElseIs(String host) {
-    assertThat(HostFilter.isOneHost(List.of(host), "HTTP/1.1")).isFalse();
+    assertThat(HostSyntax.isOneHost(List.of(host), "HTTP/1.1")).isFalse();
   }
 }

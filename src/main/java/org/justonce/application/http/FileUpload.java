@@ -1,18 +1,8 @@
 package org.justonce.application.http;
 
-import jakarta.annotation.Priority;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.container.ContainerRequestFilter;
-import jakarta.ws.rs.container.ContainerResponseContext;
-import jakarta.ws.rs.container.ContainerResponseFilter;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +11,8 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.RequestBody;
 
-/** Writes the body of a {@link FileBody} operation to a temporary file before anything reads it. */
-@Provider
-@FileBody
-@ApplicationScoped
-@Priority(Priorities.ENTITY_CODER - 1)
-public class FileBodyFilter implements ContainerRequestFilter, ContainerResponseFilter {
+/** The body of a {@link FileBody} operation, in a temporary file. */
+public final class FileUpload {
 
   /** Of a file, in bytes. */
   public static final long MAX_BYTES = 100L * 1024 * 1024;
@@ -36,9 +22,7 @@ public class FileBodyFilter implements ContainerRequestFilter, ContainerResponse
 
   private static final String FILE = "org.justonce.file";
 
-  @Context private HttpServletRequest servletRequest;
-
-  @Inject private RequestBody body;
+  private FileUpload() {}
 
   /**
    * The request's file, for an operation that deletes it itself.
@@ -54,13 +38,10 @@ public class FileBodyFilter implements ContainerRequestFilter, ContainerResponse
     throw new IllegalStateException("the request has no file");
   }
 
-  @Override
-  public void filter(ContainerRequestContext request) throws IOException {
-    String coding = request.getHeaderString(HttpHeaders.CONTENT_ENCODING);
-    if (coding != null && !coding.isBlank() && !coding.strip().equalsIgnoreCase("identity")) {
-      throw new ProblemException(
-          CommonProblem.UNSUPPORTED_MEDIA_TYPE, "A file must come without Content-Encoding.");
-    }
+  /** Writes the body to the file, before anything reads it. */
+  public static void receive(
+      ContainerRequestContext request, HttpServletRequest servletRequest, RequestBody body)
+      throws IOException {
     MediaType type = request.getMediaType();
     if (type != null && FORMS.stream().anyMatch(type::isCompatible)) {
       throw new ProblemException(
@@ -72,9 +53,8 @@ public class FileBodyFilter implements ContainerRequestFilter, ContainerResponse
     body.readToFile(request, file, MAX_BYTES);
   }
 
-  @Override
-  public void filter(ContainerRequestContext request, ContainerResponseContext response)
-      throws IOException {
+  /** At the end of each request. */
+  public static void deleteUnlessTaken(HttpServletRequest servletRequest) throws IOException {
     if (servletRequest.getAttribute(FILE) != null) {
       Files.deleteIfExists(take(servletRequest));
     }

@@ -1,0 +1,53 @@
+package org.justonce.application.http;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.justonce.platform.AsciiClass;
+
+/**
+ * Checks the {@code Host} header, or HTTP/2's {@code :authority}. A server may make the URL from
+ * it, and what stands behind a slash in it would lead to another resource than the path says.
+ *
+ * <p>Sources: RFC 9112, section 3.2; RFC 9113, section 8.3.1; RFC 3986, section 3.2.2.
+ */
+public final class HostSyntax {
+
+  private static final AsciiClass NAME = new AsciiClass("[A-Za-z0-9._~!$&'()*+,;=%-]");
+  private static final AsciiClass PORT = new AsciiClass("[0-9]");
+  private static final String IPV6 = "\\[[0-9A-Fa-f:.]+]";
+
+  private static final Pattern IPV6_HOST = Pattern.compile(IPV6 + "(:[0-9]*)?");
+
+  /** What the URL has; the server's own address, without brackets, when the request names none. */
+  private static final Pattern IPV6_SERVER =
+      Pattern.compile(IPV6 + "|[0-9A-Fa-f:.]+(%[A-Za-z0-9]+)?");
+
+  private HostSyntax() {}
+
+  /** Whether the request names exactly one valid host. */
+  public static boolean isValid(HttpServletRequest request) {
+    return isOneHost(Collections.list(request.getHeaders("Host")), request.getProtocol())
+        && isServer(request.getServerName());
+  }
+
+  /** Only HTTP/1.1 has to have the header. */
+  public static boolean isOneHost(List<String> hosts, String protocol) {
+    return hosts.isEmpty()
+        ? !protocol.equals("HTTP/1.1")
+        : hosts.size() == 1 && isHost(hosts.get(0).strip());
+  }
+
+  private static boolean isHost(String host) {
+    int end = NAME.endOfRun(host, 0);
+    if (host.startsWith(":", end)) {
+      end = PORT.endOfRun(host, end + 1);
+    }
+    return end == host.length() || IPV6_HOST.matcher(host).matches();
+  }
+
+  private static boolean isServer(String name) {
+    return NAME.hasAll(name) || IPV6_SERVER.matcher(name).matches();
+  }
+}

@@ -1,0 +1,152 @@
+package org.justonce.web;
+
+import jakarta.inject.Inject;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.justonce.application.http.AcceptSyntax;
+import org.justonce.application.http.HostSyntax;
+import org.justonce.platform.CallContext;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.KeyHeader;
+import org.justonce.platform.Problem;
+import org.justonce.platform.ProblemResponse;
+import org.justonce.platform.RequestContext;
+import org.justonce.security.ApiAuthenticationMechanism;
+import org.justonce.security.ApiLogin;
+import org.justonce.security.CallersRequest;
+import org.justonce.security.CurrentCaller;
+
+/**
+ * The first filter of each request: checks the path, authenticates callers of the API, and checks
+ * the headers on which routing and the body depend.
+ */
+public class EntryFilter extends HttpFilter {
+
+  private static final long serialVersionUID = 1L;
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+
+  @Inject private transient ApiLogin login;
+  @Inject private transient KeyHeader keyHeader;
+
+  /** Null where the server takes all paths. */
+  private Pattern ambiguousPath;
+
+  /**
+   * Open Liberty and Payara would reject these characters themselves. They are told not to, because
+   * the gateway passes paths on as they are sent. Source: Jakarta Servlet 6.0, section 3.5.2.
+   */
+  @Override
+  public void init() {
+    String server = getServletContext().getServerInfo();
+    if (!server.contains("WildFly")) {
+      ambiguousPath =
+          Pattern.compile(server.contains("Payara") ? "(?i)%2f" : "(?i)%(23|2e|2f|5c)|\\\\");
+    }
+  }
+
+  @Override
+  protected void doFilter(
+      HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+      throws IOException, ServletException {
+    String path = ApiAuthenticationMechanism.path(request);
+    if (ambiguousPath != null
+        && ambiguousPath.matcher(request.getRequestURI()).find()
+        && !request.getServletPath().equals("/gateway")) {
+      response.sendError(HttpServletResponse.SC_BAD_REQUEST);
+      return;
+    }
+    CallContext context = RequestContext.of(request, response, keyHeader);
+    boolean isApi = isBelow(path, "/api");
+    Optional<HttpServletRequest> admitted =
+        context.call(
+            () ->
+                (isApi ? authenticate(path, request, response) : Optional.of(request))
+                    .filter(known -> checkHeaders(known, response, isApi)));
+    if (admitted.isPresent() && isApi) {
+      CurrentCaller.serve(admitted.get(), response, chain);
+    } else if (admitted.isPresent()) {
+      chain.doFilter(request, response);
+    }
+  }
+
+  /**
+   * Lets only known callers to the API, also to a resource that forgot its role. Webhooks prove
+   * themselves by their signature, and the container has logged operators in (web.xml). For all
+   * others its login would cost as much as the rest of reading an order.
+   *
+   * @return empty when the response has been sent
+   */
+  private Optional<HttpServletRequest> authenticate(
+      String path, HttpServletRequest request, HttpServletResponse response) {
+    if (isBelow(path, "/api/v1/webhooks")
+        || (isBelow(path, "/api/v1/admin") && CurrentCaller.of(request).isPresent())) {
+      return Optional.of(request);
+    }
+    return login.admit(request, response).map(client -> new CallersRequest(request, client));
+  }
+
+  /** False when the request has been rejected with 400. */
+  private boolean checkHeaders(
+      HttpServletRequest request, HttpServletResponse response, boolean isApi) {
+    Problem problem;
+    if (!HostSyntax.isValid(request)) {
+      problem =
+          Problem.of(
+              CommonProblem.INVALID_PARAMETER,
+              "The request must have exactly one Host header with a valid host name.");
+    } else if (!checkLength(request, response)) {
+      problem =
+          Problem.of(
+              CommonProblem.MALFORMED_REQUEST,
+              "Content-Length must be there once, and be a plain number.");
+    } else if (isApi && !AcceptSyntax.hasWeights(String.join(",", values(request, "Accept")))) {
+      problem =
+          Problem.of(
+              CommonProblem.INVALID_PARAMETER,
+              "A q value in the Accept header must be between 0 and 1.");
+      if (keyHeader.isPresent(request)) {
+        problem = problem.withKeyAction(problem.type().keyAction());
+      }
+    } else {
+      return true;
+    }
+    ProblemResponse.write(problem, request, response);
+    return false;
+  }
+
+  /**
+   * Keeps a body from being taken for the next request on its connection. A server may have dropped
+   * a malformed length, so the connection also ends after a write that has none. In HTTP/2 a body
+   * has an end of its own, and a server may show its length twice. Source: RFC 9112, sections 6.3
+   * and 9.6.
+   */
+  private static boolean checkLength(HttpServletRequest request, HttpServletResponse response) {
+    if (!request.getProtocol().startsWith("HTTP/1.")) {
+      return true;
+    }
+    List<String> lengths = values(request, "Content-Length");
+    if (lengths.isEmpty()
+        && !KeyHeader.isSafe(request.getMethod())
+        && request.getHeader("Transfer-Encoding") == null) {
+      response.setHeader("Connection", "close");
+    }
+    return lengths.isEmpty() || (lengths.size() == 1 && NUMBER.matcher(lengths.get(0)).matches());
+  }
+
+  private static List<String> values(HttpServletRequest request, String header) {
+    return Collections.list(request.getHeaders(header));
+  }
+
+  private static boolean isBelow(String path, String prefix) {
+    return path.startsWith(prefix)
+        && (path.length() == prefix.length() || path.charAt(prefix.length()) == '/');
+  }
+}
