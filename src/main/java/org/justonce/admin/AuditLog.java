@@ -4,13 +4,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 import org.justonce.security.ApiClient;
 import org.justonce.security.AuditAction;
@@ -75,22 +75,11 @@ public class AuditLog implements AuditTrail {
   @Transactional
   public List<AuditEntry> page(String target, String after, int limit) {
     database.connect();
-    StringBuilder query = new StringBuilder("SELECT e FROM AuditEntry e WHERE 1 = 1");
-    if (target != null) {
-      query.append(" AND e.target = :target");
-    }
-    if (after != null) {
-      query.append(" AND e.id < :after");
-    }
-    TypedQuery<AuditEntry> page =
-        entityManager.createQuery(query.append(" ORDER BY e.id DESC").toString(), AuditEntry.class);
-    if (target != null) {
-      page.setParameter("target", target);
-    }
-    if (after != null) {
-      page.setParameter("after", after);
-    }
-    return page.setMaxResults(limit).getResultList();
+    return new ListQuery("SELECT e FROM AuditEntry e")
+        .and("e.target = ?", target)
+        .orderBy("e.id DESC")
+        .after(after)
+        .entities(entityManager, AuditEntry.class, limit);
   }
 
   @Override

@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Objects;
+import org.justonce.application.TenantScope;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointChange;
 import org.justonce.endpoint.EndpointService;
@@ -27,7 +28,7 @@ public class AuditedEndpoints {
 
   /** As {@link EndpointService#change}. */
   public Endpoint setEnabled(String id, boolean enabled, String reason, String operator) {
-    Endpoint endpoint = endpoints.change(null, id, EndpointChange.switching(enabled));
+    Endpoint endpoint = endpoints.change(TenantScope.ALL, id, EndpointChange.switching(enabled));
     log.record(
         operator,
         enabled ? AuditAction.ENDPOINT_ENABLED : AuditAction.ENDPOINT_DISABLED,
@@ -41,7 +42,7 @@ public class AuditedEndpoints {
     Resend resend =
         command.endpointId() == null
             ? resends.toTopic(command.choice())
-            : resends.toEndpoint(null, command.endpointId(), command.choice());
+            : resends.toEndpoint(TenantScope.ALL, command.endpointId(), command.choice());
     log.record(
         operator,
         AuditAction.EVENTS_RESENT,

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyFigure;
@@ -132,7 +133,7 @@ public class MoneyFiles {
   private void writeDay(
       TableWriter table,
       TableFormat format,
-      String tenant,
+      TenantScope tenant,
       LocalDate day,
       String provider,
       String currency)

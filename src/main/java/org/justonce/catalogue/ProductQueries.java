@@ -4,10 +4,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.StoredText;
 
 /** What there is to read of products. Changes nothing, locks nothing. */
@@ -71,23 +70,15 @@ public class ProductQueries {
    */
   public List<ProductView> list(ProductFilter filter, String after, int limit) {
     database.connect();
-    StringBuilder jpql = new StringBuilder("SELECT p FROM Product p WHERE 1 = 1");
-    Map<String, Object> values = new LinkedHashMap<>();
-    if (after != null) {
-      jpql.append(" AND p.sku > :after");
-      values.put("after", after);
-    }
-    if (filter.text() != null) {
-      jpql.append(" AND (LOCATE(:text, LOWER(p.sku)) > 0 OR LOCATE(:text, LOWER(p.name)) > 0)");
-      values.put("text", filter.text().toLowerCase(Locale.ROOT));
-    }
+    ListQuery query =
+        new ListQuery("SELECT p FROM Product p")
+            .and(
+                "(LOCATE(?, LOWER(p.sku)) > 0 OR LOCATE(?, LOWER(p.name)) > 0)",
+                filter.text() == null ? null : filter.text().toLowerCase(Locale.ROOT));
     if (filter.withdrawn() != null) {
-      jpql.append(" AND p.withdrawnAt IS ").append(filter.withdrawn() ? "NOT NULL" : "NULL");
+      query.and("p.withdrawnAt IS " + (filter.withdrawn() ? "NOT NULL" : "NULL"));
     }
-    TypedQuery<Product> page =
-        entityManager.createQuery(jpql.append(" ORDER BY p.sku").toString(), Product.class);
-    values.forEach(page::setParameter);
-    return views(page.setMaxResults(limit).getResultList());
+    return views(query.orderBy("p.sku").after(after).entities(entityManager, Product.class, limit));
   }
 
   /** A product that was deleted by hand in between is left out. */
@@ -113,18 +104,12 @@ public class ProductQueries {
     if (find(sku).isEmpty()) {
       return Optional.empty();
     }
-    TypedQuery<StockMovement> page =
-        entityManager
-            .createQuery(
-                "SELECT m FROM StockMovement m WHERE m.sku = :sku"
-                    + (after == null ? "" : " AND m.id < :after")
-                    + " ORDER BY m.id DESC",
-                StockMovement.class)
-            .setParameter("sku", sku);
-    if (after != null) {
-      page.setParameter("after", after);
-    }
-    return Optional.of(page.setMaxResults(limit).getResultList());
+    return Optional.of(
+        new ListQuery("SELECT m FROM StockMovement m")
+            .and("m.sku = ?", sku)
+            .orderBy("m.id DESC")
+            .after(after)
+            .entities(entityManager, StockMovement.class, limit));
   }
 
   /** Whether there is anything to sell. Transaction: required. */

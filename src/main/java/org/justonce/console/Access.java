@@ -82,10 +82,10 @@ public class Access {
     }
     Owned rows = DETAILS.get(name(page));
     String id = request.getParameter("id");
-    if (caller.boundTenant() != null
+    if (!caller.scope().isAll()
         && rows != null
         && id != null
-        && !ownership.has(caller.boundTenant(), rows, id)) {
+        && !ownership.has(caller.scope(), rows, id)) {
       ConsoleAnswer.page(
           request,
           response,
@@ -120,6 +120,6 @@ public class Access {
 
   /** Null for all. */
   public String getTenant() {
-    return CurrentCaller.boundTenant();
+    return CurrentCaller.scope().only().orElse(null);
   }
 }

@@ -16,6 +16,7 @@ import org.justonce.admin.AuditedApiKeys;
 import org.justonce.admin.CreateApiKey;
 import org.justonce.admin.NewKeys;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
@@ -73,7 +74,7 @@ public class ApiKeysPage {
               ListCursor cursor = QueryParameter.cursor(after, ListCursor::decode);
               return keys.list(
                   QueryParameter.text("client", client),
-                  QueryParameter.text("tenant", tenant),
+                  TenantScope.ofFilter(QueryParameter.text("tenant", tenant)),
                   cursor == null ? null : cursor.createdAt(),
                   cursor == null ? null : cursor.id(),
                   limit);

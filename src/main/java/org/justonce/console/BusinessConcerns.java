@@ -45,7 +45,7 @@ class BusinessConcerns {
                 "payments.xhtml?status=UNAPPLIED"),
             concern(
                 refunds
-                    .list(CurrentCaller.boundTenant(), RefundStatus.PENDING, null, OLDEST.limit())
+                    .list(CurrentCaller.scope(), RefundStatus.PENDING, null, OLDEST.limit())
                     .stream()
                     .map(Refund::json)
                     .filter(refund -> refund.getBoolean("needsOperator"))
@@ -65,7 +65,7 @@ class BusinessConcerns {
   Concern approvals() {
     return concern(
         approvals
-            .page(CurrentCaller.boundTenant(), Approval.Status.WAITING, null, OLDEST.limit())
+            .page(CurrentCaller.scope(), Approval.Status.WAITING, null, OLDEST.limit())
             .stream()
             .map(Approval::requestedAt),
         "approval request",

@@ -36,7 +36,7 @@ public record Delivery(
   static final String COLUMNS =
       """
       SELECT event_id, stream, sequence, type, payload, state, tries, due_at, waiting_since, ended_at
-      FROM webhook_delivery WHERE\s""";
+      FROM webhook_delivery""";
 
   /** What has become of it. */
   public enum State {

@@ -78,7 +78,7 @@ final class DeliveryRows {
 
   private List<Delivery> read(String condition, Object... values) {
     return database.read(
-        new SqlQuery<>(Delivery.COLUMNS + "endpoint_id = ? AND " + condition, Delivery::of),
+        new SqlQuery<>(Delivery.COLUMNS + " WHERE endpoint_id = ? AND " + condition, Delivery::of),
         Stream.concat(Stream.of(endpointId), Stream.of(values)).toArray());
   }
 

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.application.paging.TextCursor;
@@ -27,8 +28,7 @@ public class EndpointLists {
 
   @Inject private EndpointQueries queries;
 
-  /** Of a tenant; null for all. */
-  public Response endpoints(String tenant, UriInfo uri) {
+  public Response endpoints(TenantScope tenant, UriInfo uri) {
     boolean troubled =
         Boolean.TRUE.equals(QueryParameter.truth("troubled", parameter(uri, "troubled")));
     return page(

@@ -3,11 +3,12 @@ package org.justonce.endpoint;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.SqlQuery;
 
@@ -33,12 +34,12 @@ public class EndpointQueries {
   /**
    * The endpoint.
    *
-   * @param tenant who must own it; null for any
+   * @param tenant who must own it
    * @throws ProblemException 404 {@code endpoint-not-found}
    */
-  public Endpoint get(String tenant, String id) {
+  public Endpoint get(TenantScope tenant, String id) {
     return find(id)
-        .filter(one -> tenant == null || one.tenant().equals(tenant))
+        .filter(one -> tenant.includes(one.tenant()))
         .orElseThrow(EndpointProblem::notFound);
   }
 
@@ -55,29 +56,34 @@ public class EndpointQueries {
   /**
    * The endpoints of a tenant; if told so, only those that fail or that Justonce has switched off.
    */
-  public List<Endpoint> endpoints(String tenant, boolean troubled, String after, int limit) {
+  public List<Endpoint> endpoints(TenantScope tenant, boolean troubled, String after, int limit) {
     String which =
         troubled
             ? "(e.state IN ('GONE', 'GIVEN_UP') OR (e.state = 'ENABLED' AND e.failures > 0))"
             : "e.state <> 'DELETED'";
-    Search search = new Search(which).and("e.tenant = ?", tenant).and("e.id < ?", after);
-    return new EndpointRows(database).where(search.page("e.id", limit), search.values());
+    return new ListQuery(EndpointRows.WITH_OLDEST)
+        .and(which)
+        .and("e.tenant = ?", tenant.only())
+        .orderBy("e.id DESC")
+        .after(after)
+        .rows(database, EndpointRows::withOldest, limit);
   }
 
   public List<Delivery> deliveries(
       Endpoint endpoint, Delivery.State state, String orderId, String after, int limit) {
     String ofState =
         state == null
-            ? "1 = 1"
+            ? null
             : state == Delivery.State.WAITING
                 ? "waiting_since IS NOT NULL"
                 : "state = '" + state.name() + "'";
-    Search search =
-        new Search(ofState)
-            .and("endpoint_id = ?", endpoint.id())
-            .and("stream = ?", Identifiers.inSmallLetters(orderId))
-            .and("event_id < ?", after);
-    return read(Delivery.COLUMNS + search.page("event_id", limit), Delivery::of, search);
+    return new ListQuery(Delivery.COLUMNS)
+        .and(ofState)
+        .and("endpoint_id = ?", endpoint.id())
+        .and("stream = ?", Identifiers.inSmallLetters(orderId))
+        .orderBy("event_id DESC")
+        .after(after)
+        .rows(database, Delivery::of, limit);
   }
 
   /** The delivery of one event. */
@@ -85,10 +91,12 @@ public class EndpointQueries {
     if (!Identifiers.isWellFormed(eventId)) {
       return Optional.empty();
     }
-    Search search =
-        new Search("1 = 1").and("endpoint_id = ?", endpoint.id()).and("event_id = ?", eventId);
-    return read(Delivery.COLUMNS + search.page("event_id", 1), Delivery::of, search).stream()
-        .findFirst();
+    return new ListQuery(Delivery.COLUMNS)
+            .and("endpoint_id = ?", endpoint.id())
+            .and("event_id = ?", eventId)
+            .rows(database, Delivery::of, 1)
+            .stream()
+            .findFirst();
   }
 
   /** How many events wait for the endpoint; it counts no further than the most. */
@@ -104,59 +112,31 @@ public class EndpointQueries {
   }
 
   public List<Attempt> attempts(Endpoint endpoint, String eventId, String after, int limit) {
-    Search search =
-        new Search("1 = 1")
-            .and("endpoint_id = ?", endpoint.id())
-            .and("event_id = ?", Identifiers.inSmallLetters(eventId))
-            .and("id < ?", after);
-    return read(
-        "SELECT id, event_id, tried_at, duration_ms, status, answer FROM webhook_attempt WHERE "
-            + search.page("id", limit),
-        row ->
-            new Attempt(
-                row.getString("id"),
-                row.getString("event_id"),
-                Columns.instant(row, "tried_at"),
-                row.getInt("duration_ms"),
-                row.getObject("status", Integer.class),
-                row.getString("answer")),
-        search);
+    return new ListQuery(
+            "SELECT id, event_id, tried_at, duration_ms, status, answer FROM webhook_attempt")
+        .and("endpoint_id = ?", endpoint.id())
+        .and("event_id = ?", Identifiers.inSmallLetters(eventId))
+        .orderBy("id DESC")
+        .after(after)
+        .rows(
+            database,
+            row ->
+                new Attempt(
+                    row.getString("id"),
+                    row.getString("event_id"),
+                    Columns.instant(row, "tried_at"),
+                    row.getInt("duration_ms"),
+                    row.getObject("status", Integer.class),
+                    row.getString("answer")),
+            limit);
   }
 
   /** The resends to an endpoint, or to anywhere. */
   public List<Resend> resends(String endpointId, String after, int limit) {
-    Search search = new Search("1 = 1").and("endpoint_id = ?", endpointId).and("id < ?", after);
-    return read(Resend.COLUMNS + search.page("id", limit), Resend::of, search);
-  }
-
-  private <T> List<T> read(String sql, SqlQuery.RowReader<T> reader, Search search) {
-    return database.read(new SqlQuery<>(sql + database.withoutWaiting(), reader), search.values());
-  }
-
-  /** A condition that grows. */
-  private static final class Search {
-
-    private final StringBuilder sql;
-    private final List<String> values = new ArrayList<>();
-
-    Search(String first) {
-      sql = new StringBuilder(first);
-    }
-
-    Search and(String condition, String value) {
-      if (value != null) {
-        sql.append(" AND ").append(condition);
-        values.add(value);
-      }
-      return this;
-    }
-
-    String page(String key, int limit) {
-      return sql + " ORDER BY " + key + " DESC FETCH FIRST " + limit + " ROWS ONLY";
-    }
-
-    Object[] values() {
-      return values.toArray();
-    }
+    return new ListQuery(Resend.COLUMNS)
+        .and("endpoint_id = ?", endpointId)
+        .orderBy("id DESC")
+        .after(after)
+        .rows(database, Resend::of, limit);
   }
 }

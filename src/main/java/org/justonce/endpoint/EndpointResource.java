@@ -20,6 +20,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Duration;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Overlap;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.json.RequestDocumentReader;
@@ -72,14 +73,14 @@ public class EndpointResource {
   /** 200 with a page of endpoints, newest first; 400. */
   @GET
   public Response list(@Context UriInfo uri) {
-    return lists.endpoints(tenant(), uri);
+    return lists.endpoints(TenantScope.of(tenant()), uri);
   }
 
   /** 200 with the endpoint, without its secret. */
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id) {
-    return Response.ok(queries.get(tenant(), id).json()).build();
+    return Response.ok(queries.get(TenantScope.of(tenant()), id).json()).build();
   }
 
   /** 200 with the endpoint as it is now; 422. */
@@ -89,7 +90,9 @@ public class EndpointResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response change(@PathParam("id") String id, RequestDocument body) {
     return Response.ok(
-            endpoints.change(tenant(), id, EndpointChange.read(body, settings.targets())).json())
+            endpoints
+                .change(TenantScope.of(tenant()), id, EndpointChange.read(body, settings.targets()))
+                .json())
         .build();
   }
 
@@ -129,14 +132,14 @@ public class EndpointResource {
   @GET
   @Path("{id}/deliveries")
   public Response deliveries(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.deliveries(queries.get(tenant(), id), uri);
+    return lists.deliveries(queries.get(TenantScope.of(tenant()), id), uri);
   }
 
   /** 200 with a page of tries and their answers; 400. */
   @GET
   @Path("{id}/attempts")
   public Response attempts(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.attempts(queries.get(tenant(), id), uri);
+    return lists.attempts(queries.get(TenantScope.of(tenant()), id), uri);
   }
 
   /** 202 with the resend; 409, 422. */
@@ -149,14 +152,14 @@ public class EndpointResource {
     EventChoice choice = EventChoice.read(body);
     body.refuseUnknownMembers();
     body.throwIfInvalid();
-    return Response.accepted(resends.toEndpoint(tenant, id, choice).json()).build();
+    return Response.accepted(resends.toEndpoint(TenantScope.of(tenant), id, choice).json()).build();
   }
 
   /** 200 with a page of resends; 400. */
   @GET
   @Path("{id}/resends")
   public Response resends(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.resends(queries.get(tenant(), id).id(), uri);
+    return lists.resends(queries.get(TenantScope.of(tenant()), id).id(), uri);
   }
 
   private String tenant() {

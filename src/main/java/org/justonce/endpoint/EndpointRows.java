@@ -18,11 +18,11 @@ final class EndpointRows {
       SELECT e.id, e.tenant, e.url, e.events, e.state, e.created_at, e.off_since, e.failures,
         e.failing_since, e.paused_until, e.last_taken_at, e.headers""";
 
-  private static final String WITH_OLDEST =
+  static final String WITH_OLDEST =
       COLUMNS
           + """
       , (SELECT MIN(d.waiting_since) FROM webhook_delivery d WHERE d.endpoint_id = e.id) AS oldest
-      FROM webhook_endpoint e WHERE\s""";
+      FROM webhook_endpoint e""";
 
   private final Database database;
 
@@ -59,9 +59,13 @@ final class EndpointRows {
   List<Endpoint> where(String condition, Object... values) {
     return database.read(
         new SqlQuery<>(
-            WITH_OLDEST + condition + database.withoutWaiting(),
-            row -> of(row, Columns.instant(row, "oldest"))),
+            WITH_OLDEST + " WHERE " + condition + database.withoutWaiting(),
+            EndpointRows::withOldest),
         values);
+  }
+
+  static Endpoint withOldest(ResultSet row) throws SQLException {
+    return of(row, Columns.instant(row, "oldest"));
   }
 
   private static Endpoint of(ResultSet row, Instant oldest) throws SQLException {

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.FieldError;
@@ -64,7 +65,7 @@ public class EndpointService {
    * Changes an endpoint. With a new URL, or told to be enabled, it starts afresh: what waits is
    * tried at once.
    */
-  public Endpoint change(String tenant, String id, EndpointChange change) {
+  public Endpoint change(TenantScope tenant, String id, EndpointChange change) {
     EndpointRows rows = new EndpointRows(database);
     Endpoint before = lock(database, tenant, id).endpoint();
     DeliveryRows deliveries = new DeliveryRows(database, before.id());
@@ -100,7 +101,7 @@ public class EndpointService {
   /** Forgets an endpoint and its secrets. What waits for it is not sent. */
   void delete(String tenant, String id) {
     EndpointRows rows = new EndpointRows(database);
-    Endpoint endpoint = lock(database, tenant, id).endpoint();
+    Endpoint endpoint = lock(database, TenantScope.of(tenant), id).endpoint();
     rows.subscribe(endpoint.tenant(), endpoint.id(), List.of());
     rows.setSecrets(endpoint.id(), new Secrets(""));
     rows.setHeaders(endpoint.id(), EndpointHeaders.NONE);
@@ -113,7 +114,7 @@ public class EndpointService {
    * @throws ProblemException 409 {@code endpoint-limit}
    */
   WithSecret rotate(String tenant, String id, Duration overlap) {
-    EndpointRows.Locked locked = lock(database, tenant, id);
+    EndpointRows.Locked locked = lock(database, TenantScope.of(tenant), id);
     Instant now = Columns.now(database);
     Secrets secrets = locked.secrets().rotated(now, overlap);
     if (secrets.countAt(now) > Secrets.MOST) {
@@ -131,7 +132,7 @@ public class EndpointService {
    * @throws ProblemException 409 {@code endpoint-off}
    */
   Delivery test(String tenant, String id) {
-    Endpoint endpoint = requireEnabled(lock(database, tenant, id).endpoint());
+    Endpoint endpoint = requireEnabled(lock(database, TenantScope.of(tenant), id).endpoint());
     DeliveryRows rows = new DeliveryRows(database, endpoint.id());
     String eventId = Identifiers.next();
     JsonObject body =
@@ -147,12 +148,12 @@ public class EndpointService {
     return rows.find(eventId).orElseThrow();
   }
 
-  static EndpointRows.Locked lock(Database database, String tenant, String id) {
+  static EndpointRows.Locked lock(Database database, TenantScope tenant, String id) {
     return Optional.ofNullable(Identifiers.inSmallLetters(id))
         .filter(Identifiers::isWellFormed)
         .flatMap(new EndpointRows(database)::lock)
         .filter(locked -> locked.endpoint().state() != Endpoint.State.DELETED)
-        .filter(locked -> tenant == null || locked.endpoint().tenant().equals(tenant))
+        .filter(locked -> tenant.includes(locked.endpoint().tenant()))
         .orElseThrow(EndpointProblem::notFound);
   }
 

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.justonce.application.TenantScope;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -82,9 +83,9 @@ final class PastEvents {
    * The next events of a span. Those of one order come together and by their sequence, on the page
    * that has the smallest of their ids: ids alone do not tell the order.
    *
-   * @param tenant whose events; null for all
+   * @param tenant whose events
    */
-  Page page(String tenant, String place, Instant from, Instant to) {
+  Page page(TenantScope tenant, String place, Instant from, Instant to) {
     record Entry(String id, String stream, Instant createdAt, String tenant) {}
     List<Entry> entries =
         database.read(
@@ -105,9 +106,7 @@ final class PastEvents {
     List<Past> events = new ArrayList<>();
     for (String stream :
         entries.stream()
-            .filter(
-                one ->
-                    inSpan.test(one.createdAt()) && (tenant == null || tenant.equals(one.tenant())))
+            .filter(one -> inSpan.test(one.createdAt()) && tenant.includes(one.tenant()))
             .map(Entry::stream)
             .distinct()
             .toList()) {

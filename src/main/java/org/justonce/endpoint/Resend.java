@@ -30,7 +30,7 @@ public record Resend(
   static final String COLUMNS =
       """
       SELECT id, endpoint_id, event_id, span_from, span_to, too_old, place, events, asked_at, ended_at
-      FROM event_resend WHERE\s""";
+      FROM event_resend""";
 
   static Resend of(ResultSet row) throws SQLException {
     return new Resend(

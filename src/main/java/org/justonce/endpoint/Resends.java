@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.TenantScope;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -45,12 +46,12 @@ public class Resends {
    * Sends events again to an endpoint: one of its tenant, or those of a span that it subscribes to,
    * also from before it was made. Transaction: required.
    *
-   * @param tenant who must own the endpoint; null for any
+   * @param tenant who must own the endpoint
    * @throws ProblemException 404 {@code endpoint-not-found}, {@code event-not-found}; 409 {@code
    *     endpoint-off}, {@code endpoint-limit}
    */
   @Transactional(dontRollbackOn = ProblemException.class)
-  public Resend toEndpoint(String tenant, String endpointId, EventChoice choice) {
+  public Resend toEndpoint(TenantScope tenant, String endpointId, EventChoice choice) {
     Endpoint endpoint =
         EndpointService.requireEnabled(
             EndpointService.lock(database, tenant, endpointId).endpoint());
@@ -129,7 +130,8 @@ public class Resends {
   }
 
   private List<Resend> read(String condition, Object... values) {
-    return database.read(new SqlQuery<>(Resend.COLUMNS + condition, Resend::of), values);
+    return database.read(
+        new SqlQuery<>(Resend.COLUMNS + " WHERE " + condition, Resend::of), values);
   }
 
   /** Claims the resend that has waited longest, for one page. Transaction: a new one. */
@@ -156,14 +158,15 @@ public class Resends {
   PastEvents.Page next(Resend resend) {
     PastEvents past = new PastEvents(database);
     EventChoice choice = resend.choice();
-    String tenant =
+    TenantScope tenant =
         resend.endpointId() == null
-            ? null
-            : new EndpointRows(database)
-                .where("e.id = ?", resend.endpointId()).stream()
-                    .map(Endpoint::tenant)
-                    .findFirst()
-                    .orElse("");
+            ? TenantScope.ALL
+            : TenantScope.of(
+                new EndpointRows(database)
+                    .where("e.id = ?", resend.endpointId()).stream()
+                        .map(Endpoint::tenant)
+                        .findFirst()
+                        .orElse(""));
     return choice.eventId() == null
         ? past.page(tenant, resend.place(), choice.from(), choice.to())
         : new PastEvents.Page(past.find(choice.eventId()).stream().toList(), null);

@@ -3,20 +3,18 @@ package org.justonce.idempotency;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.Query;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.core.HttpHeaders;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
 import org.justonce.platform.LayersUnit;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.Sha256;
 import org.justonce.platform.StoredInstant;
 
@@ -34,8 +32,7 @@ public class IdempotencyRecords {
       """
       SELECT r.tenant, r.idempotency_key, r.fingerprint, r.state, r.owner, r.lease_until, r.status,
         LENGTH(r.body), r.created_at, r.completed_at, r.expires_at, CURRENT_TIMESTAMP
-      FROM idempotency_record r
-      WHERE NOT (r.state = 'PROCESSING' AND r.lease_until IS NULL)""";
+      FROM idempotency_record r""";
 
   @Inject @LayersUnit private EntityManager entityManager;
 
@@ -89,56 +86,29 @@ public class IdempotencyRecords {
    */
   @Transactional
   public List<StoredRecord> list(RecordFilter filter, RecordCursor after, int limit) {
-    List<Object> values = new ArrayList<>();
-    StringBuilder sql = new StringBuilder(COLUMNS);
-    if (filter.tenants() != null) {
-      if (filter.tenants().isEmpty()) {
-        return List.of();
-      }
-      sql.append(" AND r.tenant IN (")
-          .append(String.join(", ", Collections.nCopies(filter.tenants().size(), "?")))
-          .append(')');
-      values.addAll(filter.tenants());
+    if (filter.tenants() != null && filter.tenants().isEmpty()) {
+      return List.of();
     }
-    if (filter.key() != null) {
-      sql.append(" AND r.idempotency_key = ?");
-      values.add(filter.key());
-    }
-    if (filter.state() != null) {
-      sql.append(" AND ").append(filter.state().condition());
-    }
-    if (filter.createdAfter() != null) {
-      sql.append(" AND r.created_at > ?");
-      values.add(Timestamp.from(filter.createdAfter()));
-    }
-    if (filter.createdBefore() != null) {
-      sql.append(" AND r.created_at < ?");
-      values.add(Timestamp.from(filter.createdBefore()));
-    }
-    if (after != null) {
-      Timestamp end = Timestamp.from(after.expiresAt());
-      sql.append(" AND r.expires_at <= ? AND (r.expires_at < ?")
-          .append(" OR r.tenant > ? OR r.tenant = ? AND r.idempotency_key > ?)");
-      Collections.addAll(
-          values, end, end, after.id().tenant(), after.id().tenant(), after.id().key());
-    }
-    sql.append(" ORDER BY r.expires_at DESC, r.tenant, r.idempotency_key");
-    return read(sql.toString(), values, limit);
+    return read(
+        all()
+            .and("r.tenant IN (?)", filter.tenants())
+            .and("r.idempotency_key = ?", filter.key())
+            .and(filter.state() == null ? null : filter.state().condition())
+            .and("r.created_at > ?", filter.createdAfter())
+            .and("r.created_at < ?", filter.createdBefore())
+            .orderBy("r.expires_at DESC", "r.tenant", "r.idempotency_key")
+            .after(after, last -> List.of(last.expiresAt(), last.id().tenant(), last.id().key())),
+        limit);
   }
 
-  private List<StoredRecord> read(String sql, List<Object> values, int limit) {
-    database.connect();
-    Query query =
-        entityManager.createNativeQuery(
-            database.exact(sql.toString()) + database.firstRows(limit) + database.withoutWaiting());
-    for (int i = 0; i < values.size(); i++) {
-      query.setParameter(i + 1, values.get(i));
-    }
-    List<StoredRecord> records = new ArrayList<>();
-    for (Object row : query.getResultList()) {
-      records.add(of((Object[]) row));
-    }
-    return records;
+  private static ListQuery all() {
+    return new ListQuery(COLUMNS).and("NOT (r.state = 'PROCESSING' AND r.lease_until IS NULL)");
+  }
+
+  private List<StoredRecord> read(ListQuery query, int limit) {
+    return query.columns(entityManager, database, limit, database.withoutWaiting()).stream()
+        .map(IdempotencyRecords::of)
+        .collect(Collectors.toList());
   }
 
   private static StoredRecord of(Object[] row) {
@@ -170,8 +140,7 @@ public class IdempotencyRecords {
   @Transactional
   public Optional<StoredRecord> find(RecordId id) {
     return read(
-            COLUMNS + " AND r.tenant = ? AND r.idempotency_key = ?",
-            List.of(id.tenant(), id.key()),
+            all().andAll("r.tenant = ? AND r.idempotency_key = ?", List.of(id.tenant(), id.key())),
             1)
         .stream()
         .findFirst();

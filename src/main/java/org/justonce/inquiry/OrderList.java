@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.justonce.application.TenantScope;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -58,7 +59,7 @@ public class OrderList {
    * @param total as people write it
    */
   public record Filter(
-      String tenant,
+      TenantScope tenant,
       OrderStatus status,
       String reference,
       String providerRef,
@@ -72,13 +73,13 @@ public class OrderList {
    */
   public List<Row> page(Filter filter, Paging page) {
     return all()
-        .and("tenant = ?", filter.tenant())
+        .and("tenant = ?", filter.tenant().only())
         .and("status = ?", filter.status())
         .andText(
-            "id IN (SELECT r.order_id FROM order_reference r WHERE r.reference IN (%s))",
+            "id IN (SELECT r.order_id FROM order_reference r WHERE r.reference IN (?))",
             filter.reference())
         .andText(
-            "id IN (SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment p WHERE p.provider_ref IN (%s))",
+            "id IN (SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment p WHERE p.provider_ref IN (?))",
             filter.providerRef())
         .andAmount(filter.total())
         .within(filter.span())
@@ -118,7 +119,7 @@ public class OrderList {
     List<Row> byId =
         all().and("id = ?", Identifiers.inSmallLetters(text)).read(database, page, OrderList::row);
     return byId.isEmpty()
-        ? page(new Filter(null, null, text, null, null, Span.ALWAYS), page)
+        ? page(new Filter(TenantScope.ALL, null, text, null, null, Span.ALWAYS), page)
         : byId;
   }
 

@@ -3,6 +3,7 @@ package org.justonce.inquiry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import org.justonce.application.TenantScope;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
@@ -20,14 +21,19 @@ public class Ownership {
     this.database = database;
   }
 
-  /** Whether there is such a row of the tenant. Transaction: required. */
+  /** Whether the scope has such a row; that of all tenants has any. Transaction: required. */
   @Transactional
-  public boolean has(String tenant, Owned kind, String id) {
+  public boolean has(TenantScope tenant, Owned kind, String id) {
+    if (tenant.isAll()) {
+      return true;
+    }
     String stored = Identifiers.inSmallLetters(id);
     String sql =
         "SELECT id FROM %s WHERE id = ? AND %s%s"
             .formatted(kind.table(), kind.condition(), database.withoutWaiting());
     return Identifiers.isWellFormed(stored)
-        && !database.read(new SqlQuery<>(sql, row -> row.getString(1)), stored, tenant).isEmpty();
+        && !database
+            .read(new SqlQuery<>(sql, row -> row.getString(1)), stored, tenant.only().orElseThrow())
+            .isEmpty();
   }
 }

@@ -74,7 +74,7 @@ public class PaymentList {
                 ? Payment.OTHER_APPLICATION
                 : null)
         .and("provider = ?", filter.provider())
-        .andText("provider_ref IN (%s)", filter.providerRef())
+        .andText("provider_ref IN (?)", filter.providerRef())
         .and(
             """
             id IN (SELECT p.id FROM payment p WHERE p.order_id = ?

@@ -153,7 +153,7 @@ public class Search {
   private static String visible(Searched table) {
     return table.table()
         + " WHERE "
-        + (CurrentCaller.boundTenant() == null
+        + (CurrentCaller.scope().isAll()
             ? "1 = 1"
             : Owned.ofTable(table.table()).orElseThrow().condition());
   }
@@ -174,8 +174,7 @@ public class Search {
     return database
         .read(
             new SqlQuery<>(sql, reader),
-            Stream.concat(Stream.ofNullable(CurrentCaller.boundTenant()), Stream.of(values))
-                .toArray())
+            Stream.concat(CurrentCaller.scope().only().stream(), Stream.of(values)).toArray())
         .stream();
   }
 }

@@ -1,27 +1,26 @@
 package org.justonce.inquiry;
 
 import java.math.BigDecimal;
-import java.sql.Timestamp;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.SqlQuery;
 import org.justonce.security.CurrentCaller;
 
-/** A query of one table that is narrowed step by step, then read page by page. */
+/** A {@link ListQuery} of one table, with the filters and sort orders of the console's lists. */
 final class Selection {
 
-  private final StringBuilder sql;
-  private final List<Object> values = new ArrayList<>();
+  private final ListQuery query;
   private final String time;
   private final String amount;
 
@@ -33,36 +32,30 @@ final class Selection {
    * @param amount SQL for the amount to sort by, never NULL
    */
   Selection(String select, String time, String amount) {
-    this.sql = new StringBuilder(select).append(" WHERE 1 = 1");
+    this.query = new ListQuery(select);
     this.time = time;
     this.amount = amount;
   }
 
   /** Narrows it, unless the value is null. Each question mark stands for the value. */
   Selection and(String condition, Object value) {
-    if (value != null) {
-      Object bound = value instanceof Enum<?> constant ? constant.name() : value;
-      sql.append(" AND ").append(condition);
-      condition.chars().filter(sign -> sign == '?').forEach(any -> values.add(bound));
-    }
+    query.and(condition, value);
     return this;
   }
 
-  /** Narrows it to a text in any of its stored forms, which stand at {@code %s}; null for any. */
+  /**
+   * Narrows it to a text in any of its stored forms, which stand at the question mark; null for
+   * any.
+   */
   Selection andText(String condition, String text) {
-    if (text != null) {
-      List<String> forms = Nfc.stored(text);
-      sql.append(" AND ")
-          .append(condition.formatted(String.join(", ", Collections.nCopies(forms.size(), "?"))));
-      values.addAll(forms);
-    }
-    return this;
+    return and(condition, Optional.ofNullable(text).map(Nfc::stored));
   }
 
   /** Narrows it to an amount as people write it, in whichever currency; null for any. */
   Selection andAmount(BigDecimal wanted) {
     if (wanted != null) {
-      StringJoiner choices = new StringJoiner(" OR ", " AND (", ")").add("1 = 0");
+      StringJoiner choices = new StringJoiner(" OR ", "(", ")").add("1 = 0");
+      List<Long> values = new ArrayList<>();
       codesByDecimals()
           .forEach(
               (decimals, codes) -> {
@@ -72,7 +65,7 @@ final class Selection {
                   values.add(minor.longValueExact());
                 }
               });
-      sql.append(choices);
+      query.andAll(choices.toString(), values);
     }
     return this;
   }
@@ -89,12 +82,11 @@ final class Selection {
 
   /** Narrows it to what the current caller may see. */
   Selection visible(Owned rows) {
-    return and(rows.condition(), CurrentCaller.boundTenant());
+    return and(rows.condition(), CurrentCaller.scope().only());
   }
 
   Selection within(Span span) {
-    return and(time + " > ?", span.after() == null ? null : Timestamp.from(span.after()))
-        .and(time + " < ?", span.before() == null ? null : Timestamp.from(span.before()));
+    return and(time + " > ?", span.after()).and(time + " < ?", span.before());
   }
 
   /**
@@ -103,18 +95,12 @@ final class Selection {
    * @throws ProblemException 400 {@code invalid-parameter} for a cursor that is none
    */
   <T> List<T> read(Database database, Paging page, SqlQuery.RowReader<T> reader) {
-    String column = page.sort().isByTime() ? time : amount;
-    boolean isDescending = page.sort().isDescending();
-    Sort.Place place = QueryParameter.cursor(page.after(), page.sort()::place);
-    if (place != null) {
-      sql.append(
-          " AND %1$s %2$s= ? AND (%1$s %2$s ? OR id %2$s ?)"
-              .formatted(column, isDescending ? "<" : ">"));
-      Collections.addAll(values, place.value(), place.value(), place.id());
-    }
-    sql.append(
-        " ORDER BY %1$s%2$s, id%2$s FETCH FIRST %3$s ROWS ONLY"
-            .formatted(column, isDescending ? " DESC" : "", page.limit()));
-    return database.read(new SqlQuery<>(sql + database.withoutWaiting(), reader), values.toArray());
+    String direction = page.sort().isDescending() ? " DESC" : "";
+    return query
+        .orderBy((page.sort().isByTime() ? time : amount) + direction, "id" + direction)
+        .after(
+            QueryParameter.cursor(page.after(), page.sort()::place),
+            last -> List.of(last.value(), last.id()))
+        .rows(database, reader, page.limit());
   }
 }

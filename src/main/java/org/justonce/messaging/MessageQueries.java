@@ -3,16 +3,14 @@ package org.justonce.messaging;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.Query;
 import jakarta.transaction.Transactional;
-import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.justonce.platform.Database;
 import org.justonce.platform.LayersUnit;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -48,7 +46,7 @@ public class MessageQueries {
    */
   public List<TakenMessage> taken(MessageFilter filter, MessageCursor after, int limit) {
     return page(
-        "SELECT m.consumer, m.message_id, m.body_hash, m.received_at FROM inbox m WHERE 1 = 1",
+        "SELECT m.consumer, m.message_id, m.body_hash, m.received_at FROM inbox m",
         "m.received_at",
         filter,
         after,
@@ -71,7 +69,7 @@ public class MessageQueries {
     return page(
         """
         SELECT m.consumer, m.message_id, m.body_hash, m.delivery_count, m.reason, m.failed_at
-        FROM message_failure m WHERE 1 = 1""",
+        FROM message_failure m""",
         "m.failed_at",
         filter,
         after,
@@ -93,52 +91,19 @@ public class MessageQueries {
       MessageCursor after,
       int limit,
       Function<Object[], T> read) {
-    List<Object> values = new ArrayList<>();
-    StringBuilder sql = new StringBuilder(select);
-    if (filter.consumer() != null) {
-      sql.append(" AND m.consumer = ?");
-      values.add(filter.consumer());
-    }
-    if (filter.messageId() != null) {
-      sql.append(" AND m.message_id = ?");
-      values.add(filter.messageId());
-    }
-    if (filter.after() != null) {
-      sql.append(" AND ").append(instant).append(" > ?");
-      values.add(Timestamp.from(filter.after()));
-    }
-    if (filter.before() != null) {
-      sql.append(" AND ").append(instant).append(" < ?");
-      values.add(Timestamp.from(filter.before()));
-    }
-    if (after != null) {
-      Timestamp end = Timestamp.from(after.at());
-      sql.append(" AND ").append(instant).append(" <= ? AND (").append(instant).append(" < ?");
-      sql.append(" OR m.consumer > ? OR m.consumer = ?");
-      sql.append(" AND (m.message_id > ? OR m.message_id = ? AND m.body_hash > ?))");
-      Collections.addAll(
-          values,
-          end,
-          end,
-          after.consumer(),
-          after.consumer(),
-          after.messageId(),
-          after.messageId(),
-          after.bodyHash());
-    }
-    database.connect();
-    sql.append(" ORDER BY ").append(instant);
-    sql.append(" DESC, m.consumer, m.message_id, m.body_hash");
-    sql.append(database.firstRows(limit)).append(database.withoutWaiting());
-    Query query = entityManager.createNativeQuery(sql.toString());
-    for (int i = 0; i < values.size(); i++) {
-      query.setParameter(i + 1, values.get(i));
-    }
-    List<T> messages = new ArrayList<>();
-    for (Object row : query.getResultList()) {
-      messages.add(read.apply((Object[]) row));
-    }
-    return messages;
+    return new ListQuery(select)
+            .and("m.consumer = ?", filter.consumer())
+            .and("m.message_id = ?", filter.messageId())
+            .and(instant + " > ?", filter.after())
+            .and(instant + " < ?", filter.before())
+            .orderBy(instant + " DESC", "m.consumer", "m.message_id", "m.body_hash")
+            .after(
+                after,
+                last -> List.of(last.at(), last.consumer(), last.messageId(), last.bodyHash()))
+            .columns(entityManager, database, limit, database.withoutWaiting())
+            .stream()
+            .map(read)
+            .collect(Collectors.toList());
   }
 
   private static Instant instant(Object column) {

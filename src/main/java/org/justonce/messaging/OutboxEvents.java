@@ -7,11 +7,12 @@ import jakarta.persistence.Query;
 import jakarta.transaction.Transactional;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.justonce.platform.Database;
 import org.justonce.platform.LayersUnit;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.Sha256;
 import org.justonce.platform.StoredInstant;
 
@@ -23,7 +24,7 @@ public class OutboxEvents {
       """
       SELECT e.id, e.stream, e.sequence, e.type, e.created_at, e.sent_at, e.parked_at,
         e.claimed_by, e.claimed_until, CURRENT_TIMESTAMP
-      FROM outbox e WHERE 1 = 1""";
+      FROM outbox e""";
 
   @Inject @LayersUnit private EntityManager entityManager;
 
@@ -40,14 +41,12 @@ public class OutboxEvents {
 
   /** In which order events are listed; ids grow with time. */
   public enum Order {
-    NEWEST("<", "DESC"),
-    OLDEST(">", "ASC");
+    NEWEST(" DESC"),
+    OLDEST("");
 
-    private final String behind;
     private final String direction;
 
-    Order(String behind, String direction) {
-      this.behind = behind;
+    Order(String direction) {
       this.direction = direction;
     }
   }
@@ -63,45 +62,25 @@ public class OutboxEvents {
    */
   @Transactional
   public List<StoredEvent> list(EventFilter filter, Order order, String after, int limit) {
-    List<Object> values = new ArrayList<>();
-    StringBuilder sql = new StringBuilder(COLUMNS);
-    if (filter.state() != null) {
-      sql.append(" AND ").append(filter.state().condition());
-    }
-    if (filter.stream() != null) {
-      sql.append(" AND e.stream = ?");
-      values.add(filter.stream());
-    }
-    if (filter.type() != null) {
-      sql.append(" AND e.type = ?");
-      values.add(filter.type());
-    }
-    if (after != null) {
-      sql.append(" AND e.id ").append(order.behind).append(" ?");
-      values.add(after);
-    }
-    sql.append(" ORDER BY ");
-    if (filter.state() != null && filter.state() != StoredEvent.State.SENT) {
+    StoredEvent.State state = filter.state();
+    ListQuery query =
+        new ListQuery(COLUMNS)
+            .and(state == null ? null : state.condition())
+            .and("e.stream = ?", filter.stream())
+            .and("e.type = ?", filter.type())
+            .orderBy("e.id" + order.direction)
+            .after(after);
+    if (state != null && state != StoredEvent.State.SENT) {
       // the order of the index that finds them
-      sql.append("e.sent_at ").append(order.direction).append(", ");
+      query.orderBy("e.sent_at" + order.direction, "e.id" + order.direction);
     }
-    sql.append("e.id ").append(order.direction);
-    return read(sql.toString(), database.withoutWaiting(), values, limit);
+    return read(query, database.withoutWaiting(), limit);
   }
 
-  private List<StoredEvent> read(String sql, String end, List<Object> values, int limit) {
-    database.connect();
-    Query query =
-        entityManager.createNativeQuery(
-            database.exact(sql.toString()) + database.firstRows(limit) + end);
-    for (int i = 0; i < values.size(); i++) {
-      query.setParameter(i + 1, values.get(i));
-    }
-    List<StoredEvent> events = new ArrayList<>();
-    for (Object row : query.getResultList()) {
-      events.add(of((Object[]) row));
-    }
-    return events;
+  private List<StoredEvent> read(ListQuery query, String end, int limit) {
+    return query.columns(entityManager, database, limit, end).stream()
+        .map(OutboxEvents::of)
+        .collect(Collectors.toList());
   }
 
   private static StoredEvent of(Object[] row) {
@@ -155,7 +134,8 @@ public class OutboxEvents {
   }
 
   private Optional<StoredEvent> byId(String id, String end) {
-    return read(COLUMNS + " AND e.id = ?", end, List.of(id), 1).stream().findFirst();
+    return read(new ListQuery(COLUMNS).andAll("e.id = ?", List.of(id)), end, 1).stream()
+        .findFirst();
   }
 
   /**

@@ -12,6 +12,7 @@ import jakarta.transaction.Transactional;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
@@ -45,7 +46,7 @@ public class MetadataErasure {
   @Transactional
   public boolean erase(String orderId) {
     database.connect();
-    Optional<Order> found = orders.lock(null, orderId);
+    Optional<Order> found = orders.lock(TenantScope.ALL, orderId);
     found.ifPresent(
         order -> {
           order.eraseMetadata();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.TenantScope;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
@@ -96,7 +97,7 @@ class OrderPlacement {
    */
   private Optional<Draft> placedBefore(PlaceOrder command, OrderReference known) {
     return orders
-        .lock(null, known.orderId())
+        .lock(TenantScope.ALL, known.orderId())
         .filter(Order::isLive)
         .map(order -> placedBefore(command, order));
   }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Inventory;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DueResult;
@@ -125,11 +126,11 @@ public class OrderService {
    *
    * <p>Transaction: required.
    *
-   * @param tenant who must own the order; null when the door is trusted to name any
+   * @param tenant who must own the order; all when the channel is trusted to name any
    * @param arrival how the fact came in; a door that keeps refused money has it recorded as
    *     unapplied
    */
-  public PaymentResult markPaid(String tenant, PaymentFact fact, Arrival arrival) {
+  public PaymentResult markPaid(TenantScope tenant, PaymentFact fact, Arrival arrival) {
     Optional<Order> order = orders.lock(tenant, fact.orderId());
     Instant now = StoredInstant.now();
     PaymentResult result =
@@ -150,7 +151,8 @@ public class OrderService {
    * @param claimedOrderId the order that it names, up to 255 characters; null when it names none
    */
   public void keepUnreadable(String provider, String claimedOrderId, Arrival arrival) {
-    settlement.keepUnreadable(provider, claimedOrderId, orders.lock(null, claimedOrderId), arrival);
+    settlement.keepUnreadable(
+        provider, claimedOrderId, orders.lock(TenantScope.ALL, claimedOrderId), arrival);
     outcomes.fire(PaymentOutcome.UNAPPLIED);
   }
 
@@ -162,7 +164,7 @@ public class OrderService {
    */
   public void noteDuplicate(PaymentFact fact, Arrival arrival) {
     orders
-        .find(null, fact.orderId())
+        .find(TenantScope.ALL, fact.orderId())
         .ifPresent(
             order ->
                 history.attempted(
@@ -180,11 +182,11 @@ public class OrderService {
    *
    * <p>Transaction: required.
    *
-   * @param tenant who must own the order; null for any
+   * @param tenant who must own the order
    * @param fact what the request says; empty when that cannot be read
    */
   public void noteReplay(
-      String tenant, String orderId, Optional<PaymentFact> fact, Arrival arrival) {
+      TenantScope tenant, String orderId, Optional<PaymentFact> fact, Arrival arrival) {
     database.connect();
     orders
         .find(tenant, orderId)
@@ -201,7 +203,7 @@ public class OrderService {
    */
   public boolean note(String orderId, MoneyNote note) {
     database.connect();
-    Optional<Order> found = orders.lock(null, orderId);
+    Optional<Order> found = orders.lock(TenantScope.ALL, orderId);
     found.ifPresent(order -> history.noted(order.id(), note, StoredInstant.now()));
     return found.isPresent();
   }
@@ -212,7 +214,7 @@ public class OrderService {
    *
    * <p>Transaction: required.
    */
-  public DueResult lockDue(String tenant, String orderId) {
+  public DueResult lockDue(TenantScope tenant, String orderId) {
     database.connect();
     Optional<Order> found = orders.lock(tenant, orderId);
     if (found.isEmpty()) {
@@ -234,7 +236,7 @@ public class OrderService {
    * @param wait null for nothing
    */
   public void awaitProvider(String orderId, ProviderWait wait) {
-    orders.lock(null, orderId).ifPresent(order -> order.awaitProvider(wait));
+    orders.lock(TenantScope.ALL, orderId).ifPresent(order -> order.awaitProvider(wait));
     orders.flush();
   }
 
@@ -247,7 +249,7 @@ public class OrderService {
    */
   public CancelResult cancel(String tenant, String orderId) {
     pieces.lockBeforeOrder(orderId);
-    Optional<Order> found = orders.lock(tenant, orderId);
+    Optional<Order> found = orders.lock(TenantScope.of(tenant), orderId);
     if (found.isEmpty()) {
       return new CancelResult.Refused(Refusal.orderNotFound(orderId));
     }

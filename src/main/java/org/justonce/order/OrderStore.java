@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.order.value.EventAudience;
@@ -65,14 +66,14 @@ public class OrderStore {
    * <p>Call it before writing a payment, refund or dispute, even one without an order. On Derby
    * that makes {@code MoneyByDay.check} wait for the writer; else the two can deadlock.
    *
-   * @param tenant who must own it; null for any
+   * @param tenant who must own it
    * @param orderId null for none
    */
-  Optional<Order> lock(String tenant, String orderId) {
+  Optional<Order> lock(TenantScope tenant, String orderId) {
     return Optional.ofNullable(
             entityManager.find(
                 Order.class, known(orderId).orElse(""), LockModeType.PESSIMISTIC_WRITE))
-        .filter(order -> tenant == null || order.belongsTo(tenant));
+        .filter(order -> tenant.includes(order.tenant()));
   }
 
   /** The id as it is stored; empty when no order can have it. */
@@ -105,14 +106,14 @@ public class OrderStore {
   }
 
   /** The order as it is committed, or as this transaction has changed it. */
-  public Optional<Order> find(String tenant, String orderId) {
+  public Optional<Order> find(TenantScope tenant, String orderId) {
     return known(orderId)
         .map(id -> entityManager.find(Order.class, id))
-        .filter(order -> tenant == null || order.belongsTo(tenant));
+        .filter(order -> tenant.includes(order.tenant()));
   }
 
   /** As {@link #find}, with its lines, in one question. */
-  public Optional<Order> read(String tenant, String orderId) {
+  public Optional<Order> read(TenantScope tenant, String orderId) {
     return known(orderId)
         .flatMap(
             id ->
@@ -123,7 +124,7 @@ public class OrderStore {
                     .getResultList()
                     .stream()
                     .findFirst())
-        .filter(order -> tenant == null || order.belongsTo(tenant));
+        .filter(order -> tenant.includes(order.tenant()));
   }
 
   /**

@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
-import jakarta.persistence.TypedQuery;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.Arrival;
@@ -21,6 +21,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Inserted;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemType;
 import org.justonce.platform.SqlChange;
 
@@ -103,28 +104,16 @@ public class PaymentLedger {
    * @param status null for any
    * @param after the last payment of the page before; null for the first page
    */
-  public List<Payment> page(String tenant, Payment.Status status, ListCursor after, int limit) {
-    TypedQuery<Payment> page =
-        entityManager
-            .createQuery(
-                "SELECT p FROM Payment p WHERE (p.recordedAt > :at OR (p.recordedAt = :at AND p.id >"
-                    + " :id))"
-                    + (tenant == null
-                        ? ""
-                        : " AND EXISTS (SELECT o FROM Order o WHERE o.tenant = :tenant AND o.id = COALESCE(p.orderId, p.claimedOrderId))")
-                    + (status == null ? "" : " AND p.status = :status")
-                    + " ORDER BY p.recordedAt, p.id",
-                Payment.class)
-            .setParameter("at", after == null ? Instant.EPOCH : after.createdAt())
-            .setParameter("id", after == null ? "" : after.id())
-            .setMaxResults(limit);
-    if (tenant != null) {
-      page.setParameter("tenant", tenant);
-    }
-    if (status != null) {
-      page.setParameter("status", status);
-    }
-    return page.getResultList();
+  public List<Payment> page(
+      TenantScope tenant, Payment.Status status, ListCursor after, int limit) {
+    return new ListQuery("SELECT p FROM Payment p")
+        .and(
+            "EXISTS (SELECT o FROM Order o WHERE o.tenant = ? AND o.id = COALESCE(p.orderId, p.claimedOrderId))",
+            tenant.only())
+        .and("p.status = ?", status)
+        .orderBy("p.recordedAt", "p.id")
+        .after(after, ListCursor::keys)
+        .entities(entityManager, Payment.class, limit);
   }
 
   /** The payments that have settled the order or claim it, oldest first. */

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.justonce.application.TenantScope;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
@@ -90,7 +91,7 @@ public class PaymentResolutionService {
       boolean acceptDifference,
       Decision decision) {
     database.connect();
-    Optional<Order> order = orders.lock(null, orderId);
+    Optional<Order> order = orders.lock(TenantScope.ALL, orderId);
     Optional<Payment> payment = payments.lock(paymentId);
     if (payment.isEmpty()) {
       return new ResolutionResult.Refused(Refusal.paymentNotFound(paymentId));
@@ -224,7 +225,7 @@ public class PaymentResolutionService {
             moneyBack.join(order, payments.find(fact).orElseThrow(), now);
           } else {
             PaymentResult result =
-                settlement.markPaid(null, fact, Arrival.byOperator(decision.operator()));
+                settlement.markPaid(TenantScope.ALL, fact, Arrival.byOperator(decision.operator()));
             if (result instanceof PaymentResult.Refused refused) {
               return Optional.of(refused.refusal());
             }
@@ -262,7 +263,8 @@ public class PaymentResolutionService {
   /** The history of an order is written under its lock, which comes before the payment's. */
   private ResolutionResult end(String paymentId, ResolutionAction action, Decision decision) {
     database.connect();
-    Optional<Order> claimed = orders.lock(null, payments.claimedOrderId(paymentId).orElse(null));
+    Optional<Order> claimed =
+        orders.lock(TenantScope.ALL, payments.claimedOrderId(paymentId).orElse(null));
     Optional<Payment> found = payments.lock(paymentId);
     if (found.isEmpty()) {
       return new ResolutionResult.Refused(Refusal.paymentNotFound(paymentId));

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.MoneyNote;
@@ -72,7 +73,7 @@ public class PaymentReversalService {
     PaymentReversalFact routed = atItsShare(reported);
     PaymentFact told = routed.payment();
     Optional<String> settled = payments.settledOrderId(told);
-    Optional<Order> named = orders.lock(null, settled.orElse(told.orderId()));
+    Optional<Order> named = orders.lock(TenantScope.ALL, settled.orElse(told.orderId()));
     Optional<Payment> payment = payments.find(told).flatMap(found -> payments.lock(found.id()));
     if (!payments.settledOrderId(told).equals(settled)) {
       String why = "The payment has found or lost an order meanwhile.";

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
@@ -72,7 +73,7 @@ public class RefundOutcomeService {
     if (!refund.isToBeTried()) {
       return false;
     }
-    Optional<Order> order = orders.lock(null, refund.orderId());
+    Optional<Order> order = orders.lock(TenantScope.ALL, refund.orderId());
     if (refund.amountMinor() <= refundables.leftFor(refund, order)) {
       refund.beginSending(StoredInstant.now());
       return true;
@@ -174,7 +175,7 @@ public class RefundOutcomeService {
 
   private void fail(Refund refund, String why, Arrival arrival) {
     Instant now = StoredInstant.now();
-    Optional<Order> found = orders.lock(null, refund.orderId());
+    Optional<Order> found = orders.lock(TenantScope.ALL, refund.orderId());
     refund.end(RefundStatus.FAILED, why, now);
     found.ifPresent(
         order -> {
@@ -269,10 +270,10 @@ public class RefundOutcomeService {
   Refund lock(String id) {
     database.connect();
     Refund refund = refunds.find(id).orElseThrow();
-    orders.lock(null, refund.orderId());
+    orders.lock(TenantScope.ALL, refund.orderId());
     if (refund.orderId() == null) {
       Optional<Payment> payment = payments.find(refund.provider(), refund.providerRef());
-      orders.lock(null, payment.map(Payment::claimedOrderId).orElse(null));
+      orders.lock(TenantScope.ALL, payment.map(Payment::claimedOrderId).orElse(null));
       payment.ifPresent(found -> payments.lock(found.id()));
     }
     refunds.refresh(refund);

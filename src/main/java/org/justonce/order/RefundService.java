@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Catalogue;
 import org.justonce.catalogue.MoveStock;
@@ -83,10 +84,10 @@ public class RefundService {
    *
    * <p>Transaction: required.
    *
-   * @param tenant who must own the order; null for any
+   * @param tenant who must own the order
    * @throws ProblemException 422 when the shelf takes no more pieces; nothing is recorded
    */
-  public RefundResult ask(String tenant, String orderId, AskRefund command, Arrival arrival) {
+  public RefundResult ask(TenantScope tenant, String orderId, AskRefund command, Arrival arrival) {
     RefundResult result = plan(tenant, orderId, command, arrival.actor());
     if (result instanceof RefundResult.Asked planned) {
       Order order = orders.find(tenant, orderId).orElseThrow();
@@ -96,7 +97,7 @@ public class RefundService {
   }
 
   /** What {@link #ask} would return. Takes its locks, and changes nothing. */
-  public RefundResult plan(String tenant, String orderId, AskRefund command, String operator) {
+  public RefundResult plan(TenantScope tenant, String orderId, AskRefund command, String operator) {
     database.connect();
     pieces.lockBeforeOrder(command.returnLines());
     Optional<Order> found = orders.lock(tenant, orderId);
@@ -252,7 +253,7 @@ public class RefundService {
   }
 
   /** All refunds of an order that were asked for here, the first ones first. */
-  public Optional<List<Refund>> ofOrder(String tenant, String orderId) {
+  public Optional<List<Refund>> ofOrder(TenantScope tenant, String orderId) {
     database.connect();
     return orders.find(tenant, orderId).map(order -> refunds.ofOrder(order.id()));
   }
@@ -266,10 +267,10 @@ public class RefundService {
   /**
    * A page of the refunds of all orders, the first ones first. Transaction: required.
    *
-   * @param status null for any, as the tenant
+   * @param status null for any
    * @param after the last one of the page before; null for the first page
    */
-  public List<Refund> list(String tenant, RefundStatus status, ListCursor after, int limit) {
+  public List<Refund> list(TenantScope tenant, RefundStatus status, ListCursor after, int limit) {
     database.connect();
     return refunds.page(tenant, status, after, limit);
   }

@@ -4,18 +4,18 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.ReportedRefund;
 import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 
 /** The refunds that were asked for here, and what providers report of refunds. */
@@ -41,9 +41,9 @@ class RefundStore {
 
   private static final String OF_TENANT =
       """
-       AND (EXISTS (SELECT o FROM Order o WHERE o.tenant = :tenant AND o.id = r.orderId)
+      (EXISTS (SELECT o FROM Order o WHERE o.tenant = ? AND o.id = r.orderId)
       OR r.orderId IS NULL AND EXISTS (SELECT p FROM Payment p, Order c WHERE p.provider = r.provider
-        AND p.providerRef = r.providerRef AND c.id = COALESCE(p.orderId, p.claimedOrderId) AND c.tenant = :tenant))""";
+        AND p.providerRef = r.providerRef AND c.id = COALESCE(p.orderId, p.claimedOrderId) AND c.tenant = ?))""";
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -115,25 +115,13 @@ class RefundStore {
    * @param status null for any
    * @param after the last one of the page before; null for the first page
    */
-  List<Refund> page(String tenant, RefundStatus status, ListCursor after, int limit) {
-    TypedQuery<Refund> page =
-        entityManager
-            .createQuery(
-                "SELECT r FROM Refund r WHERE (r.askedAt > :at OR (r.askedAt = :at AND r.id > :id))"
-                    + (tenant == null ? "" : OF_TENANT)
-                    + (status == null ? "" : " AND r.status = :status")
-                    + " ORDER BY r.askedAt, r.id",
-                Refund.class)
-            .setParameter("at", after == null ? Instant.EPOCH : after.createdAt())
-            .setParameter("id", after == null ? "" : after.id())
-            .setMaxResults(limit);
-    if (tenant != null) {
-      page.setParameter("tenant", tenant);
-    }
-    if (status != null) {
-      page.setParameter("status", status);
-    }
-    return page.getResultList();
+  List<Refund> page(TenantScope tenant, RefundStatus status, ListCursor after, int limit) {
+    return new ListQuery("SELECT r FROM Refund r")
+        .and(OF_TENANT, tenant.only())
+        .and("r.status = ?", status)
+        .orderBy("r.askedAt", "r.id")
+        .after(after, ListCursor::keys)
+        .entities(entityManager, Refund.class, limit);
   }
 
   /** Leaves a refund to an operator. Transaction: a new one. */

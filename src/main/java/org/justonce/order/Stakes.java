@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.FoundData;
@@ -79,8 +80,10 @@ public class Stakes {
 
   /** Of {@link RefundService#ask}. */
   public Optional<Stake> ofRefund(String orderId, AskRefund command, String operator) {
-    return refunds.plan(null, orderId, command, operator) instanceof RefundResult.Asked
-        ? orders.lock(null, orderId).map(order -> outOf(order, command.amountMinor(), ""))
+    return refunds.plan(TenantScope.ALL, orderId, command, operator) instanceof RefundResult.Asked
+        ? orders
+            .lock(TenantScope.ALL, orderId)
+            .map(order -> outOf(order, command.amountMinor(), ""))
         : Optional.empty();
   }
 
@@ -93,7 +96,7 @@ public class Stakes {
         .map(
             refund ->
                 orders
-                    .lock(null, refund.orderId())
+                    .lock(TenantScope.ALL, refund.orderId())
                     .map(order -> outOf(order, refund.amountMinor(), refund.id()))
                     .orElseGet(
                         () ->
@@ -128,7 +131,7 @@ public class Stakes {
   public Optional<Stake> ofPayment(PaymentFact fact) {
     database.connect();
     return orders
-        .lock(null, fact.orderId())
+        .lock(TenantScope.ALL, fact.orderId())
         .filter(order -> order.refusalToPay(fact).isEmpty() && payments.find(fact).isEmpty())
         .map(order -> into(order, fact.amountMinor(), fact.amountMinor()));
   }
@@ -140,7 +143,7 @@ public class Stakes {
   public Optional<Stake> ofApplying(
       String paymentId, String orderId, FoundData found, boolean acceptsDifference) {
     database.connect();
-    Order order = orders.lock(null, orderId).orElse(null);
+    Order order = orders.lock(TenantScope.ALL, orderId).orElse(null);
     Payment payment = unapplied(paymentId).orElse(null);
     if (order == null || payment == null || payment.isReadable() != (found == null)) {
       return Optional.empty();
@@ -164,7 +167,7 @@ public class Stakes {
   private Optional<Payment> lockWithItsOrder(String paymentId) {
     database.connect();
     if (Identifiers.isWellFormed(paymentId)) {
-      orders.lock(null, payments.claimedOrderId(paymentId).orElse(null));
+      orders.lock(TenantScope.ALL, payments.claimedOrderId(paymentId).orElse(null));
     }
     return unapplied(paymentId);
   }
@@ -188,7 +191,7 @@ public class Stakes {
   }
 
   private Stake outOf(Payment payment, long minor, String refundId) {
-    Optional<Order> order = orders.lock(null, payment.claimedOrderId());
+    Optional<Order> order = orders.lock(TenantScope.ALL, payment.claimedOrderId());
     long earlier =
         order
             .map(named -> outOf(named, minor, refundId).earlierMinor())

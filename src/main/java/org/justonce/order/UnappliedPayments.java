@@ -7,6 +7,7 @@ import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
@@ -66,7 +67,7 @@ public class UnappliedPayments {
    */
   public boolean keepApart(PaymentFact fact, Arrival arrival) {
     Instant now = StoredInstant.now();
-    if (orders.lock(null, fact.orderId()).isPresent()) {
+    if (orders.lock(TenantScope.ALL, fact.orderId()).isPresent()) {
       return false;
     }
     if (payments.recordUnapplied(fact, arrival, now, Payment.OTHER_APPLICATION)) {
@@ -93,7 +94,7 @@ public class UnappliedPayments {
       return new RefundResult.Refused(Refusal.paymentNotFound(paymentId));
     }
     database.connect();
-    orders.lock(null, payments.claimedOrderId(paymentId).orElse(null));
+    orders.lock(TenantScope.ALL, payments.claimedOrderId(paymentId).orElse(null));
     Optional<Payment> found = payments.lock(paymentId);
     if (found.isEmpty()) {
       return new RefundResult.Refused(Refusal.paymentNotFound(paymentId));

@@ -4,7 +4,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
-import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -16,6 +15,7 @@ import java.util.UUID;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.messaging.Delivery;
 import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
@@ -185,29 +185,12 @@ public class ProviderEvents {
   @Transactional
   public List<ProviderEvent> list(String provider, Reason reason, ListCursor after, int limit) {
     database.connect();
-    StringBuilder jpql = new StringBuilder("SELECT e FROM ProviderEvent e WHERE 1 = 1");
-    if (provider != null) {
-      jpql.append(" AND e.provider = :provider");
-    }
-    if (reason != null) {
-      jpql.append(" AND e.reason = :reason");
-    }
-    if (after != null) {
-      jpql.append(" AND (e.receivedAt < :at OR (e.receivedAt = :at AND e.id < :id))");
-    }
-    TypedQuery<ProviderEvent> page =
-        entityManager.createQuery(
-            jpql.append(" ORDER BY e.receivedAt DESC, e.id DESC").toString(), ProviderEvent.class);
-    if (provider != null) {
-      page.setParameter("provider", provider);
-    }
-    if (reason != null) {
-      page.setParameter("reason", reason.code());
-    }
-    if (after != null) {
-      page.setParameter("at", after.createdAt()).setParameter("id", after.id());
-    }
-    return page.setMaxResults(limit).getResultList();
+    return new ListQuery("SELECT e FROM ProviderEvent e")
+        .and("e.provider = ?", provider)
+        .and("e.reason = ?", reason == null ? null : reason.code())
+        .orderBy("e.receivedAt DESC", "e.id DESC")
+        .after(after, ListCursor::keys)
+        .entities(entityManager, ProviderEvent.class, limit);
   }
 
   /** One of them, if there is one with this id. Transaction: required. */

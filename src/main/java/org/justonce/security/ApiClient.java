@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.justonce.application.TenantScope;
 import org.justonce.platform.Sha256;
 
 /**
@@ -73,8 +74,8 @@ public record ApiClient(
     return person.equals(personOfClient(BOOTSTRAP));
   }
 
-  /** The only tenant that it sees as an operator; null for all. */
-  public String boundTenant() {
-    return roles.contains(Roles.OPS) ? null : tenant;
+  /** What it sees as an operator. */
+  public TenantScope scope() {
+    return roles.contains(Roles.OPS) || tenant == null ? TenantScope.ALL : TenantScope.of(tenant);
   }
 }

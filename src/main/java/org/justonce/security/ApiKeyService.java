@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.justonce.application.TenantScope;
 import org.justonce.platform.Problem;
 import org.justonce.platform.Sha256;
 
@@ -52,13 +53,13 @@ public class ApiKeyService {
    * <p>Transaction: required.
    *
    * @param client whose keys; null for all
-   * @param tenant of whose clients; null for all, also those without
+   * @param tenant of whose clients; all includes those without
    * @param createdAt of the last key of the page before; null for the first page
    * @param id of the last key of the page before; null for the first page
    * @param limit at least 1
    */
   public List<ApiKeyView> list(
-      String client, String tenant, Instant createdAt, String id, int limit) {
+      String client, TenantScope tenant, Instant createdAt, String id, int limit) {
     return keys.page(client, tenant, createdAt, id, limit).stream().map(ApiKey::view).toList();
   }
 

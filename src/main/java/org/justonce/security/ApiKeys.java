@@ -5,15 +5,16 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceException;
-import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.ListQuery;
 
 /**
  * The API keys in the database, whose clock judges them. Unless they say otherwise, the methods
@@ -72,35 +73,19 @@ class ApiKeys {
    * A keyset page of keys, newest first.
    *
    * @param client whose keys; null for all
-   * @param tenant of whose clients; null for all, also those without
+   * @param tenant of whose clients; all includes those without
    * @param createdAt of the last key of the page before; null for the first page
    * @param id of the last key of the page before; null for the first page
    * @param limit at least 1
    */
-  List<ApiKey> page(String client, String tenant, Instant createdAt, String id, int limit) {
+  List<ApiKey> page(String client, TenantScope tenant, Instant createdAt, String id, int limit) {
     database.connect();
-    StringBuilder jpql = new StringBuilder("SELECT k FROM ApiKey k WHERE 1 = 1");
-    if (client != null) {
-      jpql.append(" AND k.client = :client");
-    }
-    if (tenant != null) {
-      jpql.append(" AND k.tenant = :tenant");
-    }
-    if (id != null) {
-      jpql.append(" AND (k.createdAt < :at OR (k.createdAt = :at AND k.id < :id))");
-    }
-    jpql.append(" ORDER BY k.createdAt DESC, k.id DESC");
-    TypedQuery<ApiKey> page = entityManager.createQuery(jpql.toString(), ApiKey.class);
-    if (client != null) {
-      page.setParameter("client", client);
-    }
-    if (tenant != null) {
-      page.setParameter("tenant", tenant);
-    }
-    if (id != null) {
-      page.setParameter("at", createdAt).setParameter("id", id);
-    }
-    return page.setMaxResults(limit).getResultList();
+    return new ListQuery("SELECT k FROM ApiKey k")
+        .and("k.client = ?", client)
+        .and("k.tenant = ?", tenant.only())
+        .orderBy("k.createdAt DESC", "k.id DESC")
+        .after(id, last -> List.of(createdAt, last))
+        .entities(entityManager, ApiKey.class, limit);
   }
 
   /**

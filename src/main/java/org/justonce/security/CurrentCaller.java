@@ -6,6 +6,7 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
@@ -45,22 +46,22 @@ public final class CurrentCaller {
     return find().orElseThrow(() -> new IllegalStateException("nobody is logged in"));
   }
 
-  /** As {@link ApiClient#boundTenant}. */
-  public static String boundTenant() {
-    return get().boundTenant();
+  /** As {@link ApiClient#scope}. */
+  public static TenantScope scope() {
+    return get().scope();
   }
 
   /**
-   * The tenant to filter by: the wanted one, else the caller's own; null for all.
+   * What to filter by: the wanted tenant, or for null all that the caller sees.
    *
    * @throws ProblemException 403 when the caller is bound to another
    */
-  public static String tenantFilter(String wanted) {
-    String own = boundTenant();
-    if (own != null && wanted != null && !own.equals(wanted)) {
+  public static TenantScope tenantFilter(String wanted) {
+    TenantScope own = scope();
+    if (wanted != null && !own.includes(wanted)) {
       throw new ProblemException(
-          CommonProblem.FORBIDDEN, "You may see only the tenant " + own + ".");
+          CommonProblem.FORBIDDEN, "You may see only the tenant " + own.only().orElseThrow() + ".");
     }
-    return own == null ? wanted : own;
+    return wanted == null ? own : TenantScope.of(wanted);
   }
 }

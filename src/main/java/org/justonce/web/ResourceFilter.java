@@ -1,9 +1,5 @@
 package org.justonce.web;
 
-import jakarta.ws.rs.core.HttpHeaders;
-import org.justonce.order.api.ReplayedPayments;
-import org.justonce.order.api.OrderedSkus;
-import org.justonce.application.http.FileUpload;
 import jakarta.annotation.Priority;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,6 +14,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
@@ -25,10 +22,14 @@ import java.lang.annotation.Annotation;
 import java.util.stream.Stream;
 import org.justonce.admin.api.OfOwnTenant;
 import org.justonce.admin.approval.ApprovalProblem;
+import org.justonce.application.TenantScope;
 import org.justonce.application.http.FileBody;
+import org.justonce.application.http.FileUpload;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.api.OfOrder;
+import org.justonce.order.api.OrderedSkus;
 import org.justonce.order.api.PaymentDoor;
+import org.justonce.order.api.ReplayedPayments;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
@@ -92,10 +93,13 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
 
   /** For an operator who is bound to a tenant, what belongs to another does not exist. */
   private void requireOwnTenant(String id) {
-    String tenant =
-        CurrentCaller.find().filter(ApiClient::isOperator).map(ApiClient::boundTenant).orElse(null);
+    TenantScope tenant =
+        CurrentCaller.find()
+            .filter(ApiClient::isOperator)
+            .map(ApiClient::scope)
+            .orElse(TenantScope.ALL);
     OfOwnTenant rows = annotation(OfOwnTenant.class);
-    if (tenant != null && rows != null && id != null && !ownership.has(tenant, rows.value(), id)) {
+    if (!tenant.isAll() && rows != null && id != null && !ownership.has(tenant, rows.value(), id)) {
       throw new ProblemException(
           switch (rows.value()) {
             case CUSTOMER_ORDER, PAYMENT_ATTEMPT -> OrderProblem.ORDER_NOT_FOUND;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import org.justonce.application.TenantScope;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -83,11 +84,11 @@ final class Line {
   }
 
   Endpoint endpoint() {
-    return in(db -> new EndpointQueries(db).get(tenant, id));
+    return in(db -> new EndpointQueries(db).get(TenantScope.of(tenant), id));
   }
 
   Endpoint change(EndpointChange change) {
-    return in(db -> new EndpointService(db).change(tenant, id, change));
+    return in(db -> new EndpointService(db).change(TenantScope.of(tenant), id, change));
   }
 
   Delivery delivery(String eventId) {

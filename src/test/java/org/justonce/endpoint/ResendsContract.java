@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
@@ -68,7 +69,8 @@ abstract class ResendsContract {
   }
 
   private Resend ask(EventChoice choice) {
-    return line.in(db -> new Resends(db, RETENTION).toEndpoint(line.tenant, line.id, choice));
+    return line.in(
+        db -> new Resends(db, RETENTION).toEndpoint(TenantScope.of(line.tenant), line.id, choice));
   }
 
   /** Does one page, twice: as a node does that wakes after its claim has ended. */

@@ -11,6 +11,7 @@ import java.util.UUID;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
 import org.justonce.messaging.MessageFailures;
@@ -121,13 +122,17 @@ class InboxIT {
               RIVALS,
               i ->
                   i % 2 == 0
-                      ? () -> Optional.of(orders.markPaid("acme", fact, Arrival.byApi()))
+                      ? () ->
+                          Optional.of(
+                              orders.markPaid(TenantScope.of("acme"), fact, Arrival.byApi()))
                       : () ->
                           inbox.once(
                               delivery,
                               () ->
                                   orders.markPaid(
-                                      null, fact, new Arrival(Door.QUEUE, "m-1", "{}"))));
+                                      TenantScope.ALL,
+                                      fact,
+                                      new Arrival(Door.QUEUE, "m-1", "{}"))));
     }
     assertThat(results).filteredOn(Optional::isEmpty).hasSize(RIVALS / 2 - 1);
     assertThat(results)

@@ -13,6 +13,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.order.Order;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
@@ -85,7 +86,10 @@ class MarkPaidIT {
     Arrival callback = new Arrival(Door.CALLBACK, reference, "{}");
     List<PaymentResult> results =
         crowd.race(
-            RIVALS, i -> () -> orders.markPaid(null, fact(orderId, reference + "-" + i), callback));
+            RIVALS,
+            i ->
+                () ->
+                    orders.markPaid(TenantScope.ALL, fact(orderId, reference + "-" + i), callback));
     assertThat(results).filteredOn(PaymentResult.Applied.class::isInstance).hasSize(1);
     assertThat(bench.count("payment", "claimed_order_id", orderId)).isEqualTo(RIVALS);
     assertPaidOnce();
@@ -171,7 +175,7 @@ class MarkPaidIT {
               .isTrue();
           assertThat(
                   isRefused(
-                      orders.markPaid(TENANT, amount(1), Arrival.byApi()),
+                      orders.markPaid(TenantScope.of(TENANT), amount(1), Arrival.byApi()),
                       OrderProblem.AMOUNT_MISMATCH))
               .isTrue();
           assertThat(isRefused(pay(fact("nothing", "r")), OrderProblem.ORDER_NOT_FOUND)).isTrue();
@@ -210,7 +214,7 @@ class MarkPaidIT {
     assertThat(isRefused(pay(wrong), OrderProblem.AMOUNT_MISMATCH)).isTrue();
     assertThat(bench.count("payment", "provider_ref", reference)).isZero();
     for (int delivery = 0; delivery < 2; delivery++) {
-      assertThat(orders.markPaid(null, wrong, new Arrival(Door.QUEUE, "m-1", "{}")))
+      assertThat(orders.markPaid(TenantScope.ALL, wrong, new Arrival(Door.QUEUE, "m-1", "{}")))
           .isInstanceOf(PaymentResult.Refused.class);
     }
     assertThat(bench.count("payment", "provider_ref", reference)).isOne();
@@ -221,16 +225,18 @@ class MarkPaidIT {
 
   @Test
   void anOrderOfAnotherTenantIsNotThere() {
-    PaymentResult foreign = orders.markPaid("globex", fact(orderId, reference), Arrival.byApi());
+    PaymentResult foreign =
+        orders.markPaid(TenantScope.of("globex"), fact(orderId, reference), Arrival.byApi());
     assertThat(isRefused(foreign, OrderProblem.ORDER_NOT_FOUND)).isTrue();
-    assertThat(queries.find("globex", orderId)).isEmpty();
-    assertThat(queries.find(TENANT, orderId)).isPresent();
+    assertThat(queries.find(TenantScope.of("globex"), orderId)).isEmpty();
+    assertThat(queries.find(TenantScope.of(TENANT), orderId)).isPresent();
   }
 
   private void assertPaidOnce() {
     assertThat(bench.count("payment", "order_id", orderId)).isOne();
     assertThat(bench.events(orderId, "order.paid")).isOne();
-    assertThat(queries.find(TENANT, orderId).orElseThrow().json().getString("status"))
+    assertThat(
+            queries.find(TenantScope.of(TENANT), orderId).orElseThrow().json().getString("status"))
         .isEqualTo("PAID");
   }
 
@@ -239,7 +245,7 @@ class MarkPaidIT {
   }
 
   private PaymentResult pay(PaymentFact fact) {
-    return orders.markPaid(TENANT, fact, Arrival.byApi());
+    return orders.markPaid(TenantScope.of(TENANT), fact, Arrival.byApi());
   }
 
   private PaymentFact amount(long amountMinor) {

@@ -12,6 +12,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.order.OrderService;
@@ -69,7 +70,7 @@ class MoneyCheckIT {
     bench.commit(
         () -> {
           inventory.lock(List.of(sku));
-          orders.lockDue(TENANT, orderId);
+          orders.lockDue(TenantScope.of(TENANT), orderId);
           queueUp(money::check);
           queueUp(() -> bench.commit(() -> levels.of(List.of(sku))));
           return orders.cancel(TENANT, orderId);
@@ -91,7 +92,7 @@ class MoneyCheckIT {
 
   @Test
   void afterAPaymentOfWhatIsNoOrder() throws Exception {
-    checkAfter(() -> orders.markPaid(null, payment("invoice 7"), callback()));
+    checkAfter(() -> orders.markPaid(TenantScope.ALL, payment("invoice 7"), callback()));
   }
 
   @Test
@@ -116,7 +117,7 @@ class MoneyCheckIT {
             () -> {
               writing.run();
               queueUp(money::check);
-              return orders.lockDue(TENANT, orderId);
+              return orders.lockDue(TenantScope.of(TENANT), orderId);
             });
 
     assertThat(due).isInstanceOf(DueResult.Due.class);

@@ -13,6 +13,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Inventory;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
@@ -88,8 +89,8 @@ class RepeatedOrderIT {
 
     PlaceResult repeat =
         repeatBesideTwo(
-            () -> orders.markPaid(TENANT, paid, Arrival.byApi()),
-            () -> refunds.ask(TENANT, orderId, onePiece, Arrival.byApi()));
+            () -> orders.markPaid(TenantScope.of(TENANT), paid, Arrival.byApi()),
+            () -> refunds.ask(TenantScope.of(TENANT), orderId, onePiece, Arrival.byApi()));
 
     assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
     assertThat(bench.available(sku)).isEqualTo(9);

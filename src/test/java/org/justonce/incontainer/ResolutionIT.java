@@ -14,6 +14,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResolutionService;
 import org.justonce.order.PaymentResult;
@@ -94,7 +95,7 @@ class ResolutionIT {
   @Test
   void whatAnOperatorWritesIsForOperators() {
     apply(orderId);
-    assertThat(queries.history(TENANT, orderId, null, 10).orElseThrow())
+    assertThat(queries.history(TenantScope.of(TENANT), orderId, null, 10).orElseThrow())
         .noneMatch(entry -> entry.json().containsKey("note"));
   }
 
@@ -119,7 +120,7 @@ class ResolutionIT {
   void anAppliedPaymentIsTheFactForEveryDoor() {
     apply(orderId);
     PaymentFact fact = new PaymentFact("demo", reference, orderId, 200, "EUR");
-    assertThat(orders.markPaid(null, fact, new Arrival(Door.QUEUE, "m-2", "{}")))
+    assertThat(orders.markPaid(TenantScope.ALL, fact, new Arrival(Door.QUEUE, "m-2", "{}")))
         .isInstanceOf(PaymentResult.AlreadyPaid.class);
     assertPaidOnce();
   }
@@ -127,7 +128,9 @@ class ResolutionIT {
   @Test
   void aPaymentThatSettledItsOrderByItselfIsNotTheOperators() {
     orders.markPaid(
-        TENANT, new PaymentFact("demo", "own-" + reference, orderId, 200, "EUR"), Arrival.byApi());
+        TenantScope.of(TENANT),
+        new PaymentFact("demo", "own-" + reference, orderId, 200, "EUR"),
+        Arrival.byApi());
     String own = bench.id("payment", "order_id", orderId);
     assertThat(
             List.of(
@@ -206,7 +209,7 @@ class ResolutionIT {
     Future<ResolutionResult> decision =
         bench.commit(
             () -> {
-              orders.markPaid(TENANT, late, Arrival.byApi());
+              orders.markPaid(TenantScope.of(TENANT), late, Arrival.byApi());
               return meanwhile(() -> apply(orderId));
             });
     assertThat(Outcome.isRefused(Crowd.result(decision), OrderProblem.ORDER_STATE_CONFLICT))
@@ -232,12 +235,12 @@ class ResolutionIT {
   @Test
   void everyDecisionLocksTheOrderBeforeThePayment() throws Exception {
     PaymentFact wrong = new PaymentFact("demo", "claims-" + reference, orderId, 1, "EUR");
-    orders.markPaid(null, wrong, new Arrival(Door.QUEUE, "m-3", "{}"));
+    orders.markPaid(TenantScope.ALL, wrong, new Arrival(Door.QUEUE, "m-3", "{}"));
     String claiming = bench.id("payment", "provider_ref", "claims-" + reference);
     Future<ResolutionResult> refund =
         bench.commit(
             () -> {
-              orders.lockDue(TENANT, orderId);
+              orders.lockDue(TenantScope.of(TENANT), orderId);
               Future<ResolutionResult> waiting =
                   meanwhile(() -> resolutions.refund(claiming, LATER));
               assertThat(
@@ -274,11 +277,11 @@ class ResolutionIT {
   }
 
   private String orderStatus() {
-    return queries.find(TENANT, orderId).orElseThrow().json().getString("status");
+    return queries.find(TenantScope.of(TENANT), orderId).orElseThrow().json().getString("status");
   }
 
   private List<JsonObject> trail() {
-    return queries.history(null, orderId, null, 50).orElseThrow().stream()
+    return queries.history(TenantScope.ALL, orderId, null, 50).orElseThrow().stream()
         .map(entry -> entry.json())
         .toList();
   }
@@ -292,7 +295,7 @@ class ResolutionIT {
   /** The id of a payment of the price of an order, which names none that exists. */
   private String unapplied(String itsReference) {
     PaymentFact lost = new PaymentFact("demo", itsReference, "lost", 200, "EUR");
-    orders.markPaid(null, lost, new Arrival(Door.QUEUE, "m-1", "{\"lost\":true}"));
+    orders.markPaid(TenantScope.ALL, lost, new Arrival(Door.QUEUE, "m-1", "{\"lost\":true}"));
     return bench.id("payment", "provider_ref", itsReference);
   }
 

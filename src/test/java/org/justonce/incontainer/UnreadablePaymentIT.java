@@ -11,6 +11,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResolutionService;
 import org.justonce.order.PaymentResult;
@@ -75,7 +76,7 @@ class UnreadablePaymentIT {
     JsonObject settled = payments.find(settledAs).orElseThrow().json();
     assertThat(settled.getString("door")).isEqualTo("OPERATOR");
     assertThat(settled.getString("orderId")).isEqualTo(orderId);
-    assertThat(queries.history(null, orderId, null, 50).orElseThrow())
+    assertThat(queries.history(TenantScope.ALL, orderId, null, 50).orElseThrow())
         .anySatisfy(
             entry -> {
               assertThat(entry.json().getString("type")).isEqualTo("payment-resolution");
@@ -112,7 +113,7 @@ class UnreadablePaymentIT {
 
   @Test
   void aPaymentThatCameReadableMeanwhileIsTheOneAndTheEventEnds() {
-    orders.markPaid(null, fact(orderId), new Arrival(Door.CALLBACK, "again", "{}"));
+    orders.markPaid(TenantScope.ALL, fact(orderId), new Arrival(Door.CALLBACK, "again", "{}"));
     assertThat(Outcome.isDone(apply(found))).isTrue();
     assertPaidOnce();
     assertThat(payment().getString("status")).isEqualTo("DISMISSED");
@@ -127,7 +128,7 @@ class UnreadablePaymentIT {
                 resolutions.apply(paymentId, "nothing", found, false, DECISION),
                 OrderProblem.ORDER_NOT_FOUND))
         .isTrue();
-    PaymentResult elsewhere = orders.markPaid(null, fact(place()), Arrival.byApi());
+    PaymentResult elsewhere = orders.markPaid(TenantScope.ALL, fact(place()), Arrival.byApi());
     assertThat(elsewhere).isInstanceOf(PaymentResult.Applied.class);
     assertThat(isRefused(apply(found), OrderProblem.PAYMENT_REFERENCE_USED)).isTrue();
     orders.cancel("acme", orderId);
@@ -141,7 +142,7 @@ class UnreadablePaymentIT {
   void withoutDataItIsNotAppliedAndWithDataNoReadableOneIs() {
     assertThat(apply(null)).isInstanceOf(ResolutionResult.Invalid.class);
     orders.markPaid(
-        null,
+        TenantScope.ALL,
         new PaymentFact(provider, "lost", "lost", 200, "EUR"),
         new Arrival(Door.QUEUE, "m", "{}"));
     String readable = bench.id("payment", "claimed_order_id = 'lost' AND provider", provider);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
 import org.justonce.console.page.Times;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
@@ -57,7 +58,7 @@ abstract class BusinessDaysContract {
                 Timestamp.from(start.plus(Duration.ofHours(hour))));
           }
           assertThat(
-                  new MoneyDays(day.minusDays(1), day.plusDays(1), null)
+                  new MoneyDays(day.minusDays(1), day.plusDays(1), TenantScope.ALL)
                       .list(new MoneyByDay(entities)))
               .extracting(one -> one.sum(MoneyFigure.WAITING).longValue())
               .containsExactly(1L, hours, 1L);

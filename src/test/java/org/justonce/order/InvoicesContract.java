@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.PutProduct;
@@ -77,10 +78,11 @@ abstract class InvoicesContract {
     track(id, false);
     String order = placed(CONSULTING, line(tea, 2), line(id, 7), CONSULTING);
 
-    shop.orders.markPaid(null, new PaymentFact("bank", id, order, 30_900, "EUR"), Arrival.byApi());
+    shop.orders.markPaid(
+        TenantScope.ALL, new PaymentFact("bank", id, order, 30_900, "EUR"), Arrival.byApi());
     RefundResult refund =
         shop.refunds.ask(
-            TENANT,
+            TenantScope.of(TENANT),
             order,
             new AskRefund(
                 5200, null, id, List.of(new PlaceOrder.Line(tea, 1), new PlaceOrder.Line(id, 1))),

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Product;
 import org.justonce.order.report.MoneyByDay;
@@ -29,7 +30,7 @@ import org.justonce.platform.TestDatabase;
 abstract class MoneyByDayContract {
 
   private static final MoneyDays ALL =
-      new MoneyDays(LocalDate.parse("2026-03-01"), LocalDate.parse("2026-03-31"), null);
+      new MoneyDays(LocalDate.parse("2026-03-01"), LocalDate.parse("2026-03-31"), TenantScope.ALL);
 
   private static final String MONDAY = "2026-03-02";
   private static final String TUESDAY = "2026-03-03";
@@ -143,7 +144,8 @@ abstract class MoneyByDayContract {
   }
 
   private List<MoneyMovement> movements(String day) {
-    return read(money -> money.ofDay(null, LocalDate.parse(day), provider, null, null, 100));
+    return read(
+        money -> money.ofDay(TenantScope.ALL, LocalDate.parse(day), provider, null, null, 100));
   }
 
   @Test
@@ -276,7 +278,9 @@ abstract class MoneyByDayContract {
       assertThat(walk(size)).as("pages of %d", size).isEqualTo(all);
     }
     List<MoneyMovement> dollars =
-        read(money -> money.ofDay(null, LocalDate.parse(MONDAY), provider, "USD", null, 100));
+        read(
+            money ->
+                money.ofDay(TenantScope.ALL, LocalDate.parse(MONDAY), provider, "USD", null, 100));
     assertThat(dollars).isEmpty();
   }
 
@@ -286,7 +290,10 @@ abstract class MoneyByDayContract {
     do {
       ListCursor after = seen.isEmpty() ? null : seen.get(seen.size() - 1).cursor();
       page =
-          read(money -> money.ofDay(null, LocalDate.parse(MONDAY), provider, "EUR", after, size));
+          read(
+              money ->
+                  money.ofDay(
+                      TenantScope.ALL, LocalDate.parse(MONDAY), provider, "EUR", after, size));
       seen.addAll(page);
     } while (page.size() == size);
     return seen;

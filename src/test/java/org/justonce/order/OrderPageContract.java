@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Product;
 import org.justonce.order.query.OrderPage;
@@ -142,7 +143,8 @@ abstract class OrderPageContract {
 
   @Test
   void withoutATenantThoseOfAllAreFound() {
-    List<String> all = found(new OrderFilter(null, null, null, null, null, null), null, 1000);
+    List<String> all =
+        found(new OrderFilter(TenantScope.ALL, null, null, null, null, null), null, 1000);
     assertThat(all)
         .doesNotHaveDuplicates()
         .hasSizeGreaterThan(ORDERS)
@@ -152,7 +154,8 @@ abstract class OrderPageContract {
 
   @Test
   void theBoundsOfATimeAreNoPartOfIt() {
-    OrderFilter between = new OrderFilter(tenant, null, null, null, START, START.plusNanos(3_000));
+    OrderFilter between =
+        new OrderFilter(TenantScope.of(tenant), null, null, null, START, START.plusNanos(3_000));
     assertThat(found(between, null, 100)).isEqualTo(ids(null, null, 100).subList(1, 5));
     assertThat(found(between, cursorAfter(3), 100)).isEqualTo(ids(null, null, 100).subList(3, 5));
   }
@@ -171,12 +174,21 @@ abstract class OrderPageContract {
           ledger.recordUnapplied(
               fact("three", reference, "no-order"), arrival, START, OrderProblem.ORDER_NOT_FOUND);
         });
-    assertThat(found(new OrderFilter(null, null, null, reference, null, null), null, 100))
+    assertThat(
+            found(new OrderFilter(TenantScope.ALL, null, null, reference, null, null), null, 100))
         .containsExactly(all.get(0), all.get(1));
-    assertThat(found(new OrderFilter(null, null, null, reference, null, null), cursorAfter(1), 100))
+    assertThat(
+            found(
+                new OrderFilter(TenantScope.ALL, null, null, reference, null, null),
+                cursorAfter(1),
+                100))
         .containsExactly(all.get(1));
     assertThat(
-            found(new OrderFilter("other-" + tenant, null, null, reference, null, null), null, 100))
+            found(
+                new OrderFilter(
+                    TenantScope.of("other-" + tenant), null, null, reference, null, null),
+                null,
+                100))
         .isEmpty();
     database.run(
         em ->
@@ -187,7 +199,8 @@ abstract class OrderPageContract {
                 .setParameter(2, Timestamp.from(START))
                 .setParameter(3, all.get(1))
                 .executeUpdate());
-    assertThat(found(new OrderFilter(null, null, null, reference, null, null), null, 100))
+    assertThat(
+            found(new OrderFilter(TenantScope.ALL, null, null, reference, null, null), null, 100))
         .as("an operator has applied it to another order")
         .containsExactly(all.get(0), all.get(5));
   }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.query.OrderPage;
 import org.justonce.order.value.OrderFilter;
@@ -54,16 +55,17 @@ class OrderPagePostgresTest extends OrderPageContract {
     fill();
     List<OrderFilter> searches =
         List.of(
-            new OrderFilter(null, null, null, null, null, null),
-            new OrderFilter(null, OrderStatus.PAID, null, null, null, null),
-            new OrderFilter(null, OrderStatus.INVENTORY_RESERVED, null, null, null, null),
-            new OrderFilter("many-3", null, null, null, null, null),
-            new OrderFilter("many-1", OrderStatus.EXPIRED, null, null, null, null),
-            new OrderFilter("nobody", null, null, null, null, null),
-            new OrderFilter(null, null, null, "many-7", null, null),
-            new OrderFilter(null, null, null, "nothing", null, null),
-            new OrderFilter(null, null, null, null, MIDDLE, null),
-            new OrderFilter(null, null, null, null, null, MIDDLE));
+            new OrderFilter(TenantScope.ALL, null, null, null, null, null),
+            new OrderFilter(TenantScope.ALL, OrderStatus.PAID, null, null, null, null),
+            new OrderFilter(
+                TenantScope.ALL, OrderStatus.INVENTORY_RESERVED, null, null, null, null),
+            new OrderFilter(TenantScope.of("many-3"), null, null, null, null, null),
+            new OrderFilter(TenantScope.of("many-1"), OrderStatus.EXPIRED, null, null, null, null),
+            new OrderFilter(TenantScope.of("nobody"), null, null, null, null, null),
+            new OrderFilter(TenantScope.ALL, null, null, "many-7", null, null),
+            new OrderFilter(TenantScope.ALL, null, null, "nothing", null, null),
+            new OrderFilter(TenantScope.ALL, null, null, null, MIDDLE, null),
+            new OrderFilter(TenantScope.ALL, null, null, null, null, MIDDLE));
     for (OrderFilter search : searches) {
       for (ListCursor after : Stream.of((ListCursor) null, new ListCursor(MIDDLE, "o")).toList()) {
         assertThat(rowsRead(search, after)).as("%s %s", search, after).isLessThan(20 * LIMIT);

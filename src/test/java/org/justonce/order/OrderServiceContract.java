@@ -15,6 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.justonce.application.TenantScope;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
@@ -54,7 +55,7 @@ abstract class OrderServiceContract {
   private String pay(Door channel, String orderId, String reference, long amountMinor) {
     PaymentFact fact = new PaymentFact("demo", sku + reference, orderId, amountMinor, "EUR");
     return shop.orders
-        .markPaid(null, fact, new Arrival(channel, "delivery", "{}"))
+        .markPaid(TenantScope.ALL, fact, new Arrival(channel, "delivery", "{}"))
         .map(
             applied -> "applied",
             paid -> "already-paid",
@@ -112,7 +113,7 @@ abstract class OrderServiceContract {
     Future<String> payment =
         shop.transactions.commit(
             () -> {
-              shop.orders.lockDue(TENANT, order);
+              shop.orders.lockDue(TenantScope.of(TENANT), order);
               Future<String> waiting = callers.start(() -> pay(channel, order, "a", 200));
               await().until(() -> waiting.isDone() || database.someoneWaitsForALock());
               shop.orders.cancel(TENANT, order);
@@ -139,7 +140,9 @@ abstract class OrderServiceContract {
 
     assertThat(
             shop.orders.markPaid(
-                TENANT, new PaymentFact("other", sku + "a", order, 50, "EUR"), Arrival.byApi()))
+                TenantScope.of(TENANT),
+                new PaymentFact("other", sku + "a", order, 50, "EUR"),
+                Arrival.byApi()))
         .isInstanceOf(PaymentResult.Refused.class);
     assertThat(shop.order(order).getInt("paidMinor")).isEqualTo(50);
   }
@@ -202,7 +205,7 @@ abstract class OrderServiceContract {
   @Test
   void theProviderOfAnotherTenantPaysNoOrderAndItsMoneyIsKept() {
     shop.orders.markPaid(
-        null,
+        TenantScope.ALL,
         new PaymentFact("of-globex", sku, order, 200, "EUR"),
         new Arrival(Door.CALLBACK, "delivery", "{}"));
     String kept =

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.TenantScope;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
@@ -46,7 +47,7 @@ abstract class RefundServiceContract {
   void sell() {
     sku = shop.product(10);
     order = shop.place(sku, 2, false);
-    shop.orders.markPaid(TENANT, payment(200), Arrival.byApi());
+    shop.orders.markPaid(TenantScope.of(TENANT), payment(200), Arrival.byApi());
   }
 
   private PaymentFact payment(long amountMinor) {
@@ -55,7 +56,7 @@ abstract class RefundServiceContract {
 
   private RefundResult ask(long amountMinor, String reference, PlaceOrder.Line... returned) {
     return shop.refunds.ask(
-        TENANT,
+        TenantScope.of(TENANT),
         order,
         new AskRefund(amountMinor, null, reference, List.of(returned)),
         Arrival.byApi());
@@ -102,7 +103,7 @@ abstract class RefundServiceContract {
     assertThat(outcome(ask(30, "R-1"))).isEqualTo("Asked");
     assertThat(outcome(ask(30, "R-1"))).isEqualTo("DoneBefore");
     assertThat(outcome(ask(31, "R-1"))).isEqualTo("refund-reference-used");
-    assertThat(shop.refunds.ofOrder(TENANT, order).orElseThrow()).hasSize(1);
+    assertThat(shop.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow()).hasSize(1);
   }
 
   @Test
@@ -117,7 +118,7 @@ abstract class RefundServiceContract {
   @Test
   void onlyAPaidOrderOfTheCallerIsRefunded() {
     AskRefund command = new AskRefund(1, null, null, List.of());
-    assertThat(outcome(shop.refunds.ask("globex", order, command, Arrival.byApi())))
+    assertThat(outcome(shop.refunds.ask(TenantScope.of("globex"), order, command, Arrival.byApi())))
         .isEqualTo("order-not-found");
 
     order = shop.place(sku, 1, false);
@@ -144,7 +145,7 @@ abstract class RefundServiceContract {
     RefundRequest refund = asked(30);
     String other = "second-" + order;
     shop.orders.markPaid(
-        null,
+        TenantScope.ALL,
         new PaymentFact("demo", other, order, 200, "EUR"),
         new Arrival(Door.QUEUE, "m", "{}"));
     PaymentReversalFact fact =
@@ -227,12 +228,13 @@ abstract class RefundServiceContract {
 
   private void sellForGiftCardAndCard() {
     order = shop.place(sku, 2, true);
-    shop.orders.markPaid(TENANT, new PaymentFact("gift", order, order, 50, "EUR"), Arrival.byApi());
-    shop.orders.markPaid(TENANT, payment(150), Arrival.byApi());
+    shop.orders.markPaid(
+        TenantScope.of(TENANT), new PaymentFact("gift", order, order, 50, "EUR"), Arrival.byApi());
+    shop.orders.markPaid(TenantScope.of(TENANT), payment(150), Arrival.byApi());
   }
 
   private List<String> parts() {
-    return shop.refunds.ofOrder(TENANT, order).orElseThrow().stream()
+    return shop.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow().stream()
         .map(part -> part.provider() + " " + part.amountMinor())
         .toList();
   }
@@ -261,7 +263,7 @@ abstract class RefundServiceContract {
         (amount, payment) ->
             outcome(
                 shop.refunds.ask(
-                    TENANT,
+                    TenantScope.of(TENANT),
                     order,
                     new AskRefund(amount, null, null, List.of(), payment, null),
                     Arrival.byApi()));
@@ -291,7 +293,7 @@ abstract class RefundServiceContract {
 
     order = shop.place(sku, 2, false);
     report(Change.REFUNDED, new PaymentFact("demo", "pay-" + order, null, 20, "EUR"));
-    shop.orders.markPaid(null, payment(200), new Arrival(Door.QUEUE, "m", "{}"));
+    shop.orders.markPaid(TenantScope.ALL, payment(200), new Arrival(Door.QUEUE, "m", "{}"));
     assertThat(payload("order.paid")).contains("\"paidMinor\":200", "\"refundedMinor\":20");
   }
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.catalogue.TestedCatalogue;
@@ -160,7 +161,7 @@ public final class TestedOrders {
 
   /** The order as the API shows it. */
   public JsonObject order(String id) {
-    return queries.find(TENANT, id).orElseThrow().json();
+    return queries.find(TenantScope.of(TENANT), id).orElseThrow().json();
   }
 
   public long available(String sku) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.TenantScope;
 import org.justonce.outbound.OutboundHttp;
 import org.justonce.outbound.OutboundProxy;
 
@@ -117,7 +118,7 @@ class AccessTokensTest {
 
     assertThat(caller)
         .returns("ann@example.org", ApiClient::name)
-        .returns("acme", ApiClient::boundTenant)
+        .returns(TenantScope.of("acme"), ApiClient::scope)
         .returns(Set.of("support", "viewer"), ApiClient::roles);
     assertThat(provider.callerOf(signed(claims("desk", "staff"), key))).isEqualTo(caller);
   }

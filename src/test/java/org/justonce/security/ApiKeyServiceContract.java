@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.platform.Problem;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.Sha256;
@@ -292,7 +293,8 @@ abstract class ApiKeyServiceContract {
     while (true) {
       Instant at = createdAt;
       String last = id;
-      List<ApiKeyView> page = commit(keys -> keys.list(client, tenant, at, last, size));
+      List<ApiKeyView> page =
+          commit(keys -> keys.list(client, TenantScope.ofFilter(tenant), at, last, size));
       if (page.isEmpty()) {
         return seen;
       }

@@ -15,6 +15,7 @@ import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.Guarded;
 import org.justonce.admin.approval.TestedGate;
+import org.justonce.application.TenantScope;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
@@ -208,7 +209,7 @@ final class Operators {
         .shop
         .books
         .queries
-        .find(null, order)
+        .find(TenantScope.ALL, order)
         .map(one -> one.json().getInt("dueMinor"))
         .orElse(0);
   }
@@ -265,7 +266,7 @@ final class Operators {
   void decideARequest() {
     ApiClient who = world.oneOf(List.of(ANN, FINANCE.get(3), FINANCE.get(3)));
     world
-        .any(gate.store().page(null, Approval.Status.WAITING, null, 100))
+        .any(gate.store().page(TenantScope.ALL, Approval.Status.WAITING, null, 100))
         .ifPresent(request -> decideOn(who, request));
   }
 

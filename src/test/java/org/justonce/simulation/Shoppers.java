@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.PaymentFact;
@@ -99,7 +100,7 @@ final class Shoppers {
             order -> {
               world.note("the shop reports a gift card of 300 for " + order);
               world.shop.books.orders.markPaid(
-                  TestedOrders.TENANT,
+                  TenantScope.of(TestedOrders.TENANT),
                   new PaymentFact("gift", "gift-" + giftCards++, order, 300, "EUR"),
                   Arrival.byApi());
             });

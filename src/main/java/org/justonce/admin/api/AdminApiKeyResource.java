@@ -25,6 +25,7 @@ import java.util.List;
 import org.justonce.admin.AuditedApiKeys;
 import org.justonce.admin.CreateApiKey;
 import org.justonce.admin.RotateApiKey;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListCursor;
@@ -73,7 +74,7 @@ public class AdminApiKeyResource {
     List<ApiKeyView> found =
         keys.list(
             ofClient,
-            ofTenant,
+            TenantScope.ofFilter(ofTenant),
             cursor == null ? null : cursor.createdAt(),
             cursor == null ? null : cursor.id(),
             size + 1);

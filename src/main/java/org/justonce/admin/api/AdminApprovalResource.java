@@ -54,7 +54,7 @@ public class AdminApprovalResource {
     ListParameters<Approval.Status> page =
         ListParameters.read(Approval.Status.class, status, limit, after);
     return ListAnswer.of(
-        store.page(CurrentCaller.boundTenant(), page.status(), page.after(), page.limit() + 1),
+        store.page(CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1),
         page.limit(),
         Approval::json,
         last -> request.getContextPath() + "/api/v1/admin/approvals?" + page.next(last.cursor()));

@@ -17,6 +17,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import org.justonce.admin.AuditedEndpoints;
 import org.justonce.admin.Reason;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.endpoint.EndpointLists;
@@ -40,14 +41,14 @@ public class AdminEndpointResource {
   /** 200 with a page of endpoints, newest first; 400. */
   @GET
   public Response list(@QueryParam("tenant") String tenant, @Context UriInfo uri) {
-    return lists.endpoints(QueryParameter.text("tenant", tenant), uri);
+    return lists.endpoints(TenantScope.ofFilter(QueryParameter.text("tenant", tenant)), uri);
   }
 
   /** 200 with the endpoint; 404. */
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id) {
-    return Response.ok(queries.get(null, id).json()).build();
+    return Response.ok(queries.get(TenantScope.ALL, id).json()).build();
   }
 
   /** 200 with the endpoint as it is now; 404, 422. */
@@ -67,13 +68,13 @@ public class AdminEndpointResource {
   @GET
   @Path("{id}/deliveries")
   public Response deliveries(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.deliveries(queries.get(null, id), uri);
+    return lists.deliveries(queries.get(TenantScope.ALL, id), uri);
   }
 
   /** 200 with a page of tries and their answers; 400, 404. */
   @GET
   @Path("{id}/attempts")
   public Response attempts(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.attempts(queries.get(null, id), uri);
+    return lists.attempts(queries.get(TenantScope.ALL, id), uri);
   }
 }

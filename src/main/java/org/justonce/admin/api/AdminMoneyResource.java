@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import org.justonce.admin.MoneyFiles;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
 import org.justonce.application.http.FileAnswer;
 import org.justonce.application.http.FirstLanguage;
 import org.justonce.application.paging.ListAnswer;
@@ -87,7 +88,7 @@ public class AdminMoneyResource {
   @GET
   @Path("check")
   public Response check() {
-    if (tenant() != null) {
+    if (!tenant().isAll()) {
       throw new ProblemException(
           CommonProblem.INVALID_PARAMETER, "The check is of all tenants together.");
     }
@@ -120,7 +121,7 @@ public class AdminMoneyResource {
         MoneyMovement::json,
         last ->
             NextLink.to(request.getContextPath() + "/api/v1/admin/money/" + wanted)
-                .with("tenant", tenant())
+                .with("tenant", tenant().only().orElse(null))
                 .with("provider", provider)
                 .with("currency", currency)
                 .behind(last.cursor().encode(), size));
@@ -149,7 +150,7 @@ public class AdminMoneyResource {
         TableFormat.CSV.fileName(MoneyFiles.nameOf(wanted)));
   }
 
-  private String tenant() {
+  private TenantScope tenant() {
     return CurrentCaller.tenantFilter(
         QueryParameter.text("tenant", request.getParameter("tenant")));
   }

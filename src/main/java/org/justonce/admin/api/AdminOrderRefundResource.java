@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.justonce.admin.approval.DualControl;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
@@ -33,8 +34,6 @@ import org.justonce.security.Roles;
 @RolesAllowed(Roles.OPS)
 @OfOwnTenant(Owned.CUSTOMER_ORDER)
 public class AdminOrderRefundResource {
-
-  private static final String ANY_TENANT = null;
 
   @Inject private DualControl money;
   @Inject private RefundService refunds;
@@ -63,6 +62,6 @@ public class AdminOrderRefundResource {
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(@PathParam("id") String orderId) {
     return RefundResource.listOf(
-        refunds.ofOrder(ANY_TENANT, orderId), orderId, Refund::forOperators);
+        refunds.ofOrder(TenantScope.ALL, orderId), orderId, Refund::forOperators);
   }
 }

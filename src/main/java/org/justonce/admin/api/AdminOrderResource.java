@@ -23,6 +23,7 @@ import java.util.Optional;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.Reason;
 import org.justonce.admin.approval.DualControl;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.idempotency.Idempotent;
@@ -53,8 +54,6 @@ import org.justonce.security.Roles;
 @RolesAllowed(Roles.OPS)
 @OfOwnTenant(Owned.CUSTOMER_ORDER)
 public class AdminOrderResource {
-
-  private static final String ANY_TENANT = null;
 
   @Inject private MetadataErasure erasure;
   @Inject private AuditTrail audit;
@@ -87,7 +86,7 @@ public class AdminOrderResource {
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response read(@PathParam("id") String id) {
     return orders
-        .find(ANY_TENANT, id)
+        .find(TenantScope.ALL, id)
         .map(order -> Response.ok(withTenant(order)).build())
         .orElseGet(() -> Refusals.orderNotFound(id));
   }
@@ -101,7 +100,7 @@ public class AdminOrderResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     String path = path() + "/" + id + "/history";
-    return HistoryPage.read(limit, after).answer(orders, ANY_TENANT, id, path);
+    return HistoryPage.read(limit, after).answer(orders, TenantScope.ALL, id, path);
   }
 
   /** 200 with the attempts to have the order paid at providers, the first ones first; 404. */
@@ -110,7 +109,7 @@ public class AdminOrderResource {
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response attempts(@PathParam("id") String id) {
     return orders
-        .find(ANY_TENANT, id)
+        .find(TenantScope.ALL, id)
         .map(order -> Response.ok(json(attempts.list(order.id()))).build())
         .orElseGet(() -> Refusals.orderNotFound(id));
   }
@@ -132,7 +131,7 @@ public class AdminOrderResource {
       @PathParam("id") String id, @PathParam("provider") String provider, RequestDocument body) {
     EndAttempt command = EndAttempt.read(body);
     Decision decision = new Decision(request.getUserPrincipal().getName(), command.reason());
-    Optional<OrderView> order = orders.find(ANY_TENANT, id);
+    Optional<OrderView> order = orders.find(TenantScope.ALL, id);
     if (order.isEmpty()) {
       return Refusals.orderNotFound(id);
     }

@@ -60,7 +60,7 @@ public class AdminPaymentResource {
     ListParameters<Payment.Status> page =
         ListParameters.read(Payment.Status.class, status, limit, after);
     List<PaymentView> found =
-        payments.list(CurrentCaller.boundTenant(), page.status(), page.after(), page.limit() + 1);
+        payments.list(CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
     return ListAnswer.of(
         found, page.limit(), PaymentView::json, last -> path() + "?" + page.next(last.cursor()));
   }

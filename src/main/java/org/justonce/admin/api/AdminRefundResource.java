@@ -52,7 +52,7 @@ public class AdminRefundResource {
     ListParameters<RefundStatus> page =
         ListParameters.read(RefundStatus.class, status, limit, after);
     List<Refund> found =
-        refunds.list(CurrentCaller.boundTenant(), page.status(), page.after(), page.limit() + 1);
+        refunds.list(CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
     return ListAnswer.of(
         found, page.limit(), Refund::forOperators, last -> path() + "?" + page.next(last.cursor()));
   }

@@ -1,7 +1,8 @@
 package org.justonce.admin.api;
 
 import jakarta.ws.rs.QueryParam;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
@@ -67,7 +68,7 @@ public class OrderSearch {
    *
    * @throws org.justonce.platform.ProblemException 400 {@code invalid-parameter}
    */
-  Page read(UnaryOperator<String> tenants) {
+  Page read(Function<String, TenantScope> tenants) {
     return new Page(
         new OrderFilter(
             tenants.apply(QueryParameter.text("tenant", tenant)),

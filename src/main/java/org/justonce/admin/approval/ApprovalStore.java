@@ -10,14 +10,13 @@ import java.io.StringReader;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.ApiClient;
@@ -100,19 +99,15 @@ public class ApprovalStore {
     return find(id).orElseThrow();
   }
 
-  /** A page, oldest first. Tenant and status are null for any. */
-  public List<Approval> page(String tenant, Approval.Status status, ListCursor after, int limit) {
-    Timestamp from = Timestamp.from(after == null ? Instant.EPOCH : after.createdAt());
-    return read(
-        "requested_at >= ? AND (requested_at > ? OR id > ?)"
-            + (tenant == null ? "" : " AND tenant = ?")
-            + (status == null ? "" : " AND status = ?")
-            + " ORDER BY requested_at, id"
-            + database.firstRows(limit),
-        Stream.<Object>of(
-                from, from, after == null ? "" : after.id(), tenant, Objects.toString(status, null))
-            .filter(Objects::nonNull)
-            .toArray());
+  /** A page, oldest first. The status is null for any. */
+  public List<Approval> page(
+      TenantScope tenant, Approval.Status status, ListCursor after, int limit) {
+    return new ListQuery("SELECT * FROM approval")
+        .and("tenant = ?", tenant.only())
+        .and("status = ?", status)
+        .orderBy("requested_at", "id")
+        .after(after, ListCursor::keys)
+        .rows(database, ApprovalStore::approval, limit);
   }
 
   private List<Approval> read(String condition, Object... values) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.application.TenantScope;
 import org.justonce.inquiry.Owned;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.OrderService;
@@ -97,10 +98,8 @@ public class DualControl {
   /** As {@link PaymentResolutionService} resolves. Transaction: required. */
   @Transactional
   public Guarded<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
-    String tenant = CurrentCaller.boundTenant();
     if (command.action() == ResolutionAction.APPLY
-        && tenant != null
-        && !ownership.has(tenant, Owned.CUSTOMER_ORDER, command.orderId())) {
+        && !ownership.has(CurrentCaller.scope(), Owned.CUSTOMER_ORDER, command.orderId())) {
       return Guarded.done(new ResolutionResult.Refused(Refusal.orderNotFound(command.orderId())));
     }
     if (command.found() != null) {
@@ -156,7 +155,7 @@ public class DualControl {
         MoneyRequest.of(orderId, command),
         operator,
         () -> stakes.ofRefund(orderId, command, operator),
-        () -> refunds.ask(null, orderId, command, arrival));
+        () -> refunds.ask(TenantScope.ALL, orderId, command, arrival));
   }
 
   private MoneyAction<PaymentResult> paying(MarkOrderPaid command) {
@@ -164,7 +163,9 @@ public class DualControl {
         MoneyRequest.of(command),
         command.decision().operator(),
         () -> stakes.ofPayment(command.fact()),
-        () -> orders.markPaid(null, command.fact(), Arrival.byOperator(command.decision())));
+        () ->
+            orders.markPaid(
+                TenantScope.ALL, command.fact(), Arrival.byOperator(command.decision())));
   }
 
   private MoneyAction<RefundResult> refundingUnapplied(String paymentId, Decision decision) {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
@@ -16,6 +17,11 @@ import org.justonce.platform.StoredInstant;
  * @param id of the last entry seen
  */
 public record ListCursor(Instant createdAt, String id) {
+
+  /** For {@code ListQuery.after}. */
+  public List<Object> keys() {
+    return List.of(createdAt, id);
+  }
 
   /** As clients send it back. */
   public String encode() {

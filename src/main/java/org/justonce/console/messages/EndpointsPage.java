@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import org.justonce.application.TenantScope;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ListedPage;
 import org.justonce.endpoint.Endpoint;
@@ -24,7 +25,7 @@ public class EndpointsPage {
         ListedPage.read(
             limit ->
                 queries.endpoints(
-                    Asked.text("tenant"),
+                    TenantScope.ofFilter(Asked.text("tenant")),
                     Boolean.parseBoolean(Asked.text("troubled")),
                     Asked.text("after"),
                     limit),

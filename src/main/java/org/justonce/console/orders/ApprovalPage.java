@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
+import org.justonce.application.TenantScope;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.order.OrderView;
@@ -52,7 +53,7 @@ public class ApprovalPage {
     order =
         Optional.ofNullable(found)
             .map(one -> one.stake().orderId())
-            .flatMap(orderId -> orders.find(null, orderId))
+            .flatMap(orderId -> orders.find(TenantScope.ALL, orderId))
             .map(OrderView::json)
             .orElse(null);
   }
@@ -91,7 +92,7 @@ public class ApprovalPage {
   public List<JsonObject> getPendingRefunds() {
     return !isWaiting() || order == null
         ? List.of()
-        : refunds.ofOrder(null, order.getString("id")).orElse(List.of()).stream()
+        : refunds.ofOrder(TenantScope.ALL, order.getString("id")).orElse(List.of()).stream()
             .filter(Refund::isPending)
             .map(Refund::forOperators)
             .filter(refund -> !refund.getString("id").equals(found.request().subject()))

@@ -26,7 +26,7 @@ public class ApprovalsPage extends ListPage<Approval> {
   @Override
   protected List<Approval> read(String after, int limit) {
     return store.page(
-        CurrentCaller.boundTenant(),
+        CurrentCaller.scope(),
         Objects.requireNonNullElse(
             Asked.name("status", Approval.Status.class), Approval.Status.WAITING),
         QueryParameter.cursor(after, ListCursor::decode),

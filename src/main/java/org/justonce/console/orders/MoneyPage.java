@@ -76,7 +76,7 @@ public class MoneyPage {
     return Address.of("money", "from", days.from())
         + "&"
         + Address.pair("to", days.to())
-        + (days.tenant() == null ? "" : "&" + Address.pair("tenant", days.tenant()));
+        + days.tenant().only().map(name -> "&" + Address.pair("tenant", name)).orElse("");
   }
 
   public List<MoneyOfDay> getItems() {
@@ -104,6 +104,6 @@ public class MoneyPage {
 
   /** The check reads the orders of all tenants. */
   public boolean isCheckable() {
-    return days.tenant() == null && CurrentCaller.get().isAtLeast(Roles.OPS);
+    return days.tenant().isAll() && CurrentCaller.get().isAtLeast(Roles.OPS);
   }
 }

@@ -12,6 +12,7 @@ import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.Guarded;
+import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
@@ -65,7 +66,7 @@ public class OrderPage {
    * the amount to pay.
    */
   public void load() {
-    found = Optional.ofNullable(id).flatMap(one -> orders.find(null, one));
+    found = Optional.ofNullable(id).flatMap(one -> orders.find(TenantScope.ALL, one));
     if (found.isPresent()) {
       if (!ConsolePage.isPostback()) {
         currency = currencyOfOrder();
@@ -76,7 +77,8 @@ public class OrderPage {
           ConsolePage.orTell(
               () ->
                   orders
-                      .history(null, id, HistoryPage.read(null, after).after(), LIMIT + 1)
+                      .history(
+                          TenantScope.ALL, id, HistoryPage.read(null, after).after(), LIMIT + 1)
                       .orElse(List.of()),
               List.of());
     }

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
@@ -33,7 +34,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
     }
     return orders.page(
         new OrderList.Filter(
-            Asked.text("tenant"),
+            TenantScope.ofFilter(Asked.text("tenant")),
             Asked.name("status", OrderStatus.class),
             Asked.text("reference"),
             Asked.text("providerRef"),

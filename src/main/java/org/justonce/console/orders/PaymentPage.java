@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.approval.DualControl;
+import org.justonce.application.TenantScope;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
@@ -237,7 +238,7 @@ public class PaymentPage {
 
   private String effectOn(String order) {
     return Optional.ofNullable(order)
-        .flatMap(one -> orders.find(null, one))
+        .flatMap(one -> orders.find(TenantScope.ALL, one))
         .map(one -> " " + OrderPage.paid(one))
         .orElse("");
   }

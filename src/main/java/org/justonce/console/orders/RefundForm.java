@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.Guarded;
+import org.justonce.application.TenantScope;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
@@ -40,7 +41,9 @@ public class RefundForm {
 
   /** All of an order, the first ones first. */
   public List<JsonObject> of(String orderId) {
-    return refunds.ofOrder(null, orderId).orElse(List.of()).stream().map(Refund::json).toList();
+    return refunds.ofOrder(TenantScope.ALL, orderId).orElse(List.of()).stream()
+        .map(Refund::json)
+        .toList();
   }
 
   /** Asks for the refund that was typed in. */

@@ -32,10 +32,7 @@ public class RefundListPage extends ListPage<JsonObject> {
         Objects.requireNonNullElse(Asked.name("status", RefundStatus.class), RefundStatus.PENDING);
     return refunds
         .list(
-            CurrentCaller.boundTenant(),
-            status,
-            QueryParameter.cursor(after, ListCursor::decode),
-            limit)
+            CurrentCaller.scope(), status, QueryParameter.cursor(after, ListCursor::decode), limit)
         .stream()
         .map(Refund::json)
         .toList();

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.inquiry.Paging;
 import org.justonce.inquiry.Sort;
@@ -100,7 +101,7 @@ public final class Asked {
   }
 
   /** As {@link CurrentCaller#tenantFilter}. */
-  public static String tenant() {
+  public static TenantScope tenant() {
     return CurrentCaller.tenantFilter(text("tenant"));
   }
 }

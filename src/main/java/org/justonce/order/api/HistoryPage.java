@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.order.HistoryView;
@@ -52,7 +53,7 @@ public record HistoryPage(int limit, String after) {
    *
    * @param path of the list, without host and query
    */
-  public Response answer(OrderQueries queries, String tenant, String orderId, String path) {
+  public Response answer(OrderQueries queries, TenantScope tenant, String orderId, String path) {
     Optional<List<HistoryView>> found = queries.history(tenant, orderId, after, limit + 1);
     return found.map(views -> answer(views, path)).orElseGet(() -> Refusals.orderNotFound(orderId));
   }

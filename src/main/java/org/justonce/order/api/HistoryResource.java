@@ -12,6 +12,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import org.justonce.application.TenantScope;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.platform.CallerTenant;
 import org.justonce.security.Roles;
@@ -36,6 +37,6 @@ public class HistoryResource {
       @QueryParam("after") String after) {
     HistoryPage page = HistoryPage.read(limit, after);
     String path = request.getContextPath() + "/api/v1/orders/" + orderId + "/history";
-    return page.answer(queries, CallerTenant.require(request), orderId, path);
+    return page.answer(queries, TenantScope.of(CallerTenant.require(request)), orderId, path);
   }
 }

@@ -6,6 +6,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.List;
 import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.messaging.BrokerSession;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.Destinations;
@@ -71,7 +72,7 @@ class OrdersReader implements QueueReader {
 
   private Answer place(OrderOfTenant order) {
     if (!singleSignOn.tenants().contains(order.tenant())
-        && keys.list(null, order.tenant(), null, null, 1).isEmpty()) {
+        && keys.list(null, TenantScope.of(order.tenant()), null, null, 1).isEmpty()) {
       return new Answer.Refused(
           Problem.validation(
               List.of(new FieldError("tenant", "unknown-tenant", "is no tenant with an API key"))));

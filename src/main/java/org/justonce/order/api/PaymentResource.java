@@ -12,6 +12,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.OrderService;
@@ -56,7 +57,7 @@ public class PaymentResource {
             AuditAction.ORDER_MARKED_PAID,
             fact.orderId(),
             null,
-            () -> orders.markPaid(tenant, fact, Arrival.byApi()),
+            () -> orders.markPaid(TenantScope.of(tenant), fact, Arrival.byApi()),
             PaymentResult.Applied.class::isInstance),
         OrderView::json);
   }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.Refund;
@@ -65,7 +66,7 @@ public class RefundResource {
     String tenant = CallerTenant.require(request);
     thresholds.keepOperatorsOut();
     AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
-    RefundResult result = refunds.ask(tenant, orderId, command, Arrival.byApi());
+    RefundResult result = refunds.ask(TenantScope.of(tenant), orderId, command, Arrival.byApi());
     if (result instanceof RefundResult.Asked asked) {
       String order = Identifiers.inSmallLetters(orderId);
       String currency = asked.parts().get(0).json().getString("currency");
@@ -118,7 +119,10 @@ public class RefundResource {
   @GET
   @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response list(@PathParam("id") String orderId) {
-    return listOf(refunds.ofOrder(CallerTenant.require(request), orderId), orderId, Refund::json);
+    return listOf(
+        refunds.ofOrder(TenantScope.of(CallerTenant.require(request)), orderId),
+        orderId,
+        Refund::json);
   }
 
   /**

@@ -6,6 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import java.io.IOException;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.order.OrderService;
 import org.justonce.order.value.Arrival;
@@ -32,7 +33,7 @@ public class ReplayedPayments {
     try {
       boolean byOperator = channel == Door.OPERATOR;
       orders.noteReplay(
-          byOperator ? null : CallerTenant.require(request),
+          byOperator ? TenantScope.ALL : TenantScope.of(CallerTenant.require(request)),
           orderId,
           fact(context, orderId),
           byOperator ? Arrival.byOperator(request.getUserPrincipal().getName()) : Arrival.byApi());

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.HistoryEntry;
 import org.justonce.order.HistoryView;
@@ -22,6 +23,7 @@ import org.justonce.order.PaymentLedger;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.Overdue;
 import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
 
 /**
  * What there is to read of orders. Changes nothing, locks nothing. What the database throws reaches
@@ -52,9 +54,9 @@ public class OrderQueries {
   /**
    * The order with this id, if there is one. Transaction: required.
    *
-   * @param tenant who must own it; null for any
+   * @param tenant who must own it
    */
-  public Optional<OrderView> find(String tenant, String orderId) {
+  public Optional<OrderView> find(TenantScope tenant, String orderId) {
     database.connect();
     return orders.read(tenant, orderId).map(this::view);
   }
@@ -85,24 +87,21 @@ public class OrderQueries {
    *
    * <p>Transaction: required.
    *
-   * @param tenant who must own it; null for any, and for what operators have noted
+   * @param tenant with all tenants come the notes of operators
    * @param after the last entry of the page before; null for the first page
    * @param limit of entries beside the order's being placed, at least 1
    */
   public Optional<List<HistoryView>> history(
-      String tenant, String orderId, String after, int limit) {
+      TenantScope tenant, String orderId, String after, int limit) {
     database.connect();
-    return orders.find(tenant, orderId).map(order -> history(order, after, limit, tenant == null));
+    return orders.find(tenant, orderId).map(order -> history(order, after, limit, tenant.isAll()));
   }
 
   private List<HistoryView> history(Order order, String after, int limit, boolean withNotes) {
     List<HistoryView> views =
         HistoryView.of(
-            order,
-            behind("HistoryEntry", HistoryEntry.class, order, after, limit),
-            after == null,
-            withNotes);
-    List<OrderNote> notes = behind("OrderNote", OrderNote.class, order, after, limit);
+            order, behind(HistoryEntry.class, order, after, limit), after == null, withNotes);
+    List<OrderNote> notes = behind(OrderNote.class, order, after, limit);
     int most = limit + (after == null ? 1 : 0);
     return Stream.concat(views.stream(), notes.stream().map(note -> note.view(withNotes)))
         .sorted(Comparator.comparing(HistoryView::entryId))
@@ -110,16 +109,12 @@ public class OrderQueries {
         .toList();
   }
 
-  private <T> List<T> behind(String entity, Class<T> type, Order order, String after, int limit) {
-    return entityManager
-        .createQuery(
-            "SELECT h FROM %s h WHERE h.orderId = :order AND h.id > :after ORDER BY h.id"
-                .formatted(entity),
-            type)
-        .setParameter("order", order.id())
-        .setParameter("after", after == null ? "" : after)
-        .setMaxResults(limit)
-        .getResultList();
+  private <T> List<T> behind(Class<T> type, Order order, String after, int limit) {
+    return new ListQuery("SELECT h FROM " + type.getSimpleName() + " h")
+        .and("h.orderId = ?", order.id())
+        .orderBy("h.id")
+        .after(after)
+        .entities(entityManager, type, limit);
   }
 
   /**

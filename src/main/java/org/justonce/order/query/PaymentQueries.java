@@ -4,6 +4,7 @@ import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentLedger;
@@ -58,7 +59,8 @@ public class PaymentQueries {
    * @param after the last payment of the page before; null for the first page
    * @param limit at least 1
    */
-  public List<PaymentView> list(String tenant, Payment.Status status, ListCursor after, int limit) {
+  public List<PaymentView> list(
+      TenantScope tenant, Payment.Status status, ListCursor after, int limit) {
     database.connect();
     return payments.page(tenant, status, after, limit).stream().map(PaymentView::of).toList();
   }

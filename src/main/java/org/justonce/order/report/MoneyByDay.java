@@ -19,12 +19,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.platform.Database;
 
 /**
- * The money of one tenant, or for null of all, by day, provider and currency, to be compared with
- * what providers have settled. Days are in the business time zone. Changes nothing.
+ * The money of one tenant, or of all, by day, provider and currency, to be compared with what
+ * providers have settled. Days are in the business time zone. Changes nothing.
  *
  * <ul>
  *   <li>A payment counts once, on the day on which it was first told, as what it is now: it pays an
@@ -98,7 +99,7 @@ public class MoneyByDay {
    *
    * @throws PersistenceException when the database fails
    */
-  public List<MoneyOfDay> sums(String tenant, LocalDate day) {
+  public List<MoneyOfDay> sums(TenantScope tenant, LocalDate day) {
     database.connect();
     Map<String, MoneyOfDay> found = new TreeMap<>();
     Query query =
@@ -138,7 +139,12 @@ public class MoneyByDay {
    * @throws PersistenceException when the database fails
    */
   public List<MoneyMovement> ofDay(
-      String tenant, LocalDate day, String provider, String currency, ListCursor after, int limit) {
+      TenantScope tenant,
+      LocalDate day,
+      String provider,
+      String currency,
+      ListCursor after,
+      int limit) {
     database.connect();
     Instant start = start(day);
     boolean isFirst = after == null || after.createdAt().isBefore(start);
@@ -190,7 +196,8 @@ public class MoneyByDay {
     database.connect();
     awaitWriters();
     Map<String, Map<MoneyFigure, MoneyCheck>> checks = new TreeMap<>();
-    for (Object[] row : rows(query(CHECK + database.ofOneMoment(), Instant.EPOCH, END, null))) {
+    for (Object[] row :
+        rows(query(CHECK + database.ofOneMoment(), Instant.EPOCH, END, TenantScope.ALL))) {
       String currency = (String) row[0];
       if (row[1].equals("ORDERS")) {
         add(checks, ofOrders(currency, MoneyFigure.APPLIED, row[2]));
@@ -236,13 +243,13 @@ public class MoneyByDay {
     return ((BigDecimal) sum).toBigInteger();
   }
 
-  private Query query(String sql, Instant from, Instant until, String tenant) {
+  private Query query(String sql, Instant from, Instant until, TenantScope tenant) {
     Query query =
         entityManager
             .createNativeQuery(sql)
             .setParameter(1, Timestamp.from(from))
             .setParameter(2, Timestamp.from(until));
-    return tenant == null ? query : query.setParameter(6, tenant);
+    return tenant.only().map(name -> query.setParameter(6, name)).orElse(query);
   }
 
   private static List<Object[]> rows(Query query) {

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
@@ -13,9 +14,9 @@ import org.justonce.platform.ProblemException;
  *
  * @param from the first
  * @param to the last
- * @param tenant whose money counts; null for all
+ * @param tenant whose money counts
  */
-public record MoneyDays(LocalDate from, LocalDate to, String tenant) {
+public record MoneyDays(LocalDate from, LocalDate to, TenantScope tenant) {
 
   private static final int USUAL = 31;
   private static final int MOST = 366;
@@ -26,7 +27,7 @@ public record MoneyDays(LocalDate from, LocalDate to, String tenant) {
    *
    * @throws ProblemException 400 {@code invalid-parameter}, also for more than 366 days
    */
-  public static MoneyDays read(String from, String to, String tenant) {
+  public static MoneyDays read(String from, String to, TenantScope tenant) {
     LocalDate first = QueryParameter.day("from", from);
     LocalDate last = QueryParameter.day("to", to);
     if (last == null) {

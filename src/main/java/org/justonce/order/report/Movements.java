@@ -1,5 +1,6 @@
 package org.justonce.order.report;
 
+import org.justonce.application.TenantScope;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentReversalLedger;
 
@@ -72,8 +73,8 @@ public final class Movements {
    * The condition for those of the tenant ?6; nothing for null. An unreadable payment has no
    * reference, and is found by its id.
    */
-  static String ofTenant(String tenant) {
-    return tenant == null
+  static String ofTenant(TenantScope tenant) {
+    return tenant.isAll()
         ? ""
         : " AND EXISTS (SELECT 1 FROM customer_order own WHERE own.tenant = ?6 AND own.id = COALESCE(%s, (SELECT u.claimed_order_id FROM payment u WHERE u.id = m.id)))"
             .formatted(orderOf("m"));

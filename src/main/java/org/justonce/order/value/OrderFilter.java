@@ -1,6 +1,7 @@
 package org.justonce.order.value;
 
 import java.time.Instant;
+import org.justonce.application.TenantScope;
 
 /**
  * Which orders are looked for: those that meet all that is not null.
@@ -13,7 +14,7 @@ import java.time.Instant;
  * @param createdBefore exclusive
  */
 public record OrderFilter(
-    String tenant,
+    TenantScope tenant,
     OrderStatus status,
     String reference,
     String providerRef,
@@ -27,6 +28,6 @@ public record OrderFilter(
    * @param reference null for any
    */
   public static OrderFilter ofTenant(String tenant, OrderStatus status, String reference) {
-    return new OrderFilter(tenant, status, reference, null, null, null);
+    return new OrderFilter(TenantScope.of(tenant), status, reference, null, null, null);
   }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.OrderService;
 import org.justonce.order.value.Arrival;
@@ -193,7 +194,7 @@ public class CheckoutSessionStore {
   }
 
   private Optional<PaymentAttempt> lock(String orderId, String provider, String paymentId) {
-    orders.lockDue(null, orderId);
+    orders.lockDue(TenantScope.ALL, orderId);
     return store.attemptOf(orderId, provider, paymentId);
   }
 }

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
 import org.justonce.order.OrderService;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DueResult;
@@ -49,7 +50,7 @@ public class PaymentRequests {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   PaymentRequestState look(
       String tenant, String orderId, PaymentProvider provider, RequestPayment wishes) {
-    DueResult found = orders.lockDue(tenant, orderId);
+    DueResult found = orders.lockDue(TenantScope.of(tenant), orderId);
     if (!(found instanceof DueResult.Due due)) {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
     }
@@ -104,7 +105,7 @@ public class PaymentRequests {
       PaymentAttempt attempt,
       ProviderPayment payment,
       boolean isWatched) {
-    DueResult found = orders.lockDue(tenant, orderId);
+    DueResult found = orders.lockDue(TenantScope.of(tenant), orderId);
     if (!(found instanceof DueResult.Due due)) {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
     }
@@ -154,7 +155,7 @@ public class PaymentRequests {
    */
   @Transactional
   public boolean endPayment(String orderId, String provider, String paymentId, MoneyNote note) {
-    orders.lockDue(null, orderId);
+    orders.lockDue(TenantScope.ALL, orderId);
     Optional<PaymentAttempt> opener = store.attemptOf(orderId, provider, paymentId);
     if (opener.filter(PaymentAttempt::isWatched).isPresent()) {
       opener.get().stopWatching();
@@ -204,7 +205,7 @@ public class PaymentRequests {
   }
 
   private void endUnopened(PaymentAttempt attempt, String type, String reason) {
-    orders.lockDue(null, attempt.orderId());
+    orders.lockDue(TenantScope.ALL, attempt.orderId());
     Current current = current(attempt.orderId(), attempt.provider());
     if (current.is(attempt.number()) && current.open() == null) {
       orders.note(
@@ -223,7 +224,7 @@ public class PaymentRequests {
    */
   @Transactional
   boolean endAttempt(String orderId, String provider, int number, Arrival arrival) {
-    orders.lockDue(null, orderId);
+    orders.lockDue(TenantScope.ALL, orderId);
     Current current = current(orderId, provider);
     if (!current.is(number)) {
       return false;

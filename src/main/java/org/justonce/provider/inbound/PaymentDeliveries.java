@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.justonce.application.TenantScope;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
 import org.justonce.order.OrderService;
@@ -190,7 +191,7 @@ public class PaymentDeliveries {
     if (lacksOurMark && unapplied.keepApart(fact, arrival)) {
       return DeliveryOutcome.OTHER_APPLICATION;
     }
-    PaymentResult result = orders.markPaid(null, fact, arrival);
+    PaymentResult result = orders.markPaid(TenantScope.ALL, fact, arrival);
     if (result instanceof PaymentResult.Applied
         && arrival.door() == Door.CALLBACK
         && !lacksOurMark) {

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
@@ -21,7 +22,7 @@ class OrderSearchTest {
 
   @Test
   void absentAndEmptyParametersAreTheSame() {
-    OrderFilter any = new OrderFilter(null, null, null, null, null, null);
+    OrderFilter any = new OrderFilter(TenantScope.ALL, null, null, null, null, null);
     assertThat(
             new OrderSearch(null, null, null, null, null, null, null, 7)
                 .read(UnaryOperator.identity()))
@@ -46,7 +47,7 @@ class OrderSearchTest {
         .isEqualTo(
             new OrderSearch.Page(
                 new OrderFilter(
-                    "acme",
+                    TenantScope.of("acme"),
                     OrderStatus.PAID,
                     "W 17",
                     "tx 1",

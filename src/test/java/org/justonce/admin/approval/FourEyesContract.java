@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
@@ -88,7 +89,7 @@ abstract class FourEyesContract {
   /** Returns the id of the payment. */
   private String arrive(long amount) {
     PaymentFact fact = fact(amount);
-    shop.orders.markPaid(null, fact, new Arrival(Door.QUEUE, "delivery", "{}"));
+    shop.orders.markPaid(TenantScope.ALL, fact, new Arrival(Door.QUEUE, "delivery", "{}"));
     return shop.strings("SELECT id FROM payment WHERE provider_ref = ?", fact.providerRef()).get(0);
   }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.TenantScope;
 import org.justonce.order.RefundResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
@@ -93,7 +94,9 @@ abstract class ReconciliationContract extends StripeShopContract {
 
   private void payByGiftCard(long amountMinor) {
     shop.books.orders.markPaid(
-        null, new PaymentFact("gift", "card-1", order, amountMinor, "EUR"), Arrival.byApi());
+        TenantScope.ALL,
+        new PaymentFact("gift", "card-1", order, amountMinor, "EUR"),
+        Arrival.byApi());
   }
 
   @Test

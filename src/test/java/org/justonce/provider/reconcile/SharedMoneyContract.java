@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.TenantScope;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.value.Arrival;
@@ -154,7 +155,9 @@ abstract class SharedMoneyContract {
     shop.reset(TWO);
     String intent = shop.stripe.pay(shop.open(shop.place()).orElseThrow());
     shop.books.orders.markPaid(
-        null, new PaymentFact("stripe-b", intent, shop.place(), 500, "EUR"), Arrival.byApi());
+        TenantScope.ALL,
+        new PaymentFact("stripe-b", intent, shop.place(), 500, "EUR"),
+        Arrival.byApi());
     shop.deliverAll();
     assertThat(shop.books.strings("SELECT amount_minor FROM payment WHERE status = 'UNAPPLIED'"))
         .containsExactly("1300");
@@ -167,7 +170,7 @@ abstract class SharedMoneyContract {
     for (String reference : List.of("pi_1", "tx-1")) {
       for (String provider : TWO) {
         shop.books.orders.markPaid(
-            null,
+            TenantScope.ALL,
             new PaymentFact(provider, reference, order, 600, "EUR"),
             new Arrival(Door.CALLBACK, "delivery", "{}"));
       }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.justonce.application.LoopbackListeners;
+import org.justonce.application.TenantScope;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
@@ -259,7 +260,7 @@ public final class TestedShop implements AutoCloseable {
 
   public RefundResult refund(String order, long amountMinor, String reference, String key) {
     return books.refunds.ask(
-        TENANT,
+        TenantScope.of(TENANT),
         order,
         new AskRefund(amountMinor, null, reference, List.of(), null, key),
         Arrival.byApi());
@@ -267,7 +268,9 @@ public final class TestedShop implements AutoCloseable {
 
   /** As the API lists them. */
   List<JsonObject> refunds(String order) {
-    return books.refunds.ofOrder(TENANT, order).orElseThrow().stream().map(Refund::json).toList();
+    return books.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow().stream()
+        .map(Refund::json)
+        .toList();
   }
 
   void deliver(JsonObject event) {
