@@ -2323,7 +2323,7 @@ components:
         provider: {type: string}
         currency: {type: [string, "null"], description: null for payments without readable data}
         arrivedMinor: {type: integer, format: int64, description: what came on the day; the next three together}
-        appliedMinor: {type: integer, format: int64, description: of it, what pays orders}
+        appliedMinor: {type: integer, format: int64, description: "of it, what pays orders"}
         waitingMinor: {type: integer, format: int64, description: "of it, what waits for an operator"}
         returnedMinor: {type: integer, format: int64, description: "of it, what was sent back without having paid an order"}
         givenBackMinor: {type: integer, format: int64, description: "refunds of the day, whenever the money had come"}
@@ -2712,7 +2712,7 @@ components:
           minLength: 1
           maxLength: 64
           description: >-
-            required for the roles `orders` and `payments`; must not start with `user:` or consist of 64 hexadecimal digits
+            required for the roles `orders`, `payments` and `payments-in`; must not start with `user:` or consist of 64 hexadecimal digits
         expiresAt: {type: string, format: date-time, description: when it stops working}
         roles:
           type: array
@@ -2814,7 +2814,7 @@ components:
             $ref: "#/components/schemas/Adjustment"
         partialPayments: {type: boolean}
         paidMinor: {type: integer, format: int64, description: what was paid}
-        dueMinor: {type: integer, format: int64, description: what is still to be paid; 0 once the order is paid, cancelled or expired}
+        dueMinor: {type: integer, format: int64, description: "what is still to be paid; 0 once the order is paid, cancelled or expired"}
         refundedMinor: {type: integer, format: int64, description: "what was given back, as the provider tells"}
         disputedMinor: {type: integer, format: int64, description: what customers' banks want back or have got back}
         payments:
@@ -3065,7 +3065,7 @@ components:
         providerRef: {type: string, description: the payment's}
         refundRef: {type: [string, "null"], description: the provider's name of the refund}
         failure: {type: [string, "null"], description: "a code; null unless the refund failed"}
-        needsOperator: {type: boolean, description: the provider is not asked any more, and nobody knows what it did}
+        needsOperator: {type: boolean, description: "the provider is not asked any more, and nobody knows what it did"}
         askedAt: {type: string, format: date-time}
         endedAt: {type: [string, "null"], format: date-time}
     RefundPart:
@@ -3119,7 +3119,7 @@ components:
         provider: {type: string}
         attempt: {type: integer, description: from 1}
         begunAt: {type: string, format: date-time}
-        providerPaymentId: {type: [string, "null"], description: the provider's, once it has opened the payment}
+        providerPaymentId: {type: [string, "null"], description: "the provider's, once it has opened the payment"}
         endedAt: {type: [string, "null"], format: date-time}
         endReason: {type: [string, "null"], description: for example `payment-failed`}
     EndedPaymentAttempt:
@@ -3144,7 +3144,7 @@ components:
         times: {type: integer, description: how often it has come}
         receivedAt: {type: string, format: date-time, description: the first time}
         repeatedAt: {type: string, format: date-time, description: the last time}
-        body: {type: [string, "null"], description: only when one event is read, and if its signature was right}
+        body: {type: [string, "null"], description: "only when one event is read, and if its signature was right"}
     EndPaymentAttempt:
       type: object
       additionalProperties: false
