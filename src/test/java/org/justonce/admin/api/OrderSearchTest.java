@@ -25,9 +25,9 @@ class OrderSearchTest {
     OrderFilter any = new OrderFilter(TenantScope.ALL, null, null, null, null, null);
     assertThat(
             new OrderSearch(null, null, null, null, null, null, null, 7)
-                .read(UnaryOperator.identity()))
+                .read(TenantScope::ofFilter))
         .isEqualTo(new OrderSearch.Page(any, null, 7));
-    assertThat(new OrderSearch("", "", "", "", "", "", "", 7).read(UnaryOperator.identity()))
+    assertThat(new OrderSearch("", "", "", "", "", "", "", 7).read(TenantScope::ofFilter))
         .isEqualTo(new OrderSearch.Page(any, null, 7));
   }
 
@@ -43,7 +43,7 @@ class OrderSearchTest {
             "2027-01-01T00:00:00Z",
             CURSOR.encode(),
             50);
-    assertThat(search.read(UnaryOperator.identity()))
+    assertThat(search.read(TenantScope::ofFilter))
         .isEqualTo(
             new OrderSearch.Page(
                 new OrderFilter(
@@ -78,7 +78,7 @@ class OrderSearchTest {
     OrderSearch search =
         new OrderSearch(
             unescaped(tenant), status, unescaped(number), unescaped(ref), after, before, null, 50);
-    assertThatThrownBy(() -> search.read(UnaryOperator.identity()))
+    assertThatThrownBy(() -> search.read(TenantScope::ofFilter))
         .isInstanceOfSatisfying(
             ProblemException.class,
             e -> {
