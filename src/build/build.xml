@@ -45,7 +45,7 @@
         <attribute name="Implementation-Version" value="${project.version}"/>
         <attribute name="Premain-Class" value="org.justonce.launcher.Tether"/>
       </manifest>
-      <fileset dir="${project.build.outputDirectory}" includes="org/justonce/launcher/**"/>
+      <fileset dir="${project.build.outputDirectory}" includes="org/justonce/launcher/**,org/justonce/setting/**"/>
       <fileset file="LICENSE"/>
       <zipfileset file="${out}/justonce.cdx.json" prefix="META-INF/sbom"/>
       <!-- the server in this zip has development settings, so the configuration comes from liberty/ instead -->

@@ -43,21 +43,24 @@ class ArchitectureTest {
   private static final Map<String, Set<String>> ROOMS =
       Map.ofEntries(
           entry("platform", Set.of()),
-          entry("launcher", Set.of()),
-          entry("outbound", Set.of("platform")),
+          entry("setting", Set.of()),
+          entry("launcher", Set.of("setting")),
+          entry("outbound", Set.of("application", "setting", "platform")),
           entry("adapter", Set.of()),
           entry("client", Set.of()),
           entry("demo", Set.of("client")),
-          entry("application", Set.of("platform")),
-          entry("security", Set.of("outbound", "application", "platform")),
+          entry("application", Set.of("setting", "platform")),
+          entry("security", Set.of("setting", "outbound", "application", "platform")),
           entry("idempotency", Set.of("platform")),
-          entry("gateway", Set.of("outbound", "idempotency", "security", "platform")),
+          entry(
+              "gateway",
+              Set.of("application", "setting", "outbound", "idempotency", "security", "platform")),
           entry("messaging", Set.of("platform")),
-          entry("broker", Set.of("messaging", "platform")),
+          entry("broker", Set.of("application", "setting", "messaging", "platform")),
           entry("library", Set.of("idempotency", "messaging", "platform")),
           entry("portability", Set.of("platform")),
           entry("spreadsheet", Set.of("platform")),
-          entry("reply", Set.of("application", "messaging", "platform")),
+          entry("reply", Set.of("setting", "application", "messaging", "platform")),
           entry(
               "catalogue",
               Set.of(
@@ -80,6 +83,7 @@ class ArchitectureTest {
           entry(
               "order",
               Set.of(
+                  "setting",
                   "catalogue",
                   "reply",
                   "messaging",
@@ -90,6 +94,7 @@ class ArchitectureTest {
           entry(
               "provider",
               Set.of(
+                  "setting",
                   "outbound",
                   "order",
                   "messaging",
@@ -100,6 +105,7 @@ class ArchitectureTest {
           entry(
               "endpoint",
               Set.of(
+                  "setting",
                   "outbound",
                   "order",
                   "messaging",

@@ -1,6 +1,5 @@
 package org.justonce.application;
 
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -14,12 +13,7 @@ public final class BusinessTime {
 
   /** Takes the value of {@code justonce.time-zone}. */
   public static void use(String name) {
-    try {
-      zone = ZoneId.of(name);
-    } catch (DateTimeException e) {
-      throw new IllegalArgumentException(
-          "justonce.time-zone must be a time zone such as Europe/Berlin, not '" + name + "'", e);
-    }
+    zone = ZoneId.of(name);
   }
 
   public static ZoneId zone() {

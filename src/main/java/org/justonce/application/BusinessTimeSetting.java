@@ -6,7 +6,7 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.setting.Setting;
 
 /** Sets the {@link BusinessTime} before the first request; a wrong zone stops the start. */
 @Singleton
@@ -14,7 +14,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @TransactionManagement(TransactionManagementType.BEAN)
 public class BusinessTimeSetting {
   @Inject
-  @ConfigProperty(name = "justonce.time-zone", defaultValue = "UTC")
+  @Configured(Setting.TIME_ZONE)
   private String zone;
 
   @PostConstruct

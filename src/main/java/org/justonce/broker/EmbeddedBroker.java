@@ -13,7 +13,9 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.messaging.Destinations;
+import org.justonce.setting.Setting;
 
 /**
  * Starts the embedded broker with the application, once the database has been accepted, and stops
@@ -47,18 +49,9 @@ public class EmbeddedBroker {
       Destinations destinations) {
 
     Settings {
-      require(idCacheSize >= 1, "id-cache-size must be 1 or more");
-      require(maxDeliveryAttempts >= 1, "max-delivery-attempts must be 1 or more");
-      require(!redeliveryDelay.isNegative(), "redelivery-delay must not be negative");
-      require(redeliveryMultiplier >= 1, "redelivery-multiplier must be 1 or more");
-      require(
-          maxRedeliveryDelay.compareTo(redeliveryDelay) >= 0,
-          "max-redelivery-delay must not be shorter than justonce.broker.redelivery-delay");
-    }
-
-    private static void require(boolean condition, String rule) {
-      if (!condition) {
-        throw new IllegalArgumentException("justonce.broker." + rule);
+      if (maxRedeliveryDelay.compareTo(redeliveryDelay) < 0) {
+        throw new IllegalArgumentException(
+            "justonce.broker.max-redelivery-delay must not be shorter than justonce.broker.redelivery-delay");
       }
     }
   }
@@ -84,23 +77,23 @@ public class EmbeddedBroker {
   private Optional<String> acceptor;
 
   @Inject
-  @ConfigProperty(name = "justonce.broker.id-cache-size", defaultValue = "20000")
+  @Configured(Setting.BROKER_ID_CACHE_SIZE)
   private int idCacheSize;
 
   @Inject
-  @ConfigProperty(name = "justonce.broker.max-delivery-attempts", defaultValue = "10")
+  @Configured(Setting.MAX_DELIVERY_ATTEMPTS)
   private int maxDeliveryAttempts;
 
   @Inject
-  @ConfigProperty(name = "justonce.broker.redelivery-delay", defaultValue = "PT1S")
+  @Configured(Setting.REDELIVERY_DELAY)
   private Duration redeliveryDelay;
 
   @Inject
-  @ConfigProperty(name = "justonce.broker.redelivery-multiplier", defaultValue = "2.0")
-  private double redeliveryMultiplier;
+  @Configured(Setting.REDELIVERY_MULTIPLIER)
+  private String redeliveryMultiplier;
 
   @Inject
-  @ConfigProperty(name = "justonce.broker.max-redelivery-delay", defaultValue = "PT30S")
+  @Configured(Setting.MAX_REDELIVERY_DELAY)
   private Duration maxRedeliveryDelay;
 
   private LastingBroker broker;
@@ -120,7 +113,7 @@ public class EmbeddedBroker {
                 idCacheSize,
                 maxDeliveryAttempts,
                 redeliveryDelay,
-                redeliveryMultiplier,
+                Double.parseDouble(redeliveryMultiplier),
                 maxRedeliveryDelay,
                 Destinations.configured()));
   }

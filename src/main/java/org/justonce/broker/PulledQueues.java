@@ -28,11 +28,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.messaging.BrokerSession;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.QueueReader;
 import org.justonce.platform.PeriodicWork;
+import org.justonce.setting.Setting;
 
 /**
  * Fetches messages in place of the message-driven beans, if {@code justonce.messages.pull-factory}
@@ -59,7 +61,7 @@ public class PulledQueues {
   private Optional<String> factory;
 
   @Inject
-  @ConfigProperty(name = "justonce.messages.sessions", defaultValue = "5")
+  @Configured(Setting.MESSAGES_SESSIONS)
   private int sessions;
 
   private final Map<ConsumedQueue, Integer> open = new ConcurrentHashMap<>();
@@ -69,9 +71,6 @@ public class PulledQueues {
   void begin() {
     if (factory.isEmpty()) {
       return;
-    }
-    if (sessions < 1) {
-      throw new IllegalArgumentException("justonce.messages.sessions must be 1 or more");
     }
     for (QueueReader reader : readers) {
       for (int i = 0; i < sessions; i++) {

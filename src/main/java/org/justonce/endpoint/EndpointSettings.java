@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
+import org.justonce.setting.Setting;
 
 /** The settings of events by HTTP. A wrong one stops the start. */
 @ApplicationScoped
@@ -19,19 +21,19 @@ class EndpointSettings {
   private Optional<String> allowed;
 
   @Inject
-  @ConfigProperty(name = PREFIX + "timeout", defaultValue = "PT10S")
+  @Configured(Setting.ENDPOINTS_TIMEOUT)
   private Duration timeout;
 
   @Inject
-  @ConfigProperty(name = PREFIX + "longest-pause", defaultValue = "PT30M")
+  @Configured(Setting.ENDPOINTS_LONGEST_PAUSE)
   private Duration longestPause;
 
   @Inject
-  @ConfigProperty(name = PREFIX + "give-up-after", defaultValue = "P3D")
+  @Configured(Setting.ENDPOINTS_GIVE_UP_AFTER)
   private Duration giveUpAfter;
 
   @Inject
-  @ConfigProperty(name = PREFIX + "max-concurrent", defaultValue = "16")
+  @Configured(Setting.ENDPOINTS_MAX_CONCURRENT)
   private int maxConcurrent;
 
   @Inject
@@ -39,19 +41,7 @@ class EndpointSettings {
   private boolean isDevelopment;
 
   DeliveryRules rules() {
-    require("timeout", timeout, "PT0.1S", "PT1M");
-    require("longest-pause", longestPause, "PT0.1S", "P1D");
-    require("give-up-after", giveUpAfter, "PT1M", "P30D");
-    if (maxConcurrent < 2 || maxConcurrent > 256) {
-      throw new IllegalArgumentException(PREFIX + "max-concurrent must be from 2 to 256");
-    }
     return new DeliveryRules(timeout, longestPause, giveUpAfter, maxConcurrent);
-  }
-
-  private static void require(String name, Duration value, String least, String most) {
-    if (value.compareTo(Duration.parse(least)) < 0 || value.compareTo(Duration.parse(most)) > 0) {
-      throw new IllegalArgumentException(PREFIX + name + " must be from " + least + " to " + most);
-    }
   }
 
   Targets targets() {

@@ -8,13 +8,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.application.TenantScope;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.SqlQuery;
+import org.justonce.setting.Setting;
 
 /**
  * Sends events again. A span is worked off page by page, by any node, and goes on after a restart.
@@ -31,7 +32,7 @@ public class Resends {
   @Inject private Database database;
 
   @Inject
-  @ConfigProperty(name = "justonce.outbox.retention", defaultValue = "P7D")
+  @Configured(Setting.OUTBOX_RETENTION)
   private Duration retention;
 
   /** For the container. */

@@ -15,10 +15,11 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.ToDoubleFunction;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.platform.Figures;
 import org.justonce.platform.MeasuredPurge;
 import org.justonce.platform.PeriodicWork;
+import org.justonce.setting.Setting;
 
 /**
  * Gives up what has failed for too long, shows how the endpoints are, and purges; on every node.
@@ -41,11 +42,11 @@ public class UpkeepWork {
   @Inject private MeasuredPurge purge;
 
   @Inject
-  @ConfigProperty(name = "justonce.outbox.retention", defaultValue = "P7D")
+  @Configured(Setting.OUTBOX_RETENTION)
   private Duration retention;
 
   @Inject
-  @ConfigProperty(name = "justonce.messages.purge-interval", defaultValue = "PT10M")
+  @Configured(Setting.MESSAGES_PURGE_INTERVAL)
   private Duration purgeInterval;
 
   /** Null when it is not known. */

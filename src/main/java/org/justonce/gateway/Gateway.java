@@ -9,7 +9,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSwitch;
 import org.justonce.idempotency.KeyRules;
@@ -20,6 +20,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.Meters;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
+import org.justonce.setting.Setting;
 
 /** The routes of this node and their store, from the application's start until its stop. */
 @NodeSingleton
@@ -36,11 +37,11 @@ class Gateway {
   @Inject private Figures figures;
 
   @Inject
-  @ConfigProperty(name = "justonce.idempotency.max-response-bytes", defaultValue = "1048576")
+  @Configured(Setting.MAX_RESPONSE_BYTES)
   private int maxResponseBytes;
 
   @Inject
-  @ConfigProperty(name = "justonce.idempotency.admission-wait", defaultValue = "PT3S")
+  @Configured(Setting.ADMISSION_WAIT)
   private Duration admissionWait;
 
   private final Map<String, Service> services = new ConcurrentHashMap<>();

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.justonce.setting.Setting;
 
 /**
  * What the operator has set for the gateway.
@@ -31,11 +32,6 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
               + "|KEY_REQUIRED|MAX_CONCURRENT|HARMLESS_STATUSES|FINGERPRINT_HEADERS"
               + "|OPEN_PATHS|REPLAY_COOKIES|MAX_REQUEST_BYTES)");
 
-  /** Not 408, which some proxies give when the service is slow. */
-  private static final Set<Integer> HARMLESS = Set.of(401, 403, 425, 429);
-
-  private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
-
   /**
    * Reads them.
    *
@@ -46,11 +42,15 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
     Reading reading = new Reading(values, new TreeSet<>());
     List<Route> routes = reading.routeNames(names).stream().map(reading::route).toList();
     Optional<RedisSettings> redis = reading.redis();
-    int maxStreams = reading.number("max-streams", 1).orElse(64);
+    int maxStreams = reading.number("max-streams", 1).orElse(usual(Setting.GATEWAY_MAX_STREAMS));
     if (!reading.faults().isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", reading.faults()));
     }
     return new GatewaySettings(routes, redis, maxStreams);
+  }
+
+  private static int usual(Setting setting) {
+    return Integer.parseInt(setting.defaultValue());
   }
 
   /** Notes what is wrong, and goes on with null. */
@@ -84,19 +84,23 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
           get(of + "auth-header", "a header's name", matching(HeaderFields.NAME.pattern()))
               .orElse(Forwarding.CLIENT),
           get(of + "secret", "visible ASCII characters", matching("[!-~]+")),
-          get(of + "timeout", "an ISO 8601 duration from PT0.001S to PT10M", Reading::timeout)
-              .orElse(Duration.ofSeconds(30)),
+          get(of + "timeout", Setting.ROUTE_TIMEOUT.rule().demand(), Reading::timeout)
+              .orElse(Duration.parse(Setting.ROUTE_TIMEOUT.defaultValue())),
           get(of + "delivery", "at-least-once or at-most-once", matching("at-(least|most)-once")),
           isSecond(of + "key-required", "false", "true"),
-          number(of + "max-concurrent", 1).orElse(32),
+          number(of + "max-concurrent", 1).orElse(usual(Setting.ROUTE_MAX_CONCURRENT)),
           list(of + "harmless-statuses", "none, or statuses from 400 to 599", "none|[45][0-9]{2}")
+              .or(
+                  () ->
+                      Optional.of(
+                          List.of(Setting.ROUTE_HARMLESS_STATUSES.defaultValue().split(",", -1))))
               .map(
                   all ->
                       all.stream()
                           .filter(one -> !one.equals("none"))
                           .map(Integer::valueOf)
                           .collect(Collectors.toUnmodifiableSet()))
-              .orElse(HARMLESS),
+              .orElseThrow(),
           list(of + "fingerprint-headers", "names of headers", HeaderFields.NAME.pattern())
               .orElse(List.of()),
           list(
@@ -112,7 +116,7 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
                           .apply("justonce.http.max-request-bytes")
                           .map(String::strip)
                           .map(Integer::valueOf))
-              .orElse(100 << 20));
+              .orElse(usual(Setting.ROUTE_MAX_REQUEST_BYTES)));
     }
 
     private Optional<List<String>> list(String name, String demand, String pattern) {
@@ -134,7 +138,7 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
         return Optional.empty();
       }
       requireSet("redis.url");
-      int replicas = number("redis.replicas", 0).orElse(0);
+      int replicas = number("redis.replicas", 0).orElse(usual(Setting.REDIS_REPLICAS));
       Optional<String> sentinelPassword = text("redis.sentinel-password");
       return get(
           "redis.url",
@@ -185,8 +189,7 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
     }
 
     private static Duration timeout(String text) {
-      Duration timeout = Duration.parse(text);
-      return timeout.toMillis() >= 1 && timeout.compareTo(LONGEST_TIMEOUT) <= 0 ? timeout : null;
+      return Setting.ROUTE_TIMEOUT.rule().test().test(text) ? Duration.parse(text) : null;
     }
 
     /** Names of containers may have an underscore, for which {@link URI} knows no host. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.setting.Rule;
 
 /** Finds all that would keep the server from starting and can be known without it. */
 final class StartCheck {

@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.application.TenantScope;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
@@ -24,6 +24,7 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemType;
 import org.justonce.platform.StoredInstant;
+import org.justonce.setting.Setting;
 
 /**
  * Makes an order of a command: all of its lines are reserved, or none.
@@ -65,12 +66,9 @@ class OrderPlacement {
       Inventory inventory,
       OrderReferenceStore numbers,
       OrderStore orders,
-      @ConfigProperty(name = "justonce.order.reservation", defaultValue = "PT30M")
-          Duration reservation,
-      @ConfigProperty(name = "justonce.order.longest-reservation", defaultValue = "P14D")
-          Duration longestReservation,
-      @ConfigProperty(name = "justonce.order.payment-term", defaultValue = "P90D")
-          Duration paymentTerm) {
+      @Configured(Setting.ORDER_RESERVATION) Duration reservation,
+      @Configured(Setting.ORDER_LONGEST_RESERVATION) Duration longestReservation,
+      @Configured(Setting.ORDER_PAYMENT_TERM) Duration paymentTerm) {
     this.inventory = inventory;
     this.numbers = numbers;
     this.orders = orders;

@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.core5.http.HttpHost;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.platform.NodeSingleton;
+import org.justonce.setting.Setting;
 
 /** The HTTP proxy of the settings {@code justonce.proxy.*}, if there is one. */
 @NodeSingleton
@@ -29,8 +31,7 @@ public class OutboundProxy {
   @Inject
   public OutboundProxy(
       @ConfigProperty(name = "justonce.proxy.url") Optional<String> url,
-      @ConfigProperty(name = "justonce.proxy.except", defaultValue = "localhost,127.0.0.1,::1")
-          String except) {
+      @Configured(Setting.PROXY_EXCEPT) String except) {
     this.url = url.map(URL::matcher);
     if (this.url.filter(parts -> !parts.matches()).isPresent()) {
       throw new IllegalArgumentException(

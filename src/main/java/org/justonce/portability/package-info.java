@@ -1,5 +1,4 @@
 /**
- * What Open Liberty has and other servers lack: the pages of metrics and of OpenAPI, and a check of
- * settings.
+ * What Open Liberty has and other servers lack: the pages of metrics and of OpenAPI.
  */
 package org.justonce.portability;

@@ -9,13 +9,10 @@ import org.justonce.platform.Sha256;
  * <p>Source: draft-ietf-httpapi-idempotency-key-header, section 2.1, wants a quoted string; many
  * providers take the bare text only.
  *
- * @param length the most characters that it takes, {@value #LEAST} or more
+ * @param length the most characters that it takes
  * @param isQuoted whether the key stands between quotes, which do not count
  */
 public record ProviderKeys(int length, boolean isQuoted) {
-
-  static final int LEAST = 16;
-  static final int MOST = 250;
 
   /** The key of an attempt: the same whoever makes it. */
   String of(String orderId, String provider, int attempt) {

@@ -2,7 +2,6 @@ package org.justonce.provider;
 
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.setting.Setting;
 
 /**
  * How a payment provider is reached, and known when it calls back.
@@ -49,10 +49,6 @@ public record ProviderSettings(
   /** The protocol of a provider whose settings name or imply no other. */
   public static final String DEFAULT_TYPE = "generic";
 
-  private static final String LONGEST_KEY = String.valueOf(ProviderKeys.MOST);
-  private static final String DEFAULT_TIMEOUT = "PT10S";
-  private static final String DEFAULT_KEY_LIFETIME = "PT24H";
-  private static final Duration LONGEST_KEY_LIFETIME = Duration.ofDays(365);
   private static final String PREFIX = "justonce.payment.providers.";
   private static final Pattern PROPERTY =
       Pattern.compile(
@@ -98,33 +94,28 @@ public record ProviderSettings(
   public static ProviderSettings read(
       String name, Function<String, Optional<String>> settings, Set<String> types) {
     String prefix = PREFIX + name;
+    Function<Setting, String> value = setting -> setting.read(settings, name);
     Optional<String> url = settings.apply(prefix + ".url");
     Optional<String> apiKey = settings.apply(prefix + ".api-key");
     return new ProviderSettings(
         name,
         type(name, settings, url.isEmpty() && apiKey.isPresent(), types),
         url.map(text -> url(prefix + ".url", text)),
-        apiKey.map(key -> requireToken(prefix + ".api-key", key)),
-        duration(prefix + ".timeout", settings, DEFAULT_TIMEOUT, LONGEST_TIMEOUT),
-        keys(prefix, settings),
-        duration(prefix + ".key-lifetime", settings, DEFAULT_KEY_LIFETIME, LONGEST_KEY_LIFETIME),
+        Optional.ofNullable(value.apply(Setting.PROVIDER_API_KEY)),
+        Duration.parse(value.apply(Setting.PROVIDER_TIMEOUT)),
+        new ProviderKeys(
+            Integer.parseInt(value.apply(Setting.PROVIDER_KEY_LENGTH)),
+            Boolean.parseBoolean(value.apply(Setting.PROVIDER_KEY_QUOTED))),
+        Duration.parse(value.apply(Setting.PROVIDER_KEY_LIFETIME)),
         settings
             .apply(prefix + ".webhook-secrets")
             .map(list -> Arrays.stream(list.split(",", -1)).map(String::strip).toList())
             .orElse(List.of()),
-        truth(prefix + ".lookups", settings),
-        duration(prefix + ".poll-interval", settings, "PT2M", Duration.ofDays(1)),
+        Boolean.parseBoolean(value.apply(Setting.PROVIDER_LOOKUPS)),
+        Duration.parse(value.apply(Setting.PROVIDER_POLL_INTERVAL)),
         settings
             .apply(prefix + ".account")
             .map(id -> requireToken(prefix + ".account", id.strip())));
-  }
-
-  private static boolean truth(String setting, Function<String, Optional<String>> settings) {
-    String value = settings.apply(setting).orElse("false").strip();
-    if (!value.equals("true") && !value.equals("false")) {
-      throw new IllegalArgumentException(setting + " must be true or false");
-    }
-    return value.equals("true");
   }
 
   /**
@@ -184,35 +175,6 @@ public record ProviderSettings(
       throw new IllegalArgumentException(setting + " must contain only visible ASCII characters");
     }
     return apiKey;
-  }
-
-  private static ProviderKeys keys(String prefix, Function<String, Optional<String>> settings) {
-    String length = settings.apply(prefix + ".key-length").orElse(LONGEST_KEY).strip();
-    if (!length.matches("[0-9]{2,3}")
-        || Integer.parseInt(length) < ProviderKeys.LEAST
-        || Integer.parseInt(length) > ProviderKeys.MOST) {
-      throw new IllegalArgumentException(
-          prefix
-              + ".key-length must be a whole number from "
-              + ProviderKeys.LEAST
-              + " to "
-              + ProviderKeys.MOST);
-    }
-    return new ProviderKeys(Integer.parseInt(length), truth(prefix + ".key-quoted", settings));
-  }
-
-  private static Duration duration(
-      String setting, Function<String, Optional<String>> settings, String usual, Duration most) {
-    try {
-      Duration duration = Duration.parse(settings.apply(setting).orElse(usual));
-      if (duration.compareTo(Duration.ofMillis(1)) >= 0 && duration.compareTo(most) <= 0) {
-        return duration;
-      }
-    } catch (DateTimeException e) {
-      // told below
-    }
-    throw new IllegalArgumentException(
-        setting + " must be an ISO 8601 duration above 0 and up to " + most);
   }
 
   /** Without the key and the secrets. */

@@ -20,12 +20,13 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.messaging.TransactedSender;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
 import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.WakeUp;
+import org.justonce.setting.Setting;
 
 /**
  * Sends answers to where they are waited for, on every node: soon after a commit, and each second
@@ -67,7 +68,7 @@ public class ReplyRelay {
   @Inject private Figures figures;
 
   @Inject
-  @ConfigProperty(name = "justonce.messages.reply-give-up-after", defaultValue = "P1D")
+  @Configured(Setting.REPLY_GIVE_UP_AFTER)
   private Duration giveUpAfter;
 
   private volatile List<UndeliverableReplies> undeliverable = List.of();

@@ -15,8 +15,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.regex.Pattern;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.platform.NodeSingleton;
+import org.justonce.setting.Setting;
 
 /**
  * Slows down whoever tries API keys: after so many that were not good, those from the same address
@@ -38,14 +39,13 @@ class FailedLogins {
   private static final int ADDRESSES = 10_000;
   private static final int GOOD_KEYS = 10_000;
   private static final Duration GOOD = Duration.ofHours(1);
-  private static final Duration LONGEST_WINDOW = Duration.ofDays(1);
 
   @Inject
-  @ConfigProperty(name = "justonce.login.max-failures", defaultValue = "20")
+  @Configured(Setting.LOGIN_MAX_FAILURES)
   private int maxFailures;
 
   @Inject
-  @ConfigProperty(name = "justonce.login.failure-window", defaultValue = "PT1M")
+  @Configured(Setting.LOGIN_FAILURE_WINDOW)
   private Duration window;
 
   private Cache<String, Failures> failures;
@@ -71,12 +71,6 @@ class FailedLogins {
 
   @PostConstruct
   void begin() {
-    if (maxFailures < 1) {
-      throw new IllegalArgumentException("justonce.login.max-failures must be 1 or more");
-    }
-    if (window.compareTo(Duration.ofSeconds(1)) < 0 || window.compareTo(LONGEST_WINDOW) > 0) {
-      throw new IllegalArgumentException("justonce.login.failure-window must be from PT1S to P1D");
-    }
     failures = Caffeine.newBuilder().maximumSize(ADDRESSES).expireAfterWrite(window).build();
   }
 

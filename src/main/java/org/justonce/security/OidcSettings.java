@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.justonce.setting.Setting;
 
 /**
  * The settings {@code justonce.oidc.*}.
@@ -56,14 +57,15 @@ record OidcSettings(
             new Issuer(required.apply("issuer")),
             new ClientID(required.apply("client-id")),
             new Secret(required.apply("client-secret")),
-            optional.apply("audience").orElse("justonce-api"),
-            Scope.parse("openid " + optional.apply("scopes").orElse("profile email")),
+            optional.apply("audience").orElse(Setting.OIDC_AUDIENCE.defaultValue()),
+            Scope.parse(
+                "openid " + optional.apply("scopes").orElse(Setting.OIDC_SCOPES.defaultValue())),
             GroupRoles.of(
-                optional.apply("groups-claim").orElse("groups"),
+                optional.apply("groups-claim").orElse(Setting.OIDC_GROUPS_CLAIM.defaultValue()),
                 optional.apply("person-claim"),
                 required.apply("groups")),
             optional.apply("public-url").map(url -> url.replaceFirst("/+$", "")),
-            session(optional.apply("session").orElse("PT1H"))));
+            session(optional.apply("session").orElse(Setting.OIDC_SESSION.defaultValue()))));
   }
 
   private static Duration session(String text) {

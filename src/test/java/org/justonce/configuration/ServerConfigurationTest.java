@@ -15,12 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.setting.Setting;
 import org.w3c.dom.Element;
 
 class ServerConfigurationTest {
-
-  /** The default of {@code justonce.payment.webhook-max-concurrent}. */
-  private static final int CALLBACKS = 8;
 
   /** What an operator must set: which parts, and the credentials. Everything else has a default. */
   private static final Set<String> MUST_BE_SET =
@@ -240,7 +238,7 @@ class ServerConfigurationTest {
     int used =
         defaultOf("justonce.idempotency.max-concurrent")
             + defaultOf("justonce.idempotency.max-concurrent-leased")
-            + CALLBACKS
+            + Integer.parseInt(Setting.WEBHOOK_MAX_CONCURRENT.defaultValue())
             + sessions;
     int pool = Integer.parseInt(database.defaultOf("justonce.db.pool.size").orElseThrow());
     assertThat(used).isLessThan(pool);

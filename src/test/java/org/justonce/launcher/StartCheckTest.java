@@ -9,11 +9,8 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
@@ -191,25 +188,5 @@ class StartCheckTest {
   void aMisspeltSettingIsNamed() {
     assertThat(SettingRules.unknown(settings("db.hots", "a", "db.host", "a")))
         .containsExactly("JUSTONCE_DB_HOTS");
-  }
-
-  /** The first setting of each row of the tables that have defaults. */
-  @Test
-  void eachDocumentedSettingIsKnownAndMayHaveItsDefault() throws IOException {
-    Pattern row =
-        Pattern.compile(
-            "\\| `justonce\\.([^`]+)`[^|]*\\|[^|]*\\| (?:`([^`]+)`|([0-9.]+))?[^|]*\\|[^|]*\\|");
-    List<Matcher> rows =
-        Files.readAllLines(Path.of("src/docs/configuration.md")).stream()
-            .map(row::matcher)
-            .filter(Matcher::matches)
-            .toList();
-    assertThat(rows).hasSizeGreaterThan(70);
-    for (Matcher found : rows) {
-      String name = found.group(1).replace("<name>", "bank");
-      String usual = found.group(2) != null ? found.group(2) : found.group(3);
-      assertThat(SettingRules.unknown(settings(name, "any"))).isEmpty();
-      assertThat(SettingRules.faults(settings(name, usual == null ? "" : usual))).isEmpty();
-    }
   }
 }

@@ -1,8 +1,6 @@
 package org.justonce.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -86,23 +84,5 @@ class FailedLoginsTest {
   void anAddressOfIpv6StandsForItsNetwork(String one, String other, boolean same) {
     fail(one, MOST);
     assertThat(logins.secondsToWait(other, "any").isPresent()).isEqualTo(same);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "0, PT1M, justonce.login.max-failures",
-    "1, PT0.9S, justonce.login.failure-window",
-    "1, P2D, justonce.login.failure-window"
-  })
-  void settingsThatCannotBeHonouredAreRefused(int most, Duration window, String setting) {
-    assertThatThrownBy(() -> logins(most, window))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith(setting + " ");
-  }
-
-  @Test
-  void theEndsOfTheRangesAreNot() {
-    assertThatCode(() -> logins(1, Duration.ofSeconds(1))).doesNotThrowAnyException();
-    assertThatCode(() -> logins(Integer.MAX_VALUE, Duration.ofDays(1))).doesNotThrowAnyException();
   }
 }

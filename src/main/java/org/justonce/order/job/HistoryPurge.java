@@ -12,10 +12,11 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.platform.MeasuredPurge;
 import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.PurgeRule;
+import org.justonce.setting.Setting;
 
 /** Deletes what happened to orders long ago, on every node. Orders and payments stay. */
 @Singleton
@@ -33,20 +34,15 @@ public class HistoryPurge {
   @Inject private MeasuredPurge purge;
 
   @Inject
-  @ConfigProperty(name = "justonce.order.history-retention", defaultValue = "P90D")
+  @Configured(Setting.HISTORY_RETENTION)
   private Duration retention;
 
   @Inject
-  @ConfigProperty(name = "justonce.order.history-purge-interval", defaultValue = "PT10M")
+  @Configured(Setting.HISTORY_PURGE_INTERVAL)
   private Duration interval;
 
   @PostConstruct
   void begin() {
-    if (retention.toSeconds() < 1 || interval.toMillis() < 1) {
-      throw new IllegalArgumentException(
-          "justonce.order.history-retention must be at least PT1S, and"
-              + " justonce.order.history-purge-interval at least PT0.001S");
-    }
     PurgeRule old =
         new PurgeRule(
             "order_history", List.of("order_id", "id"), "occurred_at", retention, "1 = 1");

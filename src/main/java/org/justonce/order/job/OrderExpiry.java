@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.Configured;
 import org.justonce.order.OrderService;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.value.Overdue;
@@ -24,6 +24,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.SparingLook;
+import org.justonce.setting.Setting;
 
 /**
  * Expires the orders whose time is over, on every node; each order in a transaction of its own. The
@@ -46,28 +47,13 @@ public class OrderExpiry {
   @Inject private Database database;
 
   @Inject
-  @ConfigProperty(name = "justonce.order.expiry-interval", defaultValue = "PT5S")
+  @Configured(Setting.ORDER_EXPIRY_INTERVAL)
   private Duration interval;
-
-  @Inject
-  @ConfigProperty(name = "justonce.order.reservation", defaultValue = "PT30M")
-  private Duration reservation;
-
-  @Inject
-  @ConfigProperty(name = "justonce.order.payment-term", defaultValue = "P90D")
-  private Duration paymentTerm;
 
   private final SparingLook look = new SparingLook();
 
   @PostConstruct
   void begin() {
-    if (reservation.toMillis() < 1 || interval.toMillis() < 1) {
-      throw new IllegalArgumentException(
-          "justonce.order.reservation and justonce.order.expiry-interval must be above 0");
-    }
-    if (paymentTerm.toMillis() < 1) {
-      throw new IllegalArgumentException("justonce.order.payment-term must be above 0");
-    }
     work.every(interval, "Expiry of unpaid orders", this::expireOverdue);
   }
 

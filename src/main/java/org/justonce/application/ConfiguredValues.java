@@ -1,11 +1,9 @@
-package org.justonce.portability;
+package org.justonce.application;
 
 import jakarta.annotation.PostConstruct;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.inject.Inject;
@@ -19,15 +17,15 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.setting.Setting;
 
 /**
- * Keeps the application from starting with a setting that is no number or no duration, and names
- * all such. Payara would inject the default in its place, without a word.
+ * Gives the values for {@link Configured}. Before the first, which startup beans ask for, it names
+ * all that are wrong. That includes the libraries' numbers and durations, in whose place Payara
+ * would inject the default without a word.
  */
-@Singleton
-@Startup
-@TransactionManagement(TransactionManagementType.BEAN)
-public class SettingForms {
+@ApplicationScoped
+class ConfiguredValues {
 
   private record Form(String demand, Consumer<String> parser) {}
 
@@ -54,7 +52,42 @@ public class SettingForms {
     }
   }
 
+  /** The producers serve every setting: the one in their qualifier does not bind. */
+  @Produces
+  @Configured(Setting.NODE_NAME)
+  String text(InjectionPoint point) {
+    return setting(point).orElseThrow().read(this::given);
+  }
+
+  @Produces
+  @Configured(Setting.NODE_NAME)
+  Duration duration(InjectionPoint point) {
+    return Duration.parse(text(point));
+  }
+
+  @Produces
+  @Configured(Setting.NODE_NAME)
+  int number(InjectionPoint point) {
+    return Integer.parseInt(text(point));
+  }
+
+  private Optional<String> given(String key) {
+    return config.getOptionalValue(key, String.class).map(String::strip);
+  }
+
+  private static Optional<Setting> setting(InjectionPoint point) {
+    return point.getQualifiers().stream()
+        .filter(Configured.class::isInstance)
+        .map(qualifier -> ((Configured) qualifier).value())
+        .findFirst();
+  }
+
   private Optional<String> fault(InjectionPoint point) {
+    Optional<Setting> own = setting(point);
+    if (own.isPresent()) {
+      String key = own.get().key();
+      return given(key).flatMap(value -> own.get().rule().fault(key, value));
+    }
     Form form =
         FORMS.get(
             point.getType() instanceof ParameterizedType optional
@@ -70,7 +103,7 @@ public class SettingForms {
   }
 
   private Optional<String> fault(String name, Form form) {
-    Optional<String> given = config.getOptionalValue(name, String.class).map(String::strip);
+    Optional<String> given = given(name);
     try {
       given.ifPresent(form.parser());
       return Optional.empty();

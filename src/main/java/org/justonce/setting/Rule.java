@@ -1,6 +1,7 @@
-package org.justonce.launcher;
+package org.justonce.setting;
 
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,9 +14,38 @@ import java.util.regex.Pattern;
  * @param test may throw for what it cannot read
  * @param isSecret whether a wrong value must not be shown
  */
-record Rule(String demand, Predicate<String> test, boolean isSecret) {
+public record Rule(String demand, Predicate<String> test, boolean isSecret) {
 
-  static Rule matching(String pattern, String demand) {
+  private static final String HEADER = " *[!#$%&'*+.^_`|~0-9A-Za-z-]+ *";
+  private static final String NETWORK =
+      " *([0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+)(/[0-9]{1,3})? *";
+
+  static final Rule TEXT = matching("(?s).*", "a text");
+  static final Rule TRUTH = oneOf("true", "false");
+  static final Rule PORT = number(1, 65535);
+  static final Rule POSITIVE = duration("PT0.001S");
+  static final Rule RETENTION = duration("PT1S", "P3650D");
+  static final Rule HOST = matching("[^\\s/@]+", "a host name or address, not a URL").secret();
+  static final Rule URL =
+      matching(
+              "https?://[^\\s/@?#]+(/[^\\s?#]*)?",
+              "an http or https URL without user, query and fragment")
+          .secret();
+  static final Rule TOKEN = matching("[!-~]+", "visible ASCII characters").secret();
+  static final Rule HEADER_NAME = matching(HEADER, "a header's name");
+  static final Rule HEADER_NAMES = listOf(HEADER, "header names, separated by commas");
+  static final Rule NETWORKS =
+      listOf(NETWORK, "IP addresses or ranges such as 10.1.0.0/16, separated by commas");
+  static final Rule LIBERTY_DURATION =
+      matching("[0-9]+|([0-9]+(ms|s|m|h|d))+", "a duration such as 5s, 1m30s or 500ms");
+  static final Rule ZONE =
+      new Rule("a time zone such as Europe/Berlin", zone -> ZoneId.of(zone) != null, false);
+
+  static Rule listOf(String pattern, String demand) {
+    return matching(pattern + "(," + pattern + ")*", demand);
+  }
+
+  public static Rule matching(String pattern, String demand) {
     return new Rule(demand, Pattern.compile(pattern).asMatchPredicate(), false);
   }
 
@@ -23,7 +53,7 @@ record Rule(String demand, Predicate<String> test, boolean isSecret) {
     return new Rule(String.join(" or ", values), List.of(values)::contains, false);
   }
 
-  static Rule number(long least, long most) {
+  public static Rule number(long least, long most) {
     return new Rule(
         "a whole number from " + least + " to " + most,
         text -> Long.parseLong(text) >= least && Long.parseLong(text) <= most,
@@ -59,12 +89,12 @@ record Rule(String demand, Predicate<String> test, boolean isSecret) {
         isSecret);
   }
 
-  Rule secret() {
+  public Rule secret() {
     return new Rule(demand, test, true);
   }
 
   /** Which setting, what it is, and what it must be; empty when the value is right. */
-  Optional<String> fault(String variable, String value) {
+  public Optional<String> fault(String variable, String value) {
     if (allows(value)) {
       return Optional.empty();
     }

@@ -1,0 +1,133 @@
+package org.justonce.setting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The table of settings, and all that must follow it. */
+class SettingTest {
+
+  private static final Set<Setting> UNLISTED =
+      Set.of(Setting.OUTBOX_ASYNC_FACTORY, Setting.OUTBOX_SENDERS, Setting.EFFECTS_IN_TRANSACTIONS);
+
+  private final Map<String, Setting> byKey =
+      Stream.of(Setting.values()).collect(Collectors.toMap(Setting::key, setting -> setting));
+
+  @ParameterizedTest
+  @EnumSource
+  void itsVariableNamesItAndItsDefaultIsAllowed(Setting setting) {
+    String variable =
+        setting.key().replace("<name>", "my-bank").toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
+
+    assertThat(Setting.ofVariable(variable)).contains(setting);
+    assertThat(setting.read(key -> Optional.ofNullable(setting.defaultValue())))
+        .isEqualTo(setting.read(key -> Optional.empty()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LOGIN_MAX_FAILURES, 1, 0",
+    "LOGIN_FAILURE_WINDOW, PT1S, PT0.9S",
+    "LOGIN_FAILURE_WINDOW, P1D, P2D",
+    "REDELIVERY_DELAY, PT0S, PT-1S",
+    "REDELIVERY_MULTIPLIER, 1.0, 0.9",
+    "REDELIVERY_MULTIPLIER, 2, NaN",
+    "WEBHOOK_TOLERANCE, PT24H, PT24H0.1S",
+    "WEBHOOK_TOLERANCE, PT5M, 5m",
+    "WEBHOOK_MAX_CONCURRENT, 2147483647, 2147483648",
+    "TIME_ZONE, Europe/Berlin, Berlin"
+  })
+  void aValueBeyondItsLimitIsRejectedByName(Setting setting, String allowed, String wrong) {
+    assertThat(setting.read(key -> Optional.of(" " + allowed))).isEqualTo(allowed);
+    assertThatThrownBy(() -> setting.read(key -> Optional.of(wrong)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith(setting.key() + " is '" + wrong + "', but must be ");
+  }
+
+  /** A cell may say more behind what the table has. */
+  @Test
+  void theManualHasOneRowForEachWithItsDefaultAndLimits() throws IOException {
+    List<MatchResult> rows =
+        find(
+            "(?m)^\\| `(justonce[^`]+)`[ ◆]*\\|[^|\\n]*\\|([^|\\n]*)\\|([^|\\n]*)\\|$",
+            Path.of("src/docs/configuration.md"));
+
+    assertThat(rows)
+        .extracting(row -> byKey.get(row.group(1)))
+        .containsExactlyInAnyOrderElementsOf(EnumSet.complementOf(EnumSet.copyOf(UNLISTED)));
+    assertThat(rows)
+        .allSatisfy(
+            row -> {
+              Setting setting = byKey.get(row.group(1));
+              if (setting.defaultValue() != null) {
+                assertThat(row.group(2))
+                    .as(setting.key())
+                    .startsWith(" `" + setting.defaultValue() + "`");
+              }
+              assertThat(row.group(3).replace("`", ""))
+                  .as(setting.key())
+                  .startsWith(" " + limits(setting.rule()));
+            });
+  }
+
+  private static String limits(Rule rule) {
+    return rule.demand()
+        .replaceFirst("^(a text|a whole number( from|,) |an ISO 8601 duration (from|of) )", "")
+        .replace(" to " + Long.MAX_VALUE, " or more");
+  }
+
+  /** The WAR changes some defaults of the libraries in its own properties. */
+  @Test
+  void theLibrariesAndTheServerRepeatItsDefaults() throws IOException {
+    List<MatchResult> ofWar =
+        find("(?m)^(justonce[^=]+)=(.*)", Path.of("src/main/resources/META-INF"));
+    List<MatchResult> repeated =
+        new ArrayList<>(
+            find(
+                "name = \"(justonce[^\"]+)\",\\s+defaultValue = \"([^\"]*)\"",
+                Path.of("src/main/java")));
+    repeated.removeIf(one -> ofWar.stream().anyMatch(own -> own.group(1).equals(one.group(1))));
+    repeated.removeIf(one -> one.group(1).equals("justonce.idempotency.anonymous-keys"));
+    repeated.addAll(ofWar);
+    repeated.addAll(
+        find("name=\"(justonce[^\"]+)\" defaultValue=\"([^\"]*)\"", Path.of("liberty")));
+
+    assertThat(repeated)
+        .hasSizeGreaterThan(50)
+        .allSatisfy(
+            one -> {
+              assertThat(byKey).containsKey(one.group(1));
+              assertThat(byKey.get(one.group(1)).defaultValue())
+                  .as(one.group(1))
+                  .isIn(null, one.group(2));
+            });
+  }
+
+  private static List<MatchResult> find(String regex, Path root) throws IOException {
+    List<MatchResult> found = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Pattern.compile(regex).matcher(Files.readString(file)).results().forEach(found::add);
+      }
+    }
+    return found;
+  }
+}
