@@ -8,18 +8,6 @@
     <web-resource-collection>
       <web-resource-name>operators</web-resource-name>
       <url-pattern>/api/v1/admin/*</url-pattern>
-    </web-resource-collection>
-    <auth-constraint>
-      <role-name>viewer</role-name>
-      <role-name>support</role-name>
-      <role-name>finance</role-name>
-      <role-name>ops</role-name>
-    </auth-constraint>
-  </security-constraint>
-
-  <security-constraint>
-    <web-resource-collection>
-      <web-resource-name>console</web-resource-name>
       <url-pattern>/admin/*</url-pattern>
     </web-resource-collection>
     <auth-constraint>

@@ -419,6 +419,29 @@ class ArchitectureTest {
         .satisfies(root -> assertThat(Files.list(root)).hasSize(ROOMS.size()));
   }
 
+  /** Released types cannot move, so the libraries' packages may be larger. */
+  @Test
+  void noFolderOfTheApplicationIsTooLargeToSurvey() {
+    Map<String, Long> sizes =
+        main.stream()
+            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
+            .filter(type -> !Set.of("platform", "idempotency", "messaging").contains(room(type)))
+            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
+    assertThat(sizes).allSatisfy((name, size) -> assertThat(size).as(name).isLessThan(45));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stripe", "generic"})
+  void nobodyKnowsAnAdapterButByItsInterface(String adapter) {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(ROOT + "provider." + adapter)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(ROOT + "provider." + adapter)
+        .check(main);
+  }
+
   private static Map<String, Set<String>> narrowed(String room, String without) {
     Map<String, Set<String>> table = new TreeMap<>(ROOMS);
     Set<String> uses = new TreeSet<>(ROOMS.get(room));

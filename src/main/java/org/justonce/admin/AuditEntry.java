@@ -90,24 +90,8 @@ public class AuditEntry {
     return id;
   }
 
-  public Instant doneAt() {
-    return doneAt;
-  }
-
-  public String actor() {
-    return actor;
-  }
-
   public String action() {
     return action;
-  }
-
-  public String target() {
-    return target;
-  }
-
-  public String reason() {
-    return reason;
   }
 
   /** As the API shows it. */

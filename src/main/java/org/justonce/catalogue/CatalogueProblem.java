@@ -33,23 +33,15 @@ public enum CatalogueProblem implements ProblemType {
       "This product has a stock movement with this reference and another quantity.",
       "Check the reference. A correction is a movement of its own, with a new reference.");
 
-  private final String code;
-  private final int status;
-  private final String title;
-  private final String explanation;
-  private final String remedy;
+  private final Description description;
 
   CatalogueProblem(String code, int status, String title, String explanation, String remedy) {
-    this.code = code;
-    this.status = status;
-    this.title = title;
-    this.explanation = explanation;
-    this.remedy = remedy;
+    this.description = new Description(code, status, title, explanation, remedy);
   }
 
   @Override
   public Description description() {
-    return new Description(code, status, title, explanation, remedy);
+    return description;
   }
 
   static Problem notFound(String sku) {

@@ -18,6 +18,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriBuilder;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.application.json.RequestDocument;
@@ -44,6 +45,7 @@ public class ProductResource {
   @Inject private ProductQueries queries;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page of products by sku; the Link header leads to the next page; 400. */
   @GET
@@ -59,19 +61,7 @@ public class ProductResource {
     String place = QueryParameter.cursor(after, TextCursor::decode);
     List<ProductView> found = queries.list(new ProductFilter(text, isWithdrawn), place, size + 1);
     return ListAnswer.of(
-        found,
-        size,
-        ProductView::json,
-        last -> {
-          UriBuilder next = UriBuilder.fromPath(path());
-          if (text != null) {
-            next.queryParam("search", "{search}").resolveTemplate("search", text);
-          }
-          if (isWithdrawn != null) {
-            next.queryParam("withdrawn", isWithdrawn);
-          }
-          return behind(next, size, last.sku());
-        });
+        uri, found, size, ProductView::json, last -> TextCursor.encode(last.sku()));
   }
 
   /** 200 with the product; 404. */
@@ -129,10 +119,7 @@ public class ProductResource {
       return CatalogueProblem.notFound(sku).toResponse();
     }
     return ListAnswer.of(
-        found.get(),
-        size,
-        StockMovement::json,
-        last -> behind(UriBuilder.fromPath(path(sku) + "/stock-movements"), size, last.id()));
+        uri, found.get(), size, StockMovement::json, last -> TextCursor.encode(last.id()));
   }
 
   /** 201 with the movement, 200 when it was counted before; 404, 409, 422. */
@@ -176,12 +163,5 @@ public class ProductResource {
         .build(new Object[] {sku}, false)
         .toString()
         .replace(";", "%3B");
-  }
-
-  private static String behind(UriBuilder next, int limit, String place) {
-    return next.queryParam("limit", limit)
-        .queryParam("after", TextCursor.encode(place))
-        .build()
-        .toString();
   }
 }

@@ -73,10 +73,6 @@ public class StockMovement {
     return id;
   }
 
-  boolean isOf(MoveStock command) {
-    return quantity == command.quantity();
-  }
-
   int quantity() {
     return quantity;
   }

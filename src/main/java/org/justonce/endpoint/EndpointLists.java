@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import java.net.URI;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -75,16 +74,7 @@ public class EndpointLists {
             parameter(uri, "after"),
             text -> TextCursor.decode(text).filter(Identifiers::isWellFormed));
     return ListAnswer.of(
-        list.apply(after, limit + 1),
-        limit,
-        json,
-        last -> {
-          URI next =
-              uri.getRequestUriBuilder()
-                  .replaceQueryParam("after", TextCursor.encode(id.apply(last)))
-                  .build();
-          return next.getRawPath() + "?" + next.getRawQuery();
-        });
+        uri, list.apply(after, limit + 1), limit, json, last -> TextCursor.encode(id.apply(last)));
   }
 
   private static String parameter(UriInfo uri, String name) {

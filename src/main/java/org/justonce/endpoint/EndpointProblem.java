@@ -33,23 +33,15 @@ public enum EndpointProblem implements ProblemType {
       "No event that could be sent again has this id. Events are deleted some days after they were sent.",
       "Check the id. An endpoint gets only its tenant's events; the topic only those that it got before.");
 
-  private final String code;
-  private final int status;
-  private final String title;
-  private final String explanation;
-  private final String remedy;
+  private final Description description;
 
   EndpointProblem(String code, int status, String title, String explanation, String remedy) {
-    this.code = code;
-    this.status = status;
-    this.title = title;
-    this.explanation = explanation;
-    this.remedy = remedy;
+    this.description = new Description(code, status, title, explanation, remedy);
   }
 
   @Override
   public Description description() {
-    return new Description(code, status, title, explanation, remedy);
+    return description;
   }
 
   ProblemException exception(String detail) {

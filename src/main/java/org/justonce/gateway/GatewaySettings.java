@@ -11,6 +11,8 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.justonce.setting.Rule;
 import org.justonce.setting.Setting;
 
 /**
@@ -42,15 +44,11 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
     Reading reading = new Reading(values, new TreeSet<>());
     List<Route> routes = reading.routeNames(names).stream().map(reading::route).toList();
     Optional<RedisSettings> redis = reading.redis();
-    int maxStreams = reading.number("max-streams", 1).orElse(usual(Setting.GATEWAY_MAX_STREAMS));
+    int maxStreams = Integer.parseInt(reading.value(Setting.GATEWAY_MAX_STREAMS, ""));
     if (!reading.faults().isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", reading.faults()));
     }
     return new GatewaySettings(routes, redis, maxStreams);
-  }
-
-  private static int usual(Setting setting) {
-    return Integer.parseInt(setting.defaultValue());
   }
 
   /** Notes what is wrong, and goes on with null. */
@@ -75,32 +73,22 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
 
     Route route(String name) {
       String of = "routes." + name + ".";
-      String address = "an http or https URL without user, query and fragment";
+      String address = Setting.ROUTE_URL.rule().demand();
       requireSet(of + "url");
       return new Route(
           name,
           get(of + "url", address, text -> url(text.replaceAll("/+$", ""))).orElse(null),
           get(of + "auth-url", address, Reading::url),
-          get(of + "auth-header", "a header's name", matching(HeaderFields.NAME.pattern()))
-              .orElse(Forwarding.CLIENT),
-          get(of + "secret", "visible ASCII characters", matching("[!-~]+")),
-          get(of + "timeout", Setting.ROUTE_TIMEOUT.rule().demand(), Reading::timeout)
-              .orElse(Duration.parse(Setting.ROUTE_TIMEOUT.defaultValue())),
-          get(of + "delivery", "at-least-once or at-most-once", matching("at-(least|most)-once")),
-          isSecond(of + "key-required", "false", "true"),
-          number(of + "max-concurrent", 1).orElse(usual(Setting.ROUTE_MAX_CONCURRENT)),
-          list(of + "harmless-statuses", "none, or statuses from 400 to 599", "none|[45][0-9]{2}")
-              .or(
-                  () ->
-                      Optional.of(
-                          List.of(Setting.ROUTE_HARMLESS_STATUSES.defaultValue().split(",", -1))))
-              .map(
-                  all ->
-                      all.stream()
-                          .filter(one -> !one.equals("none"))
-                          .map(Integer::valueOf)
-                          .collect(Collectors.toUnmodifiableSet()))
-              .orElseThrow(),
+          value(Setting.ROUTE_AUTH_HEADER, name),
+          given(Setting.ROUTE_SECRET, name),
+          Duration.parse(value(Setting.ROUTE_TIMEOUT, name)),
+          given(Setting.ROUTE_DELIVERY, name),
+          Boolean.parseBoolean(value(Setting.ROUTE_KEY_REQUIRED, name)),
+          Integer.parseInt(value(Setting.ROUTE_MAX_CONCURRENT, name)),
+          Stream.of(value(Setting.ROUTE_HARMLESS_STATUSES, name).split(" *, *", -1))
+              .filter(one -> !one.equals("none"))
+              .map(Integer::valueOf)
+              .collect(Collectors.toUnmodifiableSet()),
           list(of + "fingerprint-headers", "names of headers", HeaderFields.NAME.pattern())
               .orElse(List.of()),
           list(
@@ -108,15 +96,11 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
                   "paths such as POST /login or /public/*",
                   "([A-Z]+ )?/[!-~&&[^*?#]]*((?<=/)\\*)?")
               .orElse(List.of()),
-          isSecond(of + "replay-cookies", "false", "true"),
-          number(of + "max-request-bytes", 1)
-              .or(
-                  () ->
-                      values
-                          .apply("justonce.http.max-request-bytes")
-                          .map(String::strip)
-                          .map(Integer::valueOf))
-              .orElse(usual(Setting.ROUTE_MAX_REQUEST_BYTES)));
+          Boolean.parseBoolean(value(Setting.ROUTE_REPLAY_COOKIES, name)),
+          Integer.parseInt(
+              given(Setting.ROUTE_MAX_REQUEST_BYTES, name)
+                  .or(() -> values.apply(Setting.MAX_REQUEST_BYTES.key()).map(String::strip))
+                  .orElse(Setting.ROUTE_MAX_REQUEST_BYTES.defaultValue())));
     }
 
     private Optional<List<String>> list(String name, String demand, String pattern) {
@@ -131,14 +115,14 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
 
     Optional<RedisSettings> redis() {
       boolean hasUrl = text("redis.url").isPresent();
-      if (!isSecond("store", "database", "redis")) {
+      if (!value(Setting.GATEWAY_STORE, "").equals("redis")) {
         if (hasUrl && text("store").isEmpty()) {
           faults.add(PREFIX + "store must be set to redis or database, since redis.url is set");
         }
         return Optional.empty();
       }
       requireSet("redis.url");
-      int replicas = number("redis.replicas", 0).orElse(usual(Setting.REDIS_REPLICAS));
+      int replicas = Integer.parseInt(value(Setting.REDIS_REPLICAS, ""));
       Optional<String> sentinelPassword = text("redis.sentinel-password");
       return get(
           "redis.url",
@@ -171,25 +155,17 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
       return value;
     }
 
-    private boolean isSecond(String name, String first, String second) {
-      return get(name, first + " or " + second, matching(first + "|" + second))
-          .filter(second::equals)
-          .isPresent();
-    }
-
-    private Optional<Integer> number(String name, int least) {
+    /** Empty when it is not set, or wrong. The route is ignored by a setting of none. */
+    private Optional<String> given(Setting setting, String route) {
+      Rule rule = setting.rule();
       return get(
-          name,
-          "a whole number, " + least + " or more",
-          text -> Integer.parseInt(text) >= least ? Integer.valueOf(text) : null);
+          setting.key(route).substring(PREFIX.length()),
+          rule.demand(),
+          text -> rule.test().test(text) ? text : null);
     }
 
-    private static Function<String, String> matching(String pattern) {
-      return text -> text.matches(pattern) ? text : null;
-    }
-
-    private static Duration timeout(String text) {
-      return Setting.ROUTE_TIMEOUT.rule().test().test(text) ? Duration.parse(text) : null;
+    String value(Setting setting, String route) {
+      return given(setting, route).orElse(setting.defaultValue());
     }
 
     /** Names of containers may have an underscore, for which {@link URI} knows no host. */

@@ -11,7 +11,7 @@ import org.justonce.platform.SqlQuery;
 /** Tells what an operator may see who is bound to a tenant. */
 @ApplicationScoped
 public class Ownership {
-  @Inject private Database database;
+  private Database database;
 
   /** For the container. */
   public Ownership() {}

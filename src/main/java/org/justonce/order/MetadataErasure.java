@@ -24,8 +24,8 @@ import org.justonce.platform.StrictJson;
  */
 @ApplicationScoped
 public class MetadataErasure {
-  @Inject private OrderStore orders;
-  @Inject private Database database;
+  private OrderStore orders;
+  private Database database;
 
   /** For the container. */
   public MetadataErasure() {}

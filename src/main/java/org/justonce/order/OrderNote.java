@@ -11,9 +11,7 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
-import java.io.Serializable;
 import java.time.Instant;
-import java.util.Objects;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.platform.Identifiers;
@@ -21,7 +19,7 @@ import org.justonce.platform.Identifiers;
 /** Something that happened to the money of an order beside its payments. Written once. */
 @Entity
 @Table(name = "order_note")
-@IdClass(OrderNote.Key.class)
+@IdClass(HistoryEntry.Key.class)
 public class OrderNote {
 
   @Id
@@ -95,29 +93,5 @@ public class OrderNote {
     }
     JsonObject built = json.build();
     return new HistoryView(id, built);
-  }
-
-  /** The primary key, as JPA wants it. */
-  public static class Key implements Serializable {
-
-    private static final long serialVersionUID = 1L;
-
-    private String orderId;
-    private String id;
-
-    /** For JPA. */
-    public Key() {}
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Key key
-          && Objects.equals(orderId, key.orderId)
-          && Objects.equals(id, key.id);
-    }
-
-    @Override
-    public int hashCode() {
-      return Objects.hash(orderId, id);
-    }
   }
 }

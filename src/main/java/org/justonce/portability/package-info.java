@@ -1,4 +1,2 @@
-/**
- * What Open Liberty has and other servers lack: the pages of metrics and of OpenAPI.
- */
+/** What Open Liberty has and other servers lack: the pages of metrics and of OpenAPI. */
 package org.justonce.portability;

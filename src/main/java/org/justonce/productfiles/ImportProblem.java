@@ -20,23 +20,15 @@ public enum ImportProblem implements ProblemType {
       "Only an import that was a dry run, and in which all rows are right, can be applied, within an hour.",
       "Look at its state: wait while the file is being read, or correct the file if a row is wrong. Otherwise send it again.");
 
-  private final String code;
-  private final int status;
-  private final String title;
-  private final String explanation;
-  private final String remedy;
+  private final Description description;
 
   ImportProblem(String code, int status, String title, String explanation, String remedy) {
-    this.code = code;
-    this.status = status;
-    this.title = title;
-    this.explanation = explanation;
-    this.remedy = remedy;
+    this.description = new Description(code, status, title, explanation, remedy);
   }
 
   @Override
   public Description description() {
-    return new Description(code, status, title, explanation, remedy);
+    return description;
   }
 
   /** The pages of these problems. */

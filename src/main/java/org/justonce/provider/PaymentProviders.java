@@ -10,6 +10,7 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.justonce.platform.FieldError;
 import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
+import org.justonce.setting.Setting;
 
 /**
  * The payment providers that are configured, read once; a wrong setting keeps the application from
@@ -39,7 +41,6 @@ public class PaymentProviders {
 
   private final Map<String, ProviderProtocol> protocols = new TreeMap<>();
   private final Map<String, PaymentProvider> providers = new TreeMap<>();
-  private WebhookSettings webhooks;
 
   @PostConstruct
   void open() {
@@ -64,8 +65,8 @@ public class PaymentProviders {
                 .formatted(name, provider.type(), provider.setting("type")));
       }
     }
-    webhooks = WebhookSettings.read(settings);
-    byType.forEach((type, own) -> protocols.get(type).begin(own, webhooks.tolerance()));
+    Duration tolerance = Duration.parse(Setting.WEBHOOK_TOLERANCE.read(settings));
+    byType.forEach((type, own) -> protocols.get(type).begin(own, tolerance));
     byType.values().stream().flatMap(List::stream).forEach(this::add);
   }
 
@@ -78,11 +79,6 @@ public class PaymentProviders {
               + provider.name()
               + " is in test mode: its payments bring no money");
     }
-  }
-
-  /** How callbacks are taken. */
-  public WebhookSettings webhooks() {
-    return webhooks;
   }
 
   /**

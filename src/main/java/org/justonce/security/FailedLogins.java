@@ -3,9 +3,6 @@ package org.justonce.security;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import jakarta.annotation.PostConstruct;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Initialized;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -72,11 +69,6 @@ class FailedLogins {
   @PostConstruct
   void begin() {
     failures = Caffeine.newBuilder().maximumSize(ADDRESSES).expireAfterWrite(window).build();
-  }
-
-  /** A wrong setting keeps the application from starting. */
-  void start(@Observes @Initialized(ApplicationScoped.class) Object application) {
-    // being there is enough
   }
 
   /**

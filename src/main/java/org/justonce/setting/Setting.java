@@ -269,6 +269,11 @@ public enum Setting {
     return key;
   }
 
+  /** For the provider or route with this name. */
+  public String key(String name) {
+    return key.replace(PART, name);
+  }
+
   /** Null when there is none, or it depends on other settings. */
   public String defaultValue() {
     return defaultValue;
@@ -289,7 +294,7 @@ public enum Setting {
 
   /** As {@link #read(Function)}, for the provider or route with this name. */
   public String read(Function<String, Optional<String>> values, String name) {
-    String own = key.replace(PART, name);
+    String own = key(name);
     Optional<String> given = values.apply(own).map(String::strip);
     Optional<String> fault = given.flatMap(value -> rule.fault(own, value));
     if (fault.isPresent()) {

@@ -20,7 +20,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriBuilder;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.admin.AuditedApiKeys;
 import org.justonce.admin.CreateApiKey;
@@ -59,6 +59,7 @@ public class AdminApiKeyResource {
   @Inject private AuditedApiKeys changes;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page of keys, newest first; the Link header leads to the next page; 400. */
   @GET
@@ -79,7 +80,11 @@ public class AdminApiKeyResource {
             cursor == null ? null : cursor.id(),
             size + 1);
     return ListAnswer.of(
-        found, size, ApiKeyView::json, last -> next(ofClient, ofTenant, size, last));
+        uri,
+        found,
+        size,
+        ApiKeyView::json,
+        last -> new ListCursor(last.createdAt(), last.id()).encode());
   }
 
   private static String readText(String name, String parameter) {
@@ -92,20 +97,6 @@ public class AdminApiKeyResource {
           "'" + name + "' must not contain control characters, nor start or end with a space.");
     }
     return parameter;
-  }
-
-  private String next(String client, String tenant, int limit, ApiKeyView last) {
-    UriBuilder next = UriBuilder.fromPath(path());
-    if (client != null) {
-      next.queryParam("client", "{client}").resolveTemplate("client", client);
-    }
-    if (tenant != null) {
-      next.queryParam("tenant", "{tenant}").resolveTemplate("tenant", tenant);
-    }
-    return next.queryParam("limit", limit)
-        .queryParam("after", new ListCursor(last.createdAt(), last.id()).encode())
-        .build()
-        .toString();
   }
 
   private String path() {

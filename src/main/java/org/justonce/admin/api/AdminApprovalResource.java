@@ -3,7 +3,6 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -14,6 +13,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import org.justonce.admin.Reason;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalProblem;
@@ -37,7 +37,7 @@ import org.justonce.security.Roles;
 public class AdminApprovalResource {
   @Inject private ApprovalStore store;
   @Inject private Approvals approvals;
-  @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** The response to a command that has to wait. */
   static Response accepted(Approval approval) {
@@ -54,10 +54,11 @@ public class AdminApprovalResource {
     ListParameters<Approval.Status> page =
         ListParameters.read(Approval.Status.class, status, limit, after);
     return ListAnswer.of(
+        uri,
         store.page(CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1),
         page.limit(),
         Approval::json,
-        last -> request.getContextPath() + "/api/v1/admin/approvals?" + page.next(last.cursor()));
+        last -> last.cursor().encode());
   }
 
   /** 200; 404. */

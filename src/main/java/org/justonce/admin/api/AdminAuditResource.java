@@ -3,7 +3,6 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -11,7 +10,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriBuilder;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.AuditEntry;
@@ -31,7 +30,7 @@ public class AdminAuditResource {
 
   @Inject private AuditLog log;
 
-  @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page of deeds, newest first; the Link header leads to the next page; 400. */
   @GET
@@ -44,14 +43,6 @@ public class AdminAuditResource {
     String cursor =
         QueryParameter.cursor(after, text -> Optional.of(text).filter(Identifiers::isWellFormed));
     List<AuditEntry> found = log.page(ofTarget, cursor, size + 1);
-    return ListAnswer.of(found, size, AuditEntry::json, last -> next(ofTarget, size, last.id()));
-  }
-
-  private String next(String target, int limit, String after) {
-    UriBuilder next = UriBuilder.fromPath(request.getContextPath() + "/api/v1/admin/audit");
-    if (target != null) {
-      next.queryParam("target", "{target}").resolveTemplate("target", target);
-    }
-    return next.queryParam("limit", limit).queryParam("after", after).build().toString();
+    return ListAnswer.of(uri, found, size, AuditEntry::json, AuditEntry::id);
   }
 }

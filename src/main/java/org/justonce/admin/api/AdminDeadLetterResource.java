@@ -15,6 +15,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.admin.AuditedRedrives;
 import org.justonce.admin.ConsumedQueues;
@@ -53,6 +54,7 @@ public class AdminDeadLetterResource {
   @Inject private AuditedRedrives redrives;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page, what died first first; the Link header leads to the next page; 400, 503. */
   @GET
@@ -69,14 +71,7 @@ public class AdminDeadLetterResource {
             QueryParameter.cursor(after, DeadLetterId::decode),
             size + 1);
     return ListAnswer.of(
-        found,
-        size,
-        DeadLetterView::json,
-        last ->
-            NextLink.to(request.getContextPath() + "/api/v1/admin/dead-letters")
-                .with("queue", queue)
-                .with("messageId", messageId)
-                .behind(last.message().id().encode(), size));
+        uri, found, size, DeadLetterView::json, last -> last.message().id().encode());
   }
 
   /** 200 with the dead letter and more of its text; 404, 503. */

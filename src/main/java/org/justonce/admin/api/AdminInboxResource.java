@@ -6,7 +6,6 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -14,6 +13,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
@@ -28,7 +28,7 @@ public class AdminInboxResource {
 
   @Inject private MessageQueries messages;
 
-  @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page, the newest first; the Link header leads to the next page; 400. */
   @GET
@@ -43,12 +43,12 @@ public class AdminInboxResource {
         new MessageSearch(
             "received", consumer, messageId, receivedAfter, receivedBefore, limit, after);
     MessageSearch.Page page = search.read();
-    String path = request.getContextPath() + "/api/v1/admin/inbox-entries";
     return ListAnswer.of(
+        uri,
         messages.taken(page.filter(), page.after(), page.limit() + 1),
         page.limit(),
         AdminInboxResource::json,
-        last -> search.next(path, page, last.cursor()));
+        last -> last.cursor().encode());
   }
 
   private static JsonObject json(TakenMessage message) {

@@ -16,6 +16,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.time.LocalDate;
 import org.justonce.admin.MoneyFiles;
@@ -50,6 +51,7 @@ public class AdminMoneyResource {
   @Inject private MoneyFiles files;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with the sums of each day, the last day first; 400. */
   @GET
@@ -110,6 +112,7 @@ public class AdminMoneyResource {
     LocalDate wanted = QueryParameter.day("day", day);
     int size = PageLimit.read(limit);
     return ListAnswer.of(
+        uri,
         money.ofDay(
             tenant(),
             wanted,
@@ -119,12 +122,7 @@ public class AdminMoneyResource {
             size + 1),
         size,
         MoneyMovement::json,
-        last ->
-            NextLink.to(request.getContextPath() + "/api/v1/admin/money/" + wanted)
-                .with("tenant", tenant().only().orElse(null))
-                .with("provider", provider)
-                .with("currency", currency)
-                .behind(last.cursor().encode(), size));
+        last -> last.cursor().encode());
   }
 
   /** 200 with all movements of a day, as a file; 400. */

@@ -18,6 +18,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.MarkOrderPaid;
@@ -62,6 +63,7 @@ public class AdminOrderResource {
   @Inject private PaymentAttempts attempts;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page of orders, newest first; the Link header leads to the next page; 400. */
   @GET
@@ -70,10 +72,7 @@ public class AdminOrderResource {
     OrderSearch.Page page = search.read(CurrentCaller::tenantFilter);
     List<OrderView> found = orders.list(page.filter(), page.after(), page.limit() + 1);
     return ListAnswer.of(
-        found,
-        page.limit(),
-        AdminOrderResource::withTenant,
-        last -> search.next(path(), page, last.cursor()));
+        uri, found, page.limit(), AdminOrderResource::withTenant, last -> last.cursor().encode());
   }
 
   private String path() {
@@ -99,8 +98,7 @@ public class AdminOrderResource {
       @PathParam("id") String id,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
-    String path = path() + "/" + id + "/history";
-    return HistoryPage.read(limit, after).answer(orders, TenantScope.ALL, id, path);
+    return HistoryPage.read(limit, after).answer(orders, TenantScope.ALL, id, uri);
   }
 
   /** 200 with the attempts to have the order paid at providers, the first ones first; 404. */

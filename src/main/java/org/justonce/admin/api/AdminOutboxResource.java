@@ -16,6 +16,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.AuditedOutbox;
@@ -44,6 +45,7 @@ public class AdminOutboxResource {
   @Inject private AuditedOutbox changes;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page of events; the Link header leads to the next page; 400. */
   @GET
@@ -51,9 +53,7 @@ public class AdminOutboxResource {
     OutboxSearch.Page page = search.read();
     List<StoredEvent> found =
         events.list(page.filter(), page.order(), page.after(), page.limit() + 1);
-    String path = request.getContextPath() + "/api/v1/admin/outbox-events";
-    return ListAnswer.of(
-        found, page.limit(), OutboxEventView::json, last -> search.next(path, page, last.id()));
+    return ListAnswer.of(uri, found, page.limit(), OutboxEventView::json, StoredEvent::id);
   }
 
   /** 200 with the event, and the size and hash of its body; 404. */

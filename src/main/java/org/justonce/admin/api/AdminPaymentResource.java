@@ -16,6 +16,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ResolvePayment;
@@ -49,6 +50,7 @@ public class AdminPaymentResource {
   @Inject private DualControl money;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page of payments, oldest first; the Link header leads to the next page. */
   @GET
@@ -62,11 +64,7 @@ public class AdminPaymentResource {
     List<PaymentView> found =
         payments.list(CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
     return ListAnswer.of(
-        found, page.limit(), PaymentView::json, last -> path() + "?" + page.next(last.cursor()));
-  }
-
-  private String path() {
-    return request.getContextPath() + "/api/v1/admin/payments";
+        uri, found, page.limit(), PaymentView::json, last -> last.cursor().encode());
   }
 
   /** 200 with the payment and the event that was received; 404. */

@@ -3,7 +3,6 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -12,6 +11,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
@@ -31,7 +31,7 @@ public class AdminProviderEventResource {
 
   @Inject private ProviderEvents events;
 
-  @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page, what came last first; the Link header leads to the next page; 400. */
   @GET
@@ -41,6 +41,7 @@ public class AdminProviderEventResource {
       @QueryParam("after") String after) {
     int size = PageLimit.read(limit);
     return ListAnswer.of(
+        uri,
         events.list(
             QueryParameter.text("provider", provider),
             null,
@@ -48,10 +49,7 @@ public class AdminProviderEventResource {
             size + 1),
         size,
         ProviderEvent::json,
-        last ->
-            NextLink.to(request.getContextPath() + "/api/v1/admin/provider-events")
-                .with("provider", provider)
-                .behind(last.cursor().encode(), size));
+        last -> last.cursor().encode());
   }
 
   /** 200 with the event and what was sent; 404. */

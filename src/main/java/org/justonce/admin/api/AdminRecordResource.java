@@ -16,6 +16,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.AuditedRecords;
@@ -45,15 +46,15 @@ public class AdminRecordResource {
   @Inject private KeyScopes scopes;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page of records, the newest first; the Link header leads to the next page; 400. */
   @GET
   public Response list(@BeanParam RecordSearch search) {
     RecordSearch.Page page = search.read(scopes);
     List<StoredRecord> found = records.list(page.filter(), page.after(), page.limit() + 1);
-    String path = request.getContextPath() + "/api/v1/admin/idempotency-records";
     return ListAnswer.of(
-        found, page.limit(), RecordView::json, last -> search.next(path, page, last.cursor()));
+        uri, found, page.limit(), RecordView::json, last -> last.cursor().encode());
   }
 
   /** 200 with the record, and the hash of its answer's body; 404. */

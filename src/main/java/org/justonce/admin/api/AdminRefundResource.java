@@ -14,6 +14,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
@@ -41,6 +42,7 @@ public class AdminRefundResource {
   @Inject private DualControl money;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page of refunds, oldest first; the Link header leads to the next page. */
   @GET
@@ -54,11 +56,7 @@ public class AdminRefundResource {
     List<Refund> found =
         refunds.list(CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
     return ListAnswer.of(
-        found, page.limit(), Refund::forOperators, last -> path() + "?" + page.next(last.cursor()));
-  }
-
-  private String path() {
-    return request.getContextPath() + "/api/v1/admin/refunds";
+        uri, found, page.limit(), Refund::forOperators, last -> last.cursor().encode());
   }
 
   /** 200 with the refund, also when it had ended so before; 202, 404, 409, 422, 502, 504. */

@@ -40,14 +40,4 @@ public record MessageSearch(
         QueryParameter.cursor(after, MessageCursor::decode),
         PageLimit.read(limit));
   }
-
-  /** Path and query of the page behind the given place. */
-  String next(String path, Page page, MessageCursor last) {
-    return NextLink.to(path)
-        .with("consumer", consumer)
-        .with("messageId", messageId)
-        .with(verb + "After", since)
-        .with(verb + "Before", until)
-        .behind(last.encode(), page.limit());
-  }
 }

@@ -80,16 +80,4 @@ public class OrderSearch {
         QueryParameter.cursor(after, ListCursor::decode),
         PageLimit.read(limit));
   }
-
-  /** Path and query of the page behind the given place. */
-  String next(String path, Page page, ListCursor last) {
-    return NextLink.to(path)
-        .with("tenant", tenant)
-        .with("status", status)
-        .with("reference", reference)
-        .with("providerRef", providerRef)
-        .with("createdAfter", createdAfter)
-        .with("createdBefore", createdBefore)
-        .behind(last.encode(), page.limit());
-  }
 }

@@ -67,14 +67,4 @@ public class OutboxSearch {
         QueryParameter.cursor(after, text -> Optional.of(text).filter(Identifiers::isWellFormed)),
         PageLimit.read(limit));
   }
-
-  /** Path and query of the page behind the event with the given id. */
-  String next(String path, Page page, String last) {
-    return NextLink.to(path)
-        .with("state", state)
-        .with("stream", stream)
-        .with("type", type)
-        .with("order", order)
-        .behind(last, page.limit());
-  }
 }

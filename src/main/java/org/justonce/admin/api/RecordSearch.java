@@ -68,15 +68,4 @@ public class RecordSearch {
         QueryParameter.cursor(after, RecordCursor::decode),
         PageLimit.read(limit));
   }
-
-  /** Path and query of the page behind the given place. */
-  String next(String path, Page page, RecordCursor last) {
-    return NextLink.to(path)
-        .with("tenant", tenant)
-        .with("key", key)
-        .with("state", state)
-        .with("createdAfter", createdAfter)
-        .with("createdBefore", createdBefore)
-        .behind(last.encode(), page.limit());
-  }
 }

@@ -26,23 +26,15 @@ public enum ApprovalProblem implements ProblemType {
       "Nobody approves their own request. A key counts as the person who has made it, and the bootstrap key as nobody.",
       "Ask a colleague with the role finance.");
 
-  private final String code;
-  private final int status;
-  private final String title;
-  private final String explanation;
-  private final String remedy;
+  private final Description description;
 
   ApprovalProblem(String code, int status, String title, String explanation, String remedy) {
-    this.code = code;
-    this.status = status;
-    this.title = title;
-    this.explanation = explanation;
-    this.remedy = remedy;
+    this.description = new Description(code, status, title, explanation, remedy);
   }
 
   @Override
   public Description description() {
-    return new Description(code, status, title, explanation, remedy);
+    return description;
   }
 
   /** The pages of these problems. */

@@ -30,7 +30,7 @@ import org.justonce.security.ApiClient;
 public class ApprovalStore {
   private static final String SELECT = "SELECT * FROM approval WHERE ";
 
-  @Inject private Database database;
+  private Database database;
 
   /** For the container. */
   public ApprovalStore() {}

@@ -5,7 +5,13 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.function.Function;
 
 /** A page of a list, as the API answers it. */
@@ -16,13 +22,18 @@ public final class ListAnswer {
   /**
    * 200 with the items, and the place of the next page if there is one.
    *
+   * @param request whose filters the link to the next page repeats
    * @param found the items of the page and, if there are more, at least one behind them
    * @param limit how many a page has at most
    * @param json how the API shows an item
-   * @param next path and query of the page behind an item
+   * @param cursor the value of {@code after} for the page behind an item
    */
   public static <V> Response of(
-      List<V> found, int limit, Function<V, JsonObject> json, Function<V, String> next) {
+      UriInfo request,
+      List<V> found,
+      int limit,
+      Function<V, JsonObject> json,
+      Function<V, String> cursor) {
     boolean more = found.size() > limit;
     List<V> items = more ? found.subList(0, limit) : found;
     var array = JSON.createArrayBuilder();
@@ -30,9 +41,27 @@ public final class ListAnswer {
     Response.ResponseBuilder answer =
         Response.ok(JSON.createObjectBuilder().add("items", array).build());
     if (more) {
-      String place = next.apply(items.get(items.size() - 1));
+      String place = next(request.getRequestUri(), limit, cursor.apply(items.get(limit - 1)));
       answer.header(HttpHeaders.LINK, "<" + place + ">; rel=\"next\"");
     }
     return answer.build();
+  }
+
+  /** Without scheme and host: what a caller says of them is not repeated. */
+  static String next(URI request, int limit, String cursor) {
+    StringJoiner query =
+        new StringJoiner("&", request.getRawPath().replaceFirst("^/+", "/") + "?", "");
+    for (String pair : Objects.toString(request.getRawQuery(), "").split("&", -1)) {
+      String[] sides = pair.split("=", 2);
+      String name = URLDecoder.decode(sides[0], StandardCharsets.UTF_8);
+      if (sides.length == 2
+          && !sides[1].isEmpty()
+          && !name.equals("limit")
+          && !name.equals("after")) {
+        query.add(pair);
+      }
+    }
+    return URI.create(query.add("limit=" + limit).add("after=" + cursor).toString())
+        .toASCIIString();
   }
 }

@@ -25,10 +25,4 @@ public record ListParameters<S extends Enum<S>>(S status, int limit, ListCursor 
         PageLimit.read(limit),
         QueryParameter.cursor(after, ListCursor::decode));
   }
-
-  /** The query of the page behind the given place. */
-  public String next(ListCursor last) {
-    String filter = status == null ? "" : "status=" + status + "&";
-    return filter + "limit=" + limit + "&after=" + last.encode();
-  }
 }

@@ -1,13 +1,12 @@
 package org.justonce.order.api;
 
 import jakarta.ws.rs.core.Response;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import java.util.List;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.QueryParameter;
+import org.justonce.application.paging.TextCursor;
 import org.justonce.order.HistoryView;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.platform.Identifiers;
@@ -36,40 +35,25 @@ public record HistoryPage(int limit, String after) {
   }
 
   private static Optional<String> decode(String cursor) {
-    try {
-      String text = new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.US_ASCII);
-      return Optional.of(text)
-          .filter(id -> id.startsWith(MARK))
-          .map(id -> id.substring(MARK.length()))
-          .filter(id -> id.isEmpty() || Identifiers.isWellFormed(id));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
+    return TextCursor.decode(cursor)
+        .filter(id -> id.startsWith(MARK))
+        .map(id -> id.substring(MARK.length()))
+        .filter(id -> id.isEmpty() || Identifiers.isWellFormed(id));
   }
 
   /**
    * The answer: 200 with the items, and a Link to the next page if there is more; 404 {@code
    * order-not-found}.
-   *
-   * @param path of the list, without host and query
    */
-  public Response answer(OrderQueries queries, TenantScope tenant, String orderId, String path) {
-    Optional<List<HistoryView>> found = queries.history(tenant, orderId, after, limit + 1);
-    return found.map(views -> answer(views, path)).orElseGet(() -> Refusals.orderNotFound(orderId));
-  }
-
-  private Response answer(List<HistoryView> found, String path) {
-    return ListAnswer.of(
-        found,
-        limit,
-        HistoryView::json,
-        last -> path + "?limit=" + limit + "&after=" + cursor(last));
+  public Response answer(OrderQueries queries, TenantScope tenant, String orderId, UriInfo uri) {
+    return queries
+        .history(tenant, orderId, after, limit + 1)
+        .map(views -> ListAnswer.of(uri, views, limit, HistoryView::json, HistoryPage::cursor))
+        .orElseGet(() -> Refusals.orderNotFound(orderId));
   }
 
   /** The cursor of the page behind the entry, as {@link #read} takes it. */
   public static String cursor(HistoryView last) {
-    return Base64.getUrlEncoder()
-        .withoutPadding()
-        .encodeToString((MARK + last.entryId()).getBytes(StandardCharsets.US_ASCII));
+    return TextCursor.encode(MARK + last.entryId());
   }
 }

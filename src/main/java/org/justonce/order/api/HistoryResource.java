@@ -12,6 +12,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import org.justonce.application.TenantScope;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.platform.CallerTenant;
@@ -28,6 +29,7 @@ public class HistoryResource {
   @Inject private OrderQueries queries;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /** 200 with a page, oldest first; the Link header leads to the next page; 400, 404. */
   @GET
@@ -36,7 +38,6 @@ public class HistoryResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     HistoryPage page = HistoryPage.read(limit, after);
-    String path = request.getContextPath() + "/api/v1/orders/" + orderId + "/history";
-    return page.answer(queries, TenantScope.of(CallerTenant.require(request)), orderId, path);
+    return page.answer(queries, TenantScope.of(CallerTenant.require(request)), orderId, uri);
   }
 }

@@ -17,8 +17,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
@@ -53,6 +52,7 @@ public class OrderResource {
   @Inject private OrderReader committed;
 
   @Context private HttpServletRequest request;
+  @Context private UriInfo uri;
 
   /**
    * 201 with Location and the order, 200 when the order with this reference was placed before; 409,
@@ -115,14 +115,7 @@ public class OrderResource {
             OrderFilter.ofTenant(CallerTenant.require(request), page.status(), number),
             page.after(),
             page.limit() + 1);
-    return ListAnswer.of(
-        found, page.limit(), OrderView::json, last -> next(number, page.next(last.cursor())));
-  }
-
-  private String next(String number, String page) {
-    String narrowed =
-        number == null ? "" : "&reference=" + URLEncoder.encode(number, StandardCharsets.UTF_8);
-    return path() + "?" + page + narrowed;
+    return ListAnswer.of(uri, found, page.limit(), OrderView::json, last -> last.cursor().encode());
   }
 
   /** Without host and scheme: what a caller says of them is not to be stored and repeated. */

@@ -14,9 +14,6 @@ import org.justonce.provider.ProviderSettings;
  */
 public final class WebhookSecret {
 
-  /** What stands before a signature of this scheme. */
-  static final String VERSION = WebhookSignature.VERSION;
-
   static final int LEAST_BYTES = 24;
   static final int MOST_BYTES = 64;
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.justonce.application.Configured;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.MessageFailures;
 import org.justonce.messaging.MessageIdReusedException;
@@ -20,6 +21,7 @@ import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderEvents;
+import org.justonce.setting.Setting;
 
 /**
  * Takes the callbacks of payment providers. Nothing is asked of the database for one that is not
@@ -36,11 +38,15 @@ class WebhookService {
   @Inject private ProviderEvents events;
   @EJB private RefusedCallbacks refused;
 
+  @Inject
+  @Configured(Setting.WEBHOOK_MAX_CONCURRENT)
+  private int maxConcurrent;
+
   private Semaphore permits;
 
   @PostConstruct
   void open() {
-    permits = new Semaphore(providers.webhooks().maxConcurrent(), true);
+    permits = new Semaphore(maxConcurrent, true);
   }
 
   /**

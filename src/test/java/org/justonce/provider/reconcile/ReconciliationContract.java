@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.RefundResult;
+import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
@@ -79,7 +80,7 @@ abstract class ReconciliationContract extends StripeShopContract {
     shop.passMinutes(1);
     assertThat(stripe.isOpen(session)).isTrue();
     switch (change) {
-      case "cancelled" -> shop.books.orders.cancel(null, order);
+      case "cancelled" -> shop.books.orders.cancel(TestedOrders.TENANT, order);
       case "expired" -> shop.clock.advance(Duration.ofMinutes(29));
       default -> payByGiftCard(Long.parseLong(change));
     }

@@ -22,6 +22,7 @@ import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.TestedGate;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
+import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
@@ -225,7 +226,7 @@ abstract class StripeRefundsContract extends StripeShopContract {
 
   @Test
   void aRefundOfAnUnappliedPaymentThatFailedBeforeARestoreDoesNotFailTheNext() {
-    shop.books.orders.cancel(null, order);
+    shop.books.orders.cancel(TestedOrders.TENANT, order);
     String intent = pay();
     String payment = shop.books.strings("SELECT id FROM payment").get(0);
     shop.dump();
@@ -241,7 +242,7 @@ abstract class StripeRefundsContract extends StripeShopContract {
 
   @Test
   void anUnappliedPaymentIsRefundedOnceAndPaysNoOrderMeanwhile() {
-    shop.books.orders.cancel(null, order);
+    shop.books.orders.cancel(TestedOrders.TENANT, order);
     String intent = pay();
     String payment = shop.books.strings("SELECT id FROM payment").get(0);
     try (Rivals operators = new Rivals()) {
