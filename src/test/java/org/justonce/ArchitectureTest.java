@@ -430,16 +430,21 @@ class ArchitectureTest {
     assertThat(sizes).allSatisfy((name, size) -> assertThat(size).as(name).isLessThan(45));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"stripe", "generic"})
-  void nobodyKnowsAnAdapterButByItsInterface(String adapter) {
-    noClasses()
-        .that()
-        .resideOutsideOfPackage(ROOT + "provider." + adapter)
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage(ROOT + "provider." + adapter)
-        .check(main);
+  @Test
+  void nobodyKnowsAnAdapterButByItsInterface() {
+    assertThat(main.get(ROOT + "provider.ProviderProtocol").getSubclasses())
+        .hasSizeGreaterThan(1)
+        .extracting(JavaClass::getPackageName)
+        .doesNotHaveDuplicates()
+        .allSatisfy(
+            adapter ->
+                noClasses()
+                    .that()
+                    .resideOutsideOfPackage(adapter)
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(adapter)
+                    .check(main));
   }
 
   private static Map<String, Set<String>> narrowed(String room, String without) {

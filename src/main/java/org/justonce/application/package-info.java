@@ -1,2 +1,2 @@
-/** What the application needs beside its business. Uses {@code platform} only. */
+/** What the application needs beside its business. Uses {@code setting} and {@code platform}. */
 package org.justonce.application;

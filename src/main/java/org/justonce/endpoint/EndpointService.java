@@ -20,7 +20,7 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
 /**
- * Makes and changes endpoints. A tenant of null stands for an operator, who may touch any.
+ * Makes and changes endpoints.
  *
  * <p>Transaction: required. Changes of one endpoint wait for each other. Each method that takes an
  * id throws {@link ProblemException} 404 {@code endpoint-not-found} before it changes anything.

@@ -99,7 +99,7 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
           Boolean.parseBoolean(value(Setting.ROUTE_REPLAY_COOKIES, name)),
           Integer.parseInt(
               given(Setting.ROUTE_MAX_REQUEST_BYTES, name)
-                  .or(() -> values.apply(Setting.MAX_REQUEST_BYTES.key()).map(String::strip))
+                  .or(() -> values.apply("justonce.http.max-request-bytes").map(String::strip))
                   .orElse(Setting.ROUTE_MAX_REQUEST_BYTES.defaultValue())));
     }
 
@@ -155,7 +155,7 @@ record GatewaySettings(List<Route> routes, Optional<RedisSettings> redis, int ma
       return value;
     }
 
-    /** Empty when it is not set, or wrong. The route is ignored by a setting of none. */
+    /** Empty when it is not set, or wrong. For a setting of the whole gateway, pass no name. */
     private Optional<String> given(Setting setting, String route) {
       Rule rule = setting.rule();
       return get(

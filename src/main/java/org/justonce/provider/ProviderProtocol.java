@@ -10,8 +10,7 @@ import java.util.function.Function;
 import org.justonce.order.value.RefundRequest;
 
 /**
- * The adapter for one kind of payment provider. It is all that the rest of Justonce knows of Stripe
- * or any other provider.
+ * The adapter for one kind of payment provider. No class outside its package calls the provider.
  *
  * <p>To add a provider, copy the package {@code provider.stripe}, or {@code provider.generic} if
  * the provider needs no library. Implement this interface as an {@code ApplicationScoped} bean,
@@ -65,7 +64,9 @@ public interface ProviderProtocol {
 
   /**
    * Checks a webhook's signature, and translates it into an event of the generic protocol, which
-   * {@link PaymentEventReader} reads. Each delivery of one event must give the same id and text.
+   * {@link PaymentEventReader} reads. Each delivery of one event must give the same id and text. A
+   * webhook carries one event, and gets 200 with a JSON body: set the provider up to send no
+   * batches.
    *
    * @param provider the name in the webhook's path
    * @param headers all values that the request has for a name

@@ -43,9 +43,6 @@ public record ProviderSettings(
     Duration pollInterval,
     Optional<String> account) {
 
-  /** With the waits for locks before and after it, it stays within the transaction's timeout. */
-  public static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(20);
-
   /** The protocol of a provider whose settings name or imply no other. */
   public static final String DEFAULT_TYPE = "generic";
 
@@ -88,8 +85,7 @@ public record ProviderSettings(
    * Reads a provider's settings.
    *
    * @param types of the protocols that there are
-   * @throws IllegalArgumentException when one is wrong; the message names the setting, not its
-   *     value
+   * @throws IllegalArgumentException when one is wrong; the message names the setting
    */
   public static ProviderSettings read(
       String name, Function<String, Optional<String>> settings, Set<String> types) {

@@ -220,7 +220,8 @@ public enum Setting {
   PROVIDER_TYPE(ofProvider(".type"), null, TEXT),
   PROVIDER_URL(ofProvider(".url"), null, URL),
   PROVIDER_API_KEY(ofProvider(".api-key"), null, TOKEN),
-  PROVIDER_TIMEOUT(ofProvider(".timeout"), "PT10S", duration("PT0.001S", "PT20S")),
+  PROVIDER_TIMEOUT(
+      ofProvider(".timeout"), "PT10S", duration("PT0.001S", Setting.LONGEST_PROVIDER_TIMEOUT)),
   PROVIDER_KEY_LENGTH(ofProvider(".key-length"), "250", number(16, 250)),
   PROVIDER_KEY_QUOTED(ofProvider(".key-quoted"), "false", TRUTH),
   PROVIDER_KEY_LIFETIME(ofProvider(".key-lifetime"), "PT24H", duration("PT0.001S", "P365D")),
@@ -231,6 +232,9 @@ public enum Setting {
   PROVIDER_ACCOUNT(ofProvider(".account"), null, TEXT),
   WEBHOOK_TOLERANCE("justonce.payment.webhook-tolerance", "PT5M", duration("PT1S", "PT24H")),
   WEBHOOK_MAX_CONCURRENT("justonce.payment.webhook-max-concurrent", "8", atLeast(1));
+
+  /** With the waits for locks before and after it, it stays within the transaction's timeout. */
+  public static final String LONGEST_PROVIDER_TIMEOUT = "PT20S";
 
   /** In a key, the name of a provider or route. */
   private static final String PART = "<name>";

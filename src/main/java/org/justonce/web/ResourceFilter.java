@@ -43,7 +43,7 @@ import org.justonce.security.CurrentCaller;
 
 /**
  * All that the application does around a resource method, in its order. The API layer's {@code
- * IdempotencyFilter} follows on the way in, and has stored the response before the way out.
+ * IdempotencyFilter} follows on the way in.
  */
 @Provider
 @ApplicationScoped

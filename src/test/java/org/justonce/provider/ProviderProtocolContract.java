@@ -3,6 +3,7 @@ package org.justonce.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.json.JsonObject;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.outbound.OutboundRequest;
-import org.justonce.stripe.StripeApi.Response;
+import org.justonce.outbound.OutboundResponse;
 
 /**
  * What each adapter owes to {@link ProviderProtocol}. A subclass brings its provider's stand-in.
@@ -40,7 +40,10 @@ public abstract class ProviderProtocolContract {
   public record SignedWebhook(Map<String, String> headers, String body) {}
 
   private final CheckoutRequest checkout = checkout("key-1");
-  private UnaryOperator<Response> network = UnaryOperator.identity();
+
+  /** What arrives in place of the stand-in's response; status 0 breaks the connection. */
+  private Optional<OutboundResponse> fault = Optional.empty();
+
   private PaymentProvider provider;
 
   /** The adapter, sending through this client. */
@@ -50,7 +53,15 @@ public abstract class ProviderProtocolContract {
   protected abstract Map<String, String> settings();
 
   /** The stand-in's response. */
-  protected abstract Response serve(OutboundRequest request);
+  protected abstract OutboundResponse serve(OutboundRequest request) throws IOException;
+
+  /** The JSON with which the provider rejects a request, under status 400. */
+  protected abstract String rejection();
+
+  /** Whether a signature covers the time of its delivery. */
+  protected boolean signsTime() {
+    return true;
+  }
 
   /** The customer pays on this page; returns the reference of the money. */
   protected abstract String pay(String pageId);
@@ -65,7 +76,18 @@ public abstract class ProviderProtocolContract {
   @BeforeEach
   void configure() {
     ProviderProtocol protocol =
-        protocol(new StandInHttp((name, request) -> network.apply(serve(request))));
+        protocol(
+            new ProviderHttp() {
+              @Override
+              public OutboundResponse send(
+                  ProviderSettings to, OutboundRequest request, int mostBytes) throws IOException {
+                OutboundResponse response = fault.orElse(serve(request));
+                if (response.statusCode() == 0) {
+                  throw new IOException("connection reset");
+                }
+                return response;
+              }
+            });
     Map<String, String> settings = new TreeMap<>(settings());
     settings.put("type", protocol.type());
     ProviderSettings read =
@@ -80,9 +102,9 @@ public abstract class ProviderProtocolContract {
   @Test
   void oneKeyOpensOnePageAlsoWhenAResponseIsLost() {
     ProviderPayment first = done(provider.open(checkout));
-    network = response -> new Response(0, "", false);
+    respond(0, "");
     assertThat(provider.open(checkout)).isInstanceOf(ProviderOutcome.Unknown.class);
-    network = UnaryOperator.identity();
+    fault = Optional.empty();
 
     assertThat(done(provider.open(checkout))).isEqualTo(first);
     assertThat(done(provider.open(checkout("key-2"))).id()).isNotEqualTo(first.id());
@@ -93,7 +115,7 @@ public abstract class ProviderProtocolContract {
   @ValueSource(ints = {0, 200, 302, 401, 403, 408, 409, 429, 500, 503})
   void aResponseThatProvesNothingIsUnknown(int status) {
     String money = pay(open());
-    network = response -> new Response(status, "<html>", false);
+    respond(status, "<html>");
 
     assertThat(provider.open(checkout("key-2"))).isInstanceOf(ProviderOutcome.Unknown.class);
     assertThat(provider.refund(refund("r-1", money))).isInstanceOf(ProviderOutcome.Unknown.class);
@@ -101,8 +123,7 @@ public abstract class ProviderProtocolContract {
 
   @Test
   void aRejectionIsNotDone() {
-    network =
-        response -> new Response(400, "{\"error\":{\"type\":\"invalid_request_error\"}}", false);
+    respond(400, rejection());
 
     assertThat(provider.open(checkout)).isInstanceOf(ProviderOutcome.NotDone.class);
   }
@@ -129,20 +150,30 @@ public abstract class ProviderProtocolContract {
   @Test
   void anUnsignedChangedOrOldWebhookIsRejected() throws GeneralSecurityException {
     pay(open());
-    JsonObject event = takeEvents().get(0);
+    String amount = String.valueOf(AMOUNT_MINOR);
+    JsonObject event =
+        takeEvents().stream()
+            .filter(one -> one.toString().contains(amount))
+            .findFirst()
+            .orElseThrow();
     SignedWebhook signed = sign(event, Instant.now());
 
-    assertThat(read(new SignedWebhook(Map.of(), signed.body())))
+    assertThat(read(new SignedWebhook(Map.of(), event.toString())))
         .isEqualTo(new Callback.Refused(null));
-    assertThat(read(new SignedWebhook(signed.headers(), signed.body() + " ")))
+    assertThat(read(new SignedWebhook(signed.headers(), signed.body().replace(amount, "9900"))))
         .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE));
     assertThat(read(sign(event, Instant.now().minusSeconds(600))))
-        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_TIME));
+        .isEqualTo(
+            signsTime() ? new Callback.Refused(ProviderEvents.Reason.WRONG_TIME) : read(signed));
   }
 
   @Test
   void aLookupFindsWhatTheWebhookReports() {
     String page = open();
+    if (!provider.canBeAsked()) {
+      assertThat(provider.page(ORDER, page)).isInstanceOf(ProviderOutcome.NotDone.class);
+      return;
+    }
     assertThat(done(provider.page(ORDER, page))).isEqualTo(ProviderLookups.Page.OPEN);
     String money = pay(page);
 
@@ -152,11 +183,16 @@ public abstract class ProviderProtocolContract {
   }
 
   @Test
-  void aCancelledPageHasEnded() {
+  void aPageHasEndedIfItCouldBeCancelled() {
     String page = open();
+    if (!provider.canBeAsked()) {
+      assertThat(provider.cancel(page)).isInstanceOf(ProviderOutcome.NotDone.class);
+      return;
+    }
 
-    assertThat(done(provider.cancel(page))).isTrue();
-    assertThat(done(provider.page(ORDER, page)).state()).isEqualTo(ProviderLookups.PageState.ENDED);
+    boolean isCancelled = done(provider.cancel(page));
+    assertThat(done(provider.page(ORDER, page)).state())
+        .isEqualTo(isCancelled ? ProviderLookups.PageState.ENDED : ProviderLookups.PageState.OPEN);
   }
 
   @Test
@@ -166,25 +202,28 @@ public abstract class ProviderProtocolContract {
     RefundRequest request = refund("r-1", money);
 
     ProviderRefund made = done(provider.refund(request));
-    assertThat(made.status()).isEqualTo(RefundStatus.DONE);
-    assertThat(done(provider.refund(request))).isEqualTo(made);
+    assertThat(made.status()).isNotEqualTo(RefundStatus.FAILED);
+    assertThat(done(provider.refund(request)).id()).isEqualTo(made.id());
 
-    List<PaymentEvent> listed =
-        done(provider.refunds(money)).stream().map(ProviderProtocolContract::event).toList();
-    assertThat(listed).hasSize(1);
-    assertThat(List.of(listed, deliverAll()))
-        .allSatisfy(
-            events ->
-                assertThat(events)
-                    .isNotEmpty()
-                    .allSatisfy(
-                        event -> {
-                          PaymentReversalFact fact = ((PaymentEvent.GivenBack) event).fact();
-                          assertThat(fact.reference()).isEqualTo(made.id());
-                          assertThat(fact.refundId()).isEqualTo("r-1");
-                          assertThat(fact.payment().providerRef()).isEqualTo(money);
-                          assertThat(fact.payment().amountMinor()).isEqualTo(500);
-                        }));
+    List<PaymentEvent> reported = deliverAll();
+    assertThat(reported).isNotEmpty();
+    if (provider.canBeAsked()) {
+      List<Callback.Genuine> listed = done(provider.refunds(money));
+      assertThat(listed).hasSize(1);
+      reported.add(event(listed.get(0)));
+    }
+    for (PaymentEvent event : reported) {
+      PaymentReversalFact fact = ((PaymentEvent.GivenBack) event).fact();
+      assertThat(fact.reference()).isEqualTo(made.id());
+      assertThat(fact.refundId()).isEqualTo("r-1");
+      assertThat(fact.payment().providerRef()).isEqualTo(money);
+      assertThat(fact.payment().amountMinor()).isEqualTo(500);
+    }
+  }
+
+  private void respond(int status, String body) {
+    fault =
+        Optional.of(new OutboundResponse(status, Map.of(), body.getBytes(StandardCharsets.UTF_8)));
   }
 
   private String open() {

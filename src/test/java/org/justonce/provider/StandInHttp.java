@@ -28,7 +28,11 @@ public final class StandInHttp extends ProviderHttp {
       throws IOException {
     assertThat(Transactions.isActive()).as("a transaction during a call to the provider").isFalse();
 
-    StripeApi.Response response = providers.apply(provider.name(), request);
+    return outbound(providers.apply(provider.name(), request));
+  }
+
+  /** What arrives of a stand-in's response. */
+  public static OutboundResponse outbound(StripeApi.Response response) throws IOException {
     if (response.status() == 0) {
       throw new IOException("connection reset");
     }

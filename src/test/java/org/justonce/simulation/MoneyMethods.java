@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A public method of a service of the orders moves money, unless it is declared harmless here. */
 final class MoneyMethods {
@@ -17,7 +18,10 @@ final class MoneyMethods {
       Set.of(
           // they only read, or lock
           "ApprovalStore",
+          "MoneyByDay",
+          "OrderQueries",
           "OrderReader",
+          "PaymentQueries",
           "ProviderTenants",
           "Stakes",
           "OrderService.lockDue",
@@ -39,6 +43,8 @@ final class MoneyMethods {
           "UnappliedPayments.isRecorded",
           // they change no amount, and no state of money
           "MetadataErasure",
+          "OrderReferenceStore",
+          "StockLevelQueries",
           "OrderService.awaitProvider",
           "OrderService.note",
           "OrderService.noteDuplicate",
@@ -52,16 +58,22 @@ final class MoneyMethods {
 
   private MoneyMethods() {}
 
-  /** As {@code Class.method}, of the services in these packages. */
+  /** As {@code Class.method}, of the services in and below these packages. */
   static Set<String> in(JavaClasses classes, String... packages) {
     return classes.stream()
-        .filter(type -> List.of(packages).contains(type.getPackageName()) && isService(type))
+        .filter(type -> isIn(type.getPackageName(), packages) && isService(type))
         .flatMap(type -> type.getMethods().stream())
         .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
         .filter(method -> !HARMLESS.contains(method.getOwner().getSimpleName()))
         .map(MoneyMethods::nameOf)
         .filter(name -> !HARMLESS.contains(name))
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Resources and listeners only translate. */
+  private static boolean isIn(String name, String... packages) {
+    return !name.endsWith(".api")
+        && Stream.of(packages).anyMatch(one -> (name + ".").startsWith(one + "."));
   }
 
   static String nameOf(JavaMethod method) {

@@ -11,6 +11,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
 
@@ -52,12 +53,8 @@ public final class ListAnswer {
     StringJoiner query =
         new StringJoiner("&", request.getRawPath().replaceFirst("^/+", "/") + "?", "");
     for (String pair : Objects.toString(request.getRawQuery(), "").split("&", -1)) {
-      String[] sides = pair.split("=", 2);
-      String name = URLDecoder.decode(sides[0], StandardCharsets.UTF_8);
-      if (sides.length == 2
-          && !sides[1].isEmpty()
-          && !name.equals("limit")
-          && !name.equals("after")) {
+      String name = URLDecoder.decode(pair.split("=", 2)[0], StandardCharsets.UTF_8);
+      if (!Set.of("", "limit", "after").contains(name)) {
         query.add(pair);
       }
     }

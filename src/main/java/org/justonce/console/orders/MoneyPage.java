@@ -102,6 +102,11 @@ public class MoneyPage {
     return checks.stream().map(MoneyCheck::difference).allMatch(BigInteger.ZERO::equals);
   }
 
+  /** Null for all. */
+  public String getTenant() {
+    return days.tenant().only().orElse(null);
+  }
+
   /** The check reads the orders of all tenants. */
   public boolean isCheckable() {
     return days.tenant().isAll() && CurrentCaller.get().isAtLeast(Roles.OPS);

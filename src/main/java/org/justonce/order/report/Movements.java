@@ -70,7 +70,7 @@ public final class Movements {
   }
 
   /**
-   * The condition for those of the tenant ?6; nothing for null. An unreadable payment has no
+   * The condition for those of the tenant ?6; nothing for all. An unreadable payment has no
    * reference, and is found by its id.
    */
   static String ofTenant(TenantScope tenant) {

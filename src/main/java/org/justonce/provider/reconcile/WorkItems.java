@@ -16,7 +16,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.Backoff;
-import org.justonce.provider.ProviderSettings;
+import org.justonce.setting.Setting;
 
 /**
  * The stored work of all nodes. Each item has its own claim, attempts and backoff, and is deleted
@@ -34,7 +34,8 @@ public class WorkItems {
   private static final Duration STUCK = Duration.ofMinutes(5);
 
   /** As long as the three calls of an attempt may take. */
-  private static final Duration CLAIM = ProviderSettings.LONGEST_TIMEOUT.multipliedBy(3);
+  private static final Duration CLAIM =
+      Duration.parse(Setting.LONGEST_PROVIDER_TIMEOUT).multipliedBy(3);
 
   private static final int MOST_ADDED = 2000;
 

@@ -11,7 +11,7 @@ class ListAnswerTest {
   @ParameterizedTest
   @CsvSource({
     "http://forged.example/api/v1/orders, /api/v1/orders?limit=2&after=c",
-    "http://h/shop/api?status=PAID&limit=2&after=b&x=, /shop/api?status=PAID&limit=2&after=c",
+    "http://h/shop/api?status=&limit=2&after=b&status=PAID, /shop/api?status=&status=PAID&limit=2&after=c",
     "http://h/api?%61fter=b&reference=a%26b+%3E&reference=d, /api?reference=a%26b+%3E&reference=d&limit=2&after=c",
     "http://h//other.example/ä?search=ö, /other.example/%C3%A4?search=%C3%B6&limit=2&after=c"
   })

@@ -39,7 +39,9 @@ class ConsoleMoneyIT {
                     money.providerRef())
                 .get(0));
     String place = "money-day.xhtml?currency=EUR&amp;day=" + day + "&amp;provider=acme-pay";
-    assertThat(operator.open("money.xhtml").text()).contains(place);
+    assertThat(operator.open("money.xhtml").text()).contains(place + "\"");
+    assertThat(operator.open("money.xhtml?tenant=acme").text())
+        .contains(place + "&amp;tenant=acme\"");
     assertThat(file("money-day.xhtml?day=" + day + "&provider=acme-pay"))
         .contains(",acme-pay," + money.providerRef() + ",,")
         .contains(money.orderId() + ",EUR,1.00");

@@ -2,6 +2,7 @@ package org.justonce.provider.generic;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -10,10 +11,11 @@ import java.util.Map;
 import org.justonce.application.LoopbackListeners;
 import org.justonce.application.WebhookSignature;
 import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderProtocol;
 import org.justonce.provider.ProviderProtocolContract;
-import org.justonce.stripe.StripeApi;
+import org.justonce.provider.StandInHttp;
 
 class GenericContractTest extends ProviderProtocolContract {
 
@@ -39,12 +41,18 @@ class GenericContractTest extends ProviderProtocolContract {
   }
 
   @Override
-  protected StripeApi.Response serve(OutboundRequest request) {
-    return account.serve(
-        request.method(),
-        request.uri().getPath(),
-        request.headers().get("Idempotency-Key"),
-        request.body());
+  protected OutboundResponse serve(OutboundRequest request) throws IOException {
+    return StandInHttp.outbound(
+        account.serve(
+            request.method(),
+            request.uri().getPath(),
+            request.headers().get("Idempotency-Key"),
+            request.body()));
+  }
+
+  @Override
+  protected String rejection() {
+    return "{}";
   }
 
   @Override

@@ -2,14 +2,17 @@ package org.justonce.provider.stripe;
 
 import com.stripe.net.Webhook;
 import jakarta.json.JsonObject;
+import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.justonce.outbound.OutboundRequest;
+import org.justonce.outbound.OutboundResponse;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderProtocol;
 import org.justonce.provider.ProviderProtocolContract;
+import org.justonce.provider.StandInHttp;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
 
@@ -32,8 +35,14 @@ class StripeContractTest extends ProviderProtocolContract {
   }
 
   @Override
-  protected StripeApi.Response serve(OutboundRequest request) {
-    return api.serve(request.method(), request.uri(), request.headers()::get, request.body());
+  protected OutboundResponse serve(OutboundRequest request) throws IOException {
+    return StandInHttp.outbound(
+        api.serve(request.method(), request.uri(), request.headers()::get, request.body()));
+  }
+
+  @Override
+  protected String rejection() {
+    return "{\"error\":{\"type\":\"invalid_request_error\"}}";
   }
 
   @Override

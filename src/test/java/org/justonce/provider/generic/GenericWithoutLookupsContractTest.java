@@ -1,0 +1,14 @@
+package org.justonce.provider.generic;
+
+import java.util.HashMap;
+import java.util.Map;
+
+class GenericWithoutLookupsContractTest extends GenericContractTest {
+
+  @Override
+  protected Map<String, String> settings() {
+    Map<String, String> settings = new HashMap<>(super.settings());
+    settings.remove("lookups");
+    return settings;
+  }
+}
