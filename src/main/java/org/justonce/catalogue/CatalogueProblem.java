@@ -33,6 +33,7 @@ public enum CatalogueProblem implements ProblemType {
       "This product has a stock movement with this reference and another quantity.",
       "Check the reference. A correction is a movement of its own, with a new reference.");
 
+  @SuppressWarnings("ImmutableEnumChecker") // a record of strings
   private final Description description;
 
   CatalogueProblem(String code, int status, String title, String explanation, String remedy) {

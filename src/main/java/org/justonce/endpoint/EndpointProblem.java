@@ -33,6 +33,7 @@ public enum EndpointProblem implements ProblemType {
       "No event that could be sent again has this id. Events are deleted some days after they were sent.",
       "Check the id. An endpoint gets only its tenant's events; the topic only those that it got before.");
 
+  @SuppressWarnings("ImmutableEnumChecker") // a record of strings
   private final Description description;
 
   EndpointProblem(String code, int status, String title, String explanation, String remedy) {

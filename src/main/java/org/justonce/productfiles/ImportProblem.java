@@ -20,6 +20,7 @@ public enum ImportProblem implements ProblemType {
       "Only an import that was a dry run, and in which all rows are right, can be applied, within an hour.",
       "Look at its state: wait while the file is being read, or correct the file if a row is wrong. Otherwise send it again.");
 
+  @SuppressWarnings("ImmutableEnumChecker") // a record of strings
   private final Description description;
 
   ImportProblem(String code, int status, String title, String explanation, String remedy) {

@@ -36,9 +36,7 @@ public class ProviderEventCounts {
 
   private final ConcurrentMap<String, Long> told = new ConcurrentHashMap<>();
 
-  /**
-   * @param type null when it is not known
-   */
+  /** Counts an event; its type is null when it is not known. */
   public void count(String provider, ProviderEvents.Reason reason, String type) {
     counter(provider, reason).accept(1);
     long now = System.nanoTime();

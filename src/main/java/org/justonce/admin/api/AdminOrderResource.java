@@ -75,10 +75,6 @@ public class AdminOrderResource {
         uri, found, page.limit(), AdminOrderResource::withTenant, last -> last.cursor().encode());
   }
 
-  private String path() {
-    return request.getContextPath() + "/api/v1/admin/orders";
-  }
-
   /** 200 with the order and its tenant; 404. */
   @GET
   @Path("{id}")

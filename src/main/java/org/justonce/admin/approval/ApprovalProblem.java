@@ -26,6 +26,7 @@ public enum ApprovalProblem implements ProblemType {
       "Nobody approves their own request. A key counts as the person who has made it, and the bootstrap key as nobody.",
       "Ask a colleague with the role finance.");
 
+  @SuppressWarnings("ImmutableEnumChecker") // a record of strings
   private final Description description;
 
   ApprovalProblem(String code, int status, String title, String explanation, String remedy) {
