@@ -66,12 +66,17 @@ public abstract class ProviderProtocolContract {
   /** The customer pays on this page; returns the reference of the money. */
   protected abstract String pay(String pageId);
 
-  /** The stand-in's events since the last call. */
+  /** The stand-in's events since the last call. It completes pending refunds first. */
   protected abstract List<JsonObject> takeEvents();
 
   /** The webhook of an event, signed at this time with a secret of {@link #settings}. */
   protected abstract SignedWebhook sign(JsonObject event, Instant at)
       throws GeneralSecurityException;
+
+  /** Whether the provider names our id in its reports of a refund. Use that wherever it can. */
+  protected boolean echoesRefundId() {
+    return true;
+  }
 
   @BeforeEach
   void configure() {
@@ -123,9 +128,11 @@ public abstract class ProviderProtocolContract {
 
   @Test
   void aRejectionIsNotDone() {
+    String money = pay(open());
     respond(400, rejection());
 
-    assertThat(provider.open(checkout)).isInstanceOf(ProviderOutcome.NotDone.class);
+    assertThat(provider.open(checkout("key-2"))).isInstanceOf(ProviderOutcome.NotDone.class);
+    assertThat(provider.refund(refund("r-1", money))).isInstanceOf(ProviderOutcome.NotDone.class);
   }
 
   @Test
@@ -206,7 +213,10 @@ public abstract class ProviderProtocolContract {
     assertThat(done(provider.refund(request)).id()).isEqualTo(made.id());
 
     List<PaymentEvent> reported = deliverAll();
-    assertThat(reported).isNotEmpty();
+    assertThat(reported)
+        .extracting(event -> ((PaymentEvent.GivenBack) event).fact().change())
+        .contains(PaymentReversalFact.Change.REFUNDED)
+        .doesNotContain(PaymentReversalFact.Change.REFUND_FAILED);
     if (provider.canBeAsked()) {
       List<Callback.Genuine> listed = done(provider.refunds(money));
       assertThat(listed).hasSize(1);
@@ -215,10 +225,25 @@ public abstract class ProviderProtocolContract {
     for (PaymentEvent event : reported) {
       PaymentReversalFact fact = ((PaymentEvent.GivenBack) event).fact();
       assertThat(fact.reference()).isEqualTo(made.id());
-      assertThat(fact.refundId()).isEqualTo("r-1");
+      assertThat(fact.refundId()).isEqualTo(echoesRefundId() ? "r-1" : null);
       assertThat(fact.payment().providerRef()).isEqualTo(money);
       assertThat(fact.payment().amountMinor()).isEqualTo(500);
     }
+  }
+
+  @Test
+  void twoRefundsOfOnePaymentAreTwoAndEachEventHasItsOwnId() throws GeneralSecurityException {
+    String money = pay(open());
+
+    assertThat(done(provider.refund(refund("r-1", money))).id())
+        .isNotEqualTo(done(provider.refund(refund("r-2", money))).id());
+    List<String> ids = new ArrayList<>();
+    for (JsonObject event : takeEvents()) {
+      if (read(sign(event, Instant.now())) instanceof Callback.Genuine genuine) {
+        ids.add(genuine.id());
+      }
+    }
+    assertThat(ids).hasSizeGreaterThan(2).doesNotHaveDuplicates();
   }
 
   private void respond(int status, String body) {
