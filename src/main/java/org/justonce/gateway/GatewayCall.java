@@ -34,18 +34,19 @@ final class GatewayCall {
 
   private final KeyRules rules;
   private final HeldKeys keys;
-  private final ResponseStreamer passage;
+  private final ResponseStreamer streamer;
   private final Route route;
   private final HttpServletRequest request;
 
   /** Whether the key is this call's to complete or give back. */
   private boolean holdsKey;
 
-  GatewayCall(KeyRules rules, HeldKeys keys, ResponseStreamer passage, HttpServletRequest request) {
+  GatewayCall(
+      KeyRules rules, HeldKeys keys, ResponseStreamer streamer, HttpServletRequest request) {
     this.rules = rules;
     this.keys = keys;
-    this.passage = passage;
-    this.route = passage.service().route();
+    this.streamer = streamer;
+    this.route = streamer.service().route();
     this.request = request;
   }
 
@@ -105,7 +106,7 @@ final class GatewayCall {
 
   private Optional<StoredAnswer> run(KeyClaim claim, ServiceRequest forService) {
     holdsKey = true;
-    try (ServiceResponse response = passage.service().send(forService)) {
+    try (ServiceResponse response = streamer.service().send(forService)) {
       return isResult(response.head().status(), claim)
           ? store(claim, response)
           : pass(claim, response);
@@ -126,14 +127,14 @@ final class GatewayCall {
 
   private Optional<StoredAnswer> pass(KeyClaim claim, ServiceResponse response)
       throws NoAnswerException {
-    StoredAnswer head = passage.caller().translate(response.head());
+    StoredAnswer head = streamer.caller().translate(response.head());
     boolean isUnknown = claim.takesOver() || !route.harmlessStatuses().contains(head.status());
     giveBack(claim, isUnknown);
     if (isUnknown && route.atMostOnce() && PROXY_FAILURES.contains(head.status())) {
       throw NoAnswerException.effectUnknown();
     }
     Optional<StoredAnswer> whole =
-        passage.pass(
+        streamer.pass(
             isUnknown ? HeaderFields.plus(head, "Justonce-Effect", "unknown") : head, response);
     count(Outcome.NOT_STORED);
     return whole;
@@ -159,9 +160,9 @@ final class GatewayCall {
     Optional<StoredAnswer> whole;
     try {
       if (isLive) {
-        passage.stream(response);
+        streamer.stream(response);
       }
-      whole = response.whole().map(passage.caller()::translate);
+      whole = response.whole().map(streamer.caller()::translate);
     } catch (NoAnswerException e) {
       StoredAnswer lost = lost(response, "did not arrive whole");
       if (isLive) {
@@ -175,7 +176,7 @@ final class GatewayCall {
     }
     keepForRetries(claim, whole.orElseGet(() -> lost(response, TOO_LARGE)));
     if (!isLive) {
-      passage.stream(response);
+      streamer.stream(response);
     }
     count(Outcome.FIRST);
     return Optional.empty();
@@ -215,12 +216,12 @@ final class GatewayCall {
   }
 
   private void count(Outcome outcome) {
-    passage.service().figures().count(outcome);
+    streamer.service().figures().count(outcome);
   }
 
   /** With the place of what the service has made. */
   private StoredAnswer lost(ServiceResponse response, String how) {
-    StoredAnswer head = passage.caller().translate(response.head());
+    StoredAnswer head = streamer.caller().translate(response.head());
     Problem problem =
         Problem.of(
             GatewayProblem.SERVICE_ANSWER_LOST,

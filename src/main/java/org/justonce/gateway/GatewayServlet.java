@@ -119,12 +119,12 @@ public class GatewayServlet extends HttpServlet {
           isSafe ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
       ServiceRequest forService = forwarding.request(caller.get(), claim.map(KeyClaim::id), body);
       try (Service.Place place = service.admit()) {
-        ResponseStreamer passage =
+        ResponseStreamer streamer =
             new ResponseStreamer(service, place, response, request.getMethod());
         return claim.isPresent()
-            ? new GatewayCall(rules, gateway.keys(), passage, request)
+            ? new GatewayCall(rules, gateway.keys(), streamer, request)
                 .respond(claim.get(), forService)
-            : passage.forward(forService);
+            : streamer.forward(forService);
       }
     }
   }

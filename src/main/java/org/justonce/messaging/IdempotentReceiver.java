@@ -50,7 +50,7 @@ public class IdempotentReceiver {
   private static final int TRIES_OF_AN_EFFECT = 3;
 
   @Inject private Inbox inbox;
-  @Inject private ConsumerBulkhead atWork;
+  @Inject private ConsumerBulkhead bulkhead;
   @Inject private MessageFailures failures;
   @Inject private StoreOutage outage;
   @Inject private Database database;
@@ -61,9 +61,10 @@ public class IdempotentReceiver {
   public IdempotentReceiver() {}
 
   /** With what {@link #take} needs. */
-  IdempotentReceiver(Inbox inbox, ConsumerBulkhead atWork, StoreOutage outage, Database database) {
+  IdempotentReceiver(
+      Inbox inbox, ConsumerBulkhead bulkhead, StoreOutage outage, Database database) {
     this.inbox = inbox;
-    this.atWork = atWork;
+    this.bulkhead = bulkhead;
     this.outage = outage;
     this.database = database;
   }
@@ -207,7 +208,7 @@ public class IdempotentReceiver {
       while (true) {
         int before = begun.get();
         try {
-          atWork.run(
+          bulkhead.run(
               () -> {
                 Delivery delivery = known.get();
                 inbox.once(

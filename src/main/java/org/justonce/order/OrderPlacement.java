@@ -55,7 +55,7 @@ class OrderPlacement {
   }
 
   private final Inventory inventory;
-  private final OrderReferenceStore numbers;
+  private final OrderReferenceStore references;
   private final OrderStore orders;
   private final Duration reservation;
   private final Duration longestReservation;
@@ -64,13 +64,13 @@ class OrderPlacement {
   @Inject
   OrderPlacement(
       Inventory inventory,
-      OrderReferenceStore numbers,
+      OrderReferenceStore references,
       OrderStore orders,
       @Configured(Setting.ORDER_RESERVATION) Duration reservation,
       @Configured(Setting.ORDER_LONGEST_RESERVATION) Duration longestReservation,
       @Configured(Setting.ORDER_PAYMENT_TERM) Duration paymentTerm) {
     this.inventory = inventory;
-    this.numbers = numbers;
+    this.references = references;
     this.orders = orders;
     this.reservation = reservation;
     this.longestReservation = longestReservation;
@@ -83,7 +83,7 @@ class OrderPlacement {
         inventory.lockForSale(command.productLines().stream().map(PlaceOrder.Line::sku).toList());
     String reference = command.details().reference();
     Optional<OrderReference> newest =
-        reference == null ? Optional.empty() : numbers.newest(tenant, reference);
+        reference == null ? Optional.empty() : references.newest(tenant, reference);
     return newest
         .flatMap(known -> placedBefore(command, known))
         .orElseGet(() -> reserveNew(tenant, command, products, newest));
@@ -132,8 +132,8 @@ class OrderPlacement {
       return invalid(new FieldError("adjustments", "total-negative", "make the total less than 0"));
     }
     String reference = command.details().reference();
-    if (reference != null && !numbers.give(tenant, reference, newest, order.id())) {
-      return numbers
+    if (reference != null && !references.give(tenant, reference, newest, order.id())) {
+      return references
           .newest(tenant, reference)
           .flatMap(known -> placedBefore(command, known))
           .orElseGet(

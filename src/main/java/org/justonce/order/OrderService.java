@@ -38,9 +38,9 @@ public class OrderService {
   private OrderPlacement placement;
   private OrderSettlement settlement;
   private Inventory inventory;
-  private Reservations pieces;
+  private Reservations reservations;
   private PaymentLedger payments;
-  private PaymentReversalLedger moneyBack;
+  private PaymentReversalLedger reversals;
   private OrderHistory history;
   private Database database;
   private Event<Outcome> outcomes;
@@ -54,9 +54,9 @@ public class OrderService {
       OrderPlacement placement,
       OrderSettlement settlement,
       Inventory inventory,
-      Reservations pieces,
+      Reservations reservations,
       PaymentLedger payments,
-      PaymentReversalLedger moneyBack,
+      PaymentReversalLedger reversals,
       OrderHistory history,
       Database database,
       Event<Outcome> outcomes) {
@@ -64,9 +64,9 @@ public class OrderService {
     this.placement = placement;
     this.settlement = settlement;
     this.inventory = inventory;
-    this.pieces = pieces;
+    this.reservations = reservations;
     this.payments = payments;
-    this.moneyBack = moneyBack;
+    this.reversals = reversals;
     this.history = history;
     this.database = database;
     this.outcomes = outcomes;
@@ -248,7 +248,7 @@ public class OrderService {
    * <p>Transaction: required.
    */
   public CancelResult cancel(String tenant, String orderId) {
-    pieces.lockBeforeOrder(orderId);
+    reservations.lockBeforeOrder(orderId);
     Optional<Order> found = orders.lock(TenantScope.of(tenant), orderId);
     if (found.isEmpty()) {
       return new CancelResult.Refused(Refusal.orderNotFound(orderId));
@@ -259,9 +259,9 @@ public class OrderService {
       return new CancelResult.Refused(refusal.get());
     }
     Instant now = StoredInstant.now();
-    moneyBack.release(order, "order-cancelled", Arrival.byApi(), now);
+    reversals.release(order, "order-cancelled", Arrival.byApi(), now);
     if (order.cancel()) {
-      pieces.release(order);
+      reservations.release(order);
       orders.tell(order, "order.cancelled", now);
       history.cancelled(order.id(), now);
       orders.flush();
@@ -282,7 +282,7 @@ public class OrderService {
    */
   public boolean expire(String orderId) {
     database.connect();
-    pieces.lockBeforeOrder(orderId);
+    reservations.lockBeforeOrder(orderId);
     Optional<Order> overdue = orders.lockOverdue(orderId);
     if (overdue.isPresent()
         && overdue.get().holdForProvider(StoredInstant.now(), placement.longestReservation())) {
@@ -291,9 +291,9 @@ public class OrderService {
     overdue.ifPresent(
         order -> {
           Instant now = StoredInstant.now();
-          moneyBack.release(order, "order-expired", Arrival.byNobody(), now);
+          reversals.release(order, "order-expired", Arrival.byNobody(), now);
           order.expire();
-          pieces.release(order);
+          reservations.release(order);
           orders.tell(order, "order.expired", now);
           history.expired(order.id(), now);
           orders.flush();

@@ -23,7 +23,7 @@ class OrderSettlement {
 
   private final OrderStore orders;
   private final PaymentLedger payments;
-  private final PaymentReversalLedger moneyBack;
+  private final PaymentReversalLedger reversals;
   private final OrderHistory history;
   private final ProviderTenants accounts;
 
@@ -31,12 +31,12 @@ class OrderSettlement {
   OrderSettlement(
       OrderStore orders,
       PaymentLedger payments,
-      PaymentReversalLedger moneyBack,
+      PaymentReversalLedger reversals,
       OrderHistory history,
       ProviderTenants accounts) {
     this.orders = orders;
     this.payments = payments;
-    this.moneyBack = moneyBack;
+    this.reversals = reversals;
     this.history = history;
     this.accounts = accounts;
   }
@@ -97,11 +97,11 @@ class OrderSettlement {
     Payment payment = recorded.payment();
 
     if (recorded.hasMoneyBack()) {
-      moneyBack.countWith(order, payment);
+      reversals.countWith(order, payment);
     }
     List<SqlChange> changes = new ArrayList<>(orders.settling(order, fact, now));
     if (recorded.hasMoneyBack()) {
-      moneyBack.join(order, payment, now);
+      reversals.join(order, payment, now);
     }
     orders.flush();
     changes.add(history.applying(order.id(), fact, arrival, now));
@@ -125,7 +125,7 @@ class OrderSettlement {
     PaymentFact kept = order != null && named == null ? fact.withoutOrder() : fact;
     if (result instanceof PaymentResult.Refused refused
         && payments.recordUnapplied(kept, arrival, now, refused.refusal().problem())) {
-      moneyBack.leave(named, payments.find(fact).orElseThrow(), now);
+      reversals.leave(named, payments.find(fact).orElseThrow(), now);
       return result;
     }
     payments.shared().recordShare(fact, kept, arrival, now);

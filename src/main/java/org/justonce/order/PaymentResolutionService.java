@@ -38,7 +38,7 @@ public class PaymentResolutionService {
   private OrderStore orders;
   private OrderService settlement;
   private PaymentLedger payments;
-  private PaymentReversalLedger moneyBack;
+  private PaymentReversalLedger reversals;
   private Refundables refundables;
   private OrderHistory history;
   private Database database;
@@ -52,7 +52,7 @@ public class PaymentResolutionService {
       OrderStore orders,
       OrderService settlement,
       PaymentLedger payments,
-      PaymentReversalLedger moneyBack,
+      PaymentReversalLedger reversals,
       Refundables refundables,
       OrderHistory history,
       Database database,
@@ -60,7 +60,7 @@ public class PaymentResolutionService {
     this.orders = orders;
     this.settlement = settlement;
     this.payments = payments;
-    this.moneyBack = moneyBack;
+    this.reversals = reversals;
     this.refundables = refundables;
     this.history = history;
     this.database = database;
@@ -135,7 +135,7 @@ public class PaymentResolutionService {
         payment.isResolvedAs(fact),
         ResolutionAction.APPLY,
         () -> {
-          long missing = moneyBack.missing(payment);
+          long missing = reversals.missing(payment);
           if (missing > 0 && !acceptDifference) {
             return Optional.of(
                 Refusal.moneyIsGone(payment.amountMinor(), payment.currency(), missing));
@@ -152,14 +152,14 @@ public class PaymentResolutionService {
             return refusal;
           }
           attach(payment, order, decision, now);
-          moneyBack.countWith(order, payment);
+          reversals.countWith(order, payment);
           if (isAccepted) {
             settleAnyway(order, fact, decision, now);
           } else {
             orders.settle(order, fact, now);
             noteApplied(order, fact, decision, now);
           }
-          moneyBack.join(order, payment, now);
+          reversals.join(order, payment, now);
           history.resolved(order, payment, decision, now);
           return Optional.empty();
         });
@@ -220,9 +220,9 @@ public class PaymentResolutionService {
                   && order.canAccept(fact)
                   && payments.recordApplied(fact, Door.OPERATOR, now);
           if (isAccepted) {
-            moneyBack.countWith(order, payments.find(fact).orElseThrow());
+            reversals.countWith(order, payments.find(fact).orElseThrow());
             settleAnyway(order, fact, decision, now);
-            moneyBack.join(order, payments.find(fact).orElseThrow(), now);
+            reversals.join(order, payments.find(fact).orElseThrow(), now);
           } else {
             PaymentResult result =
                 settlement.markPaid(TenantScope.ALL, fact, Arrival.byOperator(decision.operator()));

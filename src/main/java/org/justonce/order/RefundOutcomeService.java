@@ -32,7 +32,7 @@ public class RefundOutcomeService {
   private OrderStore orders;
   private PaymentLedger payments;
   private PaymentReversalLedger ledger;
-  private PaymentReversalService moneyBack;
+  private PaymentReversalService reversals;
   private RefundStore refunds;
   private Refundables refundables;
   private OrderHistory history;
@@ -46,7 +46,7 @@ public class RefundOutcomeService {
       OrderStore orders,
       PaymentLedger payments,
       PaymentReversalLedger ledger,
-      PaymentReversalService moneyBack,
+      PaymentReversalService reversals,
       RefundStore refunds,
       Refundables refundables,
       OrderHistory history,
@@ -54,7 +54,7 @@ public class RefundOutcomeService {
     this.orders = orders;
     this.payments = payments;
     this.ledger = ledger;
-    this.moneyBack = moneyBack;
+    this.reversals = reversals;
     this.refunds = refunds;
     this.refundables = refundables;
     this.history = history;
@@ -155,7 +155,7 @@ public class RefundOutcomeService {
     if (told.isPresent()) {
       refund.endAs(told.get().fact(), StoredInstant.now());
     } else if (status != RefundStatus.PENDING) {
-      moneyBack.take(
+      reversals.take(
           refund.fact(PaymentReversalFact.Change.to(status), failure), Arrival.byNobody());
     }
   }
@@ -255,7 +255,7 @@ public class RefundOutcomeService {
       orders.flush();
       return true;
     }
-    moneyBack.take(refund.fact(PaymentReversalFact.Change.REFUNDED, null), arrival);
+    reversals.take(refund.fact(PaymentReversalFact.Change.REFUNDED, null), arrival);
     return refund.is(RefundStatus.DONE);
   }
 

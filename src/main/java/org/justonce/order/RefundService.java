@@ -45,7 +45,7 @@ public class RefundService {
   private RefundStore refunds;
   private OrderHistory history;
   private Catalogue catalogue;
-  private Reservations pieces;
+  private Reservations reservations;
   private Database database;
   private Event<RefundAsked> asked;
 
@@ -59,7 +59,7 @@ public class RefundService {
       RefundStore refunds,
       OrderHistory history,
       Catalogue catalogue,
-      Reservations pieces,
+      Reservations reservations,
       Database database,
       Event<RefundAsked> asked) {
     this.orders = orders;
@@ -67,7 +67,7 @@ public class RefundService {
     this.refunds = refunds;
     this.history = history;
     this.catalogue = catalogue;
-    this.pieces = pieces;
+    this.reservations = reservations;
     this.database = database;
     this.asked = asked;
   }
@@ -99,7 +99,7 @@ public class RefundService {
   /** What {@link #ask} would return. Takes its locks, and changes nothing. */
   public RefundResult plan(TenantScope tenant, String orderId, AskRefund command, String operator) {
     database.connect();
-    pieces.lockBeforeOrder(command.returnLines());
+    reservations.lockBeforeOrder(command.returnLines());
     Optional<Order> found = orders.lock(tenant, orderId);
     if (found.isEmpty()) {
       return new RefundResult.Refused(Refusal.orderNotFound(orderId));

@@ -56,7 +56,7 @@ public class Stakes {
   private PaymentLedger payments;
   private Refundables refundables;
   private RefundService refunds;
-  private RefundOutcomeService answers;
+  private RefundOutcomeService refundOutcomes;
   private Database database;
 
   /** For the container. */
@@ -68,13 +68,13 @@ public class Stakes {
       PaymentLedger payments,
       Refundables refundables,
       RefundService refunds,
-      RefundOutcomeService answers,
+      RefundOutcomeService refundOutcomes,
       Database database) {
     this.orders = orders;
     this.payments = payments;
     this.refundables = refundables;
     this.refunds = refunds;
-    this.answers = answers;
+    this.refundOutcomes = refundOutcomes;
     this.database = database;
   }
 
@@ -91,7 +91,7 @@ public class Stakes {
   public Optional<Stake> ofEndingRefund(String refundId) {
     return refunds
         .find(refundId)
-        .map(found -> answers.lock(found.id()))
+        .map(found -> refundOutcomes.lock(found.id()))
         .filter(refund -> refund.isPending() && !refund.isToBeTried())
         .map(
             refund ->

@@ -42,7 +42,7 @@ public class DualControl {
   private Stakes stakes;
   private OrderService orders;
   private RefundService refunds;
-  private RefundOutcomeService answers;
+  private RefundOutcomeService refundOutcomes;
   private UnappliedPayments unapplied;
   private PaymentResolutionService resolutions;
   private PaymentQueries payments;
@@ -59,7 +59,7 @@ public class DualControl {
       Stakes stakes,
       OrderService orders,
       RefundService refunds,
-      RefundOutcomeService answers,
+      RefundOutcomeService refundOutcomes,
       UnappliedPayments unapplied,
       PaymentResolutionService resolutions,
       PaymentQueries payments,
@@ -70,7 +70,7 @@ public class DualControl {
     this.stakes = stakes;
     this.orders = orders;
     this.refunds = refunds;
-    this.answers = answers;
+    this.refundOutcomes = refundOutcomes;
     this.unapplied = unapplied;
     this.resolutions = resolutions;
     this.payments = payments;
@@ -217,7 +217,7 @@ public class DualControl {
         () -> stakes.ofEndingRefund(refundId),
         () ->
             isMade || Objects.equals(refundRef, nameAtProvider(refundId))
-                ? answers.decide(refundId, isMade, refundRef, decision)
+                ? refundOutcomes.decide(refundId, isMade, refundRef, decision)
                 : conflict("The provider has reported this refund meanwhile."));
   }
 

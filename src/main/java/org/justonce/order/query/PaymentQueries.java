@@ -19,7 +19,7 @@ import org.justonce.platform.SqlQuery;
 public class PaymentQueries {
 
   private PaymentLedger payments;
-  private PaymentReversalLedger moneyBack;
+  private PaymentReversalLedger reversals;
   private Database database;
 
   /** For the container. */
@@ -27,9 +27,9 @@ public class PaymentQueries {
 
   @Inject
   public PaymentQueries(
-      PaymentLedger payments, PaymentReversalLedger moneyBack, Database database) {
+      PaymentLedger payments, PaymentReversalLedger reversals, Database database) {
     this.payments = payments;
-    this.moneyBack = moneyBack;
+    this.reversals = reversals;
     this.database = database;
   }
 
@@ -39,7 +39,7 @@ public class PaymentQueries {
    */
   public long missingMinor(String paymentId) {
     database.connect();
-    return payments.find(paymentId).filter(Payment::isReadable).map(moneyBack::missing).orElse(0L);
+    return payments.find(paymentId).filter(Payment::isReadable).map(reversals::missing).orElse(0L);
   }
 
   /** The payment with this id, with the event that was received. Transaction: required. */

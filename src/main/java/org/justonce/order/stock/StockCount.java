@@ -27,7 +27,7 @@ public class StockCount {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   @EJB private PeriodicWork work;
-  @Inject private StockLevelQueries pieces;
+  @Inject private StockLevelQueries levels;
 
   @PostConstruct
   void begin() {
@@ -35,6 +35,6 @@ public class StockCount {
   }
 
   private void count() {
-    pieces.uncounted().forEach(pieces::open);
+    levels.uncounted().forEach(levels::open);
   }
 }

@@ -39,7 +39,7 @@ public class PaymentDeliveries {
   private CheckoutSessionStore pages;
   private SharedAccounts accounts;
   private PaymentProviders providers;
-  private PaymentReversalService moneyBack;
+  private PaymentReversalService reversals;
   private PaymentRequests requests;
   private ProviderEvents events;
 
@@ -54,7 +54,7 @@ public class PaymentDeliveries {
       CheckoutSessionStore pages,
       SharedAccounts accounts,
       PaymentProviders providers,
-      PaymentReversalService moneyBack,
+      PaymentReversalService reversals,
       PaymentRequests requests,
       ProviderEvents events) {
     this.inbox = inbox;
@@ -63,7 +63,7 @@ public class PaymentDeliveries {
     this.pages = pages;
     this.accounts = accounts;
     this.providers = providers;
-    this.moneyBack = moneyBack;
+    this.reversals = reversals;
     this.requests = requests;
     this.events = events;
   }
@@ -235,7 +235,7 @@ public class PaymentDeliveries {
 
   private DeliveryOutcome giveBack(PaymentReversalFact fact, Delivery delivery, Arrival arrival) {
     ProviderEvents.Reason doubt =
-        switch (moneyBack.take(fact, arrival)) {
+        switch (reversals.take(fact, arrival)) {
           case TAKEN -> null;
           case DOUBLED -> ProviderEvents.Reason.REFUND_DOUBLED;
           case UNKNOWN_SUBJECT -> ProviderEvents.Reason.UNKNOWN_SUBJECT;

@@ -33,7 +33,7 @@ public class OperatorInquiries {
   private ProviderChecks checks;
   private CheckoutSessionStore pages;
   private PaymentQueries payments;
-  private RefundOutcomeService answers;
+  private RefundOutcomeService refundOutcomes;
   private Reconciliation reconciliation;
 
   /** For the container. */
@@ -45,13 +45,13 @@ public class OperatorInquiries {
       ProviderChecks checks,
       CheckoutSessionStore pages,
       PaymentQueries payments,
-      RefundOutcomeService answers,
+      RefundOutcomeService refundOutcomes,
       Reconciliation reconciliation) {
     this.providers = providers;
     this.checks = checks;
     this.pages = pages;
     this.payments = payments;
-    this.answers = answers;
+    this.refundOutcomes = refundOutcomes;
     this.reconciliation = reconciliation;
   }
 
@@ -97,7 +97,7 @@ public class OperatorInquiries {
    * @throws ProblemException 502 or 504 when the provider can be asked and does not say
    */
   public boolean isPendingAtProvider(String refundId) {
-    return answers.pending(refundId).filter(this::isPendingAtProvider).isPresent();
+    return refundOutcomes.pending(refundId).filter(this::isPendingAtProvider).isPresent();
   }
 
   private boolean isPendingAtProvider(RefundRequest refund) {

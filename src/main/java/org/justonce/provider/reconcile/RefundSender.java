@@ -26,15 +26,15 @@ class RefundSender {
   private static final Log LOG = Log.of(RefundSender.class);
 
   private ProviderChecks checks;
-  private RefundOutcomeService answers;
+  private RefundOutcomeService refundOutcomes;
 
   /** For the container. */
   RefundSender() {}
 
   @Inject
-  RefundSender(ProviderChecks checks, RefundOutcomeService answers) {
+  RefundSender(ProviderChecks checks, RefundOutcomeService refundOutcomes) {
     this.checks = checks;
-    this.answers = answers;
+    this.refundOutcomes = refundOutcomes;
   }
 
   /**
@@ -43,7 +43,7 @@ class RefundSender {
    * @return done unless it is to be retried
    */
   ProviderOutcome<?> attempt(PaymentProvider provider, String refundId) {
-    RefundRequest refund = answers.pending(refundId).orElse(null);
+    RefundRequest refund = refundOutcomes.pending(refundId).orElse(null);
     if (refund == null) {
       return ProviderOutcome.finished();
     }
@@ -60,14 +60,14 @@ class RefundSender {
     if (refund.isToBeSent()) {
       return takeIfListed(refund, listed) ? listed : send(provider, refund, listed);
     }
-    listed.done().ifPresent(all -> answers.noteChecked(refundId));
+    listed.done().ifPresent(all -> refundOutcomes.noteChecked(refundId));
     return provider.canBeAsked() ? listed : ProviderOutcome.finished();
   }
 
   private ProviderOutcome<?> send(
       PaymentProvider provider, RefundRequest refund, ProviderOutcome<?> listed) {
     if (provider.mayHaveForgotten(refund.keyUsedSince(listed.done().isPresent()))
-        || answers.mayRepeatALostOne(refund)) {
+        || refundOutcomes.mayRepeatALostOne(refund)) {
       return leaveToOperator(refund.id());
     }
     if (listed instanceof ProviderOutcome.Unknown) {
@@ -78,13 +78,13 @@ class RefundSender {
       return new ProviderOutcome.Unknown<>(
           ProviderOutcome.Cause.OF_ITEM, "may still make it under an earlier key");
     }
-    if (!answers.beginSending(refund.id())) {
+    if (!refundOutcomes.beginSending(refund.id())) {
       return ProviderOutcome.finished();
     }
     ProviderOutcome<ProviderRefund> outcome = provider.refund(refund);
     outcome
         .done()
-        .ifPresent(made -> answers.take(refund, made.id(), made.status(), made.failure()));
+        .ifPresent(made -> refundOutcomes.take(refund, made.id(), made.status(), made.failure()));
     return outcome instanceof ProviderOutcome.NotDone<?> rejected
         ? failUnlessMade(provider, refund, rejected.reason())
         : outcome;
@@ -99,7 +99,7 @@ class RefundSender {
       return listed;
     }
     if (!takeIfListed(refund, listed)) {
-      answers.refuse(refund, reason);
+      refundOutcomes.refuse(refund, reason);
     }
     return ProviderOutcome.finished();
   }
@@ -111,7 +111,7 @@ class RefundSender {
     own.ifPresent(
         made -> {
           if (made.payment().amountMinor() == refund.amountMinor()) {
-            answers.take(
+            refundOutcomes.take(
                 refund, made.reference(), made.change().refundStatus(), made.details().reason());
           } else {
             leaveToOperator(refund.id());
@@ -123,7 +123,7 @@ class RefundSender {
   /** It is not sent any more. Transaction: a new one. */
   ProviderOutcome<?> leaveToOperator(String refundId) {
     LOG.warn("Refund " + refundId + " needs an operator");
-    answers.leaveToOperator(refundId);
+    refundOutcomes.leaveToOperator(refundId);
     return ProviderOutcome.finished();
   }
 }
