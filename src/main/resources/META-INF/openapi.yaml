@@ -275,7 +275,7 @@ paths:
       operationId: listProducts
       tags: [products]
       summary: List products by sku
-      description: Follow the `Link` header for the next page. Any role.
+      description: Follow the `Link` header for the next page. Any of the roles `orders`, `payments`, `payments-in`, `catalogue` and `ops`.
       x-problems: [invalid-parameter]
       parameters:
         - name: search
@@ -409,7 +409,7 @@ paths:
       operationId: readProduct
       tags: [products]
       summary: Read a product and its stock
-      description: Any role.
+      description: Any of the roles `orders`, `payments`, `payments-in`, `catalogue` and `ops`.
       x-problems: [product-not-found]
       responses:
         "200":

@@ -78,6 +78,18 @@ class StripeProtocolTest {
     assertThat(read(body, sign(body, SECRET, Instant.now()))).isInstanceOf(Callback.Genuine.class);
   }
 
+  @Test
+  void whyACallbackIsRefusedIsTold() {
+    String body = EVENT.formatted("payment_intent.succeeded", 1, "{}");
+    assertThat(read(body)).as("nobody has signed it").isEqualTo(new Callback.Refused(null));
+    assertThat(read(body, sign(body, "whsec_other", Instant.now())))
+        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE));
+    assertThat(read(body + " ", sign(body, SECRET, Instant.now())))
+        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE));
+    assertThat(read(body, sign(body, SECRET, Instant.now().minusSeconds(600))))
+        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_TIME));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "t", "t=", "t=x,v1=y", "t=1,v1", "v1=00", "t=99999999999999999999"})
   void aMalformedSignatureIsAWrongOne(String signature) {
