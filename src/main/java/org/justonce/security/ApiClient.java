@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.platform.Sha256;
 
@@ -36,12 +37,14 @@ public record ApiClient(
    * The person behind a token: the hashes of all its ids, separated by spaces. That of the subject
    * is always among them, since stored keys and requests may have no other.
    *
-   * @param otherIds at most three
+   * @param subjects the token's, and the one that the person has in other tokens if that is known
+   * @param otherIds at most two
    */
-  static String personOfAccount(String subject, List<String> otherIds) {
-    return ACCOUNT
-        + Sha256.hex(subject)
-        + otherIds.stream().map(id -> " id:" + Sha256.hex(id)).collect(Collectors.joining());
+  static String personOfAccount(List<String> subjects, List<String> otherIds) {
+    return Stream.concat(
+            subjects.stream().distinct().map(subject -> ACCOUNT + Sha256.hex(subject)),
+            otherIds.stream().map(id -> "id:" + Sha256.hex(id)))
+        .collect(Collectors.joining(" "));
   }
 
   /** Whether that {@link #person} has an id in common with this one. */

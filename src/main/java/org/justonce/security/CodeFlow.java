@@ -1,7 +1,11 @@
 package org.justonce.security;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.nimbusds.jwt.JWT;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.Request;
 import com.nimbusds.oauth2.sdk.ResponseType;
@@ -18,15 +22,17 @@ import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
-import com.nimbusds.openid.connect.sdk.UserInfoResponse;
+import com.nimbusds.openid.connect.sdk.UserInfoSuccessResponse;
+import com.nimbusds.openid.connect.sdk.claims.UserInfo;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import java.io.IOException;
 import java.io.Serializable;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import org.justonce.platform.Sha256;
 
 /**
@@ -62,22 +68,36 @@ record CodeFlow(OidcProvider provider, String base, String secret) {
     try {
       OIDCTokens tokens = redeem(code);
       Map<String, Object> claims = new HashMap<>(provider.claimsOf(tokens.getIDToken(), nonce()));
-      if (settings.groups().groupsIn(claims).isEmpty()
+      if (!settings.groups().emptyGroupClaims(claims).isEmpty()
           && provider.metadata().getUserInfoEndpointURI() != null) {
         userInfo(tokens, claims.get("sub")).forEach(claims::putIfAbsent);
       }
-      URI logout = provider.metadata().getEndSessionEndpointURI();
       return new SignedIn(
           settings.groups().callerOf(claims),
           Instant.now().plus(settings.session()),
-          logout == null
-              ? null
-              : new LogoutRequest(
-                      logout, tokens.getIDToken(), URI.create(base + "/admin/login.xhtml"), null)
-                  .toURI());
+          logout(tokens.getIDToken(), claims));
     } catch (ParseException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  /**
+   * Cognito publishes an end session endpoint, but it takes other parameters than the standard's.
+   */
+  private URI logout(JWT idToken, Map<String, Object> claims) {
+    URI endpoint = provider.metadata().getEndSessionEndpointURI();
+    if (endpoint == null) {
+      return null;
+    }
+    String back = base + "/admin/login.xhtml";
+    return claims.containsKey("cognito:username")
+        ? URI.create(
+            "%s?client_id=%s&logout_uri=%s"
+                .formatted(
+                    endpoint,
+                    URLEncoder.encode(provider.settings().client().getValue(), UTF_8),
+                    URLEncoder.encode(back, UTF_8)))
+        : new LogoutRequest(endpoint, idToken, URI.create(back), null).toURI();
   }
 
   private OIDCTokens redeem(String code) throws IOException, ParseException, SignOnException {
@@ -95,27 +115,33 @@ record CodeFlow(OidcProvider provider, String base, String secret) {
         && success.getOIDCTokens().getIDToken() != null) {
       return success.getOIDCTokens();
     }
-    throw new SignOnException(
-        "The identity provider gave no ID token: "
-            + (response.indicatesSuccess()
-                ? "check the scopes"
-                : response.toErrorResponse().getErrorObject().getCode())
-            + ".");
+    if (response.indicatesSuccess()) {
+      throw new SignOnException("The identity provider gave no ID token: check the scopes.");
+    }
+    ErrorObject error = response.toErrorResponse().getErrorObject();
+    throw SignOnException.ofProvider(
+        Objects.toString(error.getCode(), "HTTP " + error.getHTTPStatusCode()),
+        error.getDescription());
   }
 
+  /** Empty if the endpoint rejects the access token, as that of AD FS does. */
   private Map<String, Object> userInfo(OIDCTokens tokens, Object subject)
       throws IOException, ParseException {
-    UserInfoResponse response =
-        UserInfoResponse.parse(
-            send(
-                new UserInfoRequest(
-                    provider.metadata().getUserInfoEndpointURI(), tokens.getAccessToken())));
-    return Optional.of(response)
-        .filter(UserInfoResponse::indicatesSuccess)
-        .map(success -> success.toSuccessResponse().getUserInfo())
-        .filter(info -> info.getSubject().getValue().equals(subject))
-        .<Map<String, Object>>map(info -> info.toJSONObject())
-        .orElse(Map.of());
+    HTTPResponse received =
+        send(
+            new UserInfoRequest(
+                provider.metadata().getUserInfoEndpointURI(), tokens.getAccessToken()));
+    if (received.getStatusCode() >= 500 || received.getStatusCode() == 429) {
+      throw new IOException("UserInfo responds with " + received.getStatusCode());
+    }
+    if (received.getStatusCode() != HTTPResponse.SC_OK) {
+      // Nimbus would throw at the characters in the challenge of AD FS
+      return Map.of();
+    }
+    UserInfo info = UserInfoSuccessResponse.parse(received).getUserInfo();
+    return info != null && info.getSubject().getValue().equals(subject)
+        ? info.toJSONObject()
+        : Map.of();
   }
 
   private HTTPResponse send(Request request) throws IOException {

@@ -75,6 +75,7 @@ public class ConsoleSession {
   void login(HttpServletRequest request, CodeFlow.SignedIn person) throws SignOnException {
     if (!person.client().isOperator()) {
       throw new SignOnException(
+          person.client(),
           "No group of "
               + person.client().name()
               + " has a role for this console. Ask your administrator.");
@@ -83,10 +84,10 @@ public class ConsoleSession {
   }
 
   /** Notes it, as often for each address as a wrong key would be. */
-  void signOnFailed(HttpServletRequest request, String reason) {
+  void signOnFailed(HttpServletRequest request, SignOnException failure) {
     if (failedLogins.secondsToWait(request.getRemoteAddr(), SIGN_ON).isEmpty()) {
       failedLogins.failed(request.getRemoteAddr(), SIGN_ON);
-      note(request, AuditAction.LOGIN_FAILED, null, reason);
+      note(request, AuditAction.LOGIN_FAILED, failure.account(), failure.getMessage());
     }
   }
 
@@ -141,9 +142,12 @@ public class ConsoleSession {
       audit.noteSession(action, client, request.getRemoteAddr(), reason);
     } catch (RuntimeException e) {
       LOG.warn(
-          "Not in the audit log: %s of %s from %s"
+          "Not in the audit log: %s of %s from %s%s"
               .formatted(
-                  action, client == null ? "somebody" : client.name(), request.getRemoteAddr()));
+                  action,
+                  client == null ? "somebody" : client.name(),
+                  request.getRemoteAddr(),
+                  reason == null ? "" : ": " + reason));
       LOG.trace("Cannot write to the audit log", e);
     }
   }

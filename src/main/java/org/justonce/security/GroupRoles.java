@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,30 +18,40 @@ import org.justonce.platform.StoredText;
 /**
  * Makes a caller of the claims of a token.
  *
- * @param claim that has the groups; dots lead into objects
- * @param personClaim that tells who the person is, likewise; if it is set, each token must have it
+ * @param groupClaims that have the groups; dots lead into objects
+ * @param personClaims that tell who the person is, likewise; if there are any, each token must have
+ *     one, and the first counts
  */
-record GroupRoles(String claim, Optional<String> personClaim, List<Grant> grants) {
+record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Grant> grants) {
+  private static final Pattern ENTRY = Pattern.compile("(?:^|,)((?:\\s*\"[^\"]+\"=)?[^,]*)");
   private static final Pattern GRANT = Pattern.compile("(.+)=([a-z-]+)(?:@(.{1,64}))?");
+
+  /** Lists that are separated by spaces: RFC 8693, section 4.2. Other strings are one group. */
+  private static final Set<String> SCOPE_CLAIMS = Set.of("scope", "scp");
+
   private static final int LONGEST_NAME = 64;
 
   /** What the members of a group get; the tenant is null for none. */
   record Grant(String group, String role, String tenant) {}
 
-  /** Reads a list such as {@code helpdesk=support@acme,accounting=finance}. */
-  static GroupRoles of(String claim, Optional<String> personClaim, String setting) {
+  /** Reads a list such as {@code helpdesk=support@acme,"CN=Accounting,DC=example"=finance}. */
+  static GroupRoles of(List<String> groupClaims, List<String> personClaims, String setting) {
     return new GroupRoles(
-        claim, personClaim, Stream.of(setting.split(",", -1)).map(GroupRoles::grant).toList());
+        groupClaims,
+        personClaims,
+        ENTRY.matcher(setting).results().map(entry -> grant(entry.group(1))).toList());
   }
 
   private static Grant grant(String text) {
     Matcher parts = GRANT.matcher(text.strip());
     if (!parts.matches() || !Roles.ALL.contains(parts.group(2))) {
       throw new IllegalArgumentException(
-          "justonce.oidc.groups has '%s', but must have group=role or group=role@tenant, with one of the roles %s"
+          "justonce.oidc.groups has '%s', but must have group=role or group=role@tenant, with one of the roles %s. Put a group with commas in double quotes"
               .formatted(text, Roles.ALL));
     }
-    Grant grant = new Grant(parts.group(1), parts.group(2), parts.group(3));
+    Grant grant =
+        new Grant(
+            parts.group(1).replaceFirst("^\"([^\"]+)\"$", "$1"), parts.group(2), parts.group(3));
     if (grant.tenant() == null
         ? Roles.OF_TENANTS.contains(grant.role())
         : grant.role().equals(Roles.OPS) || CallerTenant.isReserved(grant.tenant())) {
@@ -51,51 +62,96 @@ record GroupRoles(String claim, Optional<String> personClaim, List<Grant> grants
     return grant;
   }
 
-  /** The tenant of one group binds the roles of all. */
+  /** The tenant of one group binds the roles of all, so none may be missing. */
   ApiClient callerOf(Map<String, Object> claims) throws SignOnException {
-    List<?> groups = groupsIn(claims);
+    List<?> groups = groupClaims.stream().flatMap(claim -> groupsIn(claim, claims)).toList();
     List<Grant> own = grants.stream().filter(grant -> groups.contains(grant.group())).toList();
     List<String> tenants =
         own.stream().map(Grant::tenant).filter(Objects::nonNull).distinct().toList();
-    String name = nameIn(claims);
+    ApiClient caller =
+        new ApiClient(
+            nameIn(claims),
+            tenants.isEmpty() ? null : tenants.get(0),
+            own.stream().map(Grant::role).collect(Collectors.toUnmodifiableSet()),
+            ApiClient.personOfAccount(subjectsIn(claims), otherIdsIn(claims)),
+            "single sign-on " + claims.get("sub"));
+    if (emptyGroupClaims(claims).stream().anyMatch(claim -> isOverage(claim, claims))) {
+      throw new SignOnException(
+          caller,
+          "The identity provider left the groups of %s out of the token (group overage). Have it send only the groups that are assigned to the application, or use app roles."
+              .formatted(caller.name()));
+    }
     if (tenants.size() > 1) {
       throw new SignOnException(
+          caller,
           "The groups of %s name several tenants: %s. An account can have one, or all."
-              .formatted(name, tenants));
+              .formatted(caller.name(), tenants));
     }
+    if (!personClaims.isEmpty() && personIn(claims).isEmpty()) {
+      throw new SignOnException(
+          caller,
+          "The token needs the claim %s, with a string or number that identifies the person."
+              .formatted(String.join(" or ", personClaims)));
+    }
+    return caller;
+  }
+
+  /**
+   * Okta's access tokens have the login in {@code sub}, and the ID token's subject in {@code uid}.
+   */
+  private static List<String> subjectsIn(Map<String, Object> claims) {
     String subject = String.valueOf(claims.get("sub"));
-    return new ApiClient(
-        name,
-        tenants.isEmpty() ? null : tenants.get(0),
-        own.stream().map(Grant::role).collect(Collectors.toUnmodifiableSet()),
-        ApiClient.personOfAccount(subject, otherIdsIn(claims)),
-        "single sign-on " + subject);
+    return claims.containsKey("cid") && claims.get("uid") instanceof String user
+        ? List.of(subject, user)
+        : List.of(subject);
   }
 
   /**
    * What tells the person where {@code sub} differs from client to client, as in Microsoft Entra
    * ID. The issuer is no part of it: a tenant's v1 and v2 tokens have different ones.
    */
-  private List<String> otherIdsIn(Map<String, Object> claims) throws SignOnException {
+  private List<String> otherIdsIn(Map<String, Object> claims) {
     List<String> ids = new ArrayList<>();
     if (claims.get("tid") instanceof String tenant && claims.get("oid") instanceof String object) {
       ids.add("entra " + tenant + " " + object);
     }
-    if (personClaim.isPresent()) {
-      Object value = valueOf(personClaim.get(), claims);
-      if (!(value instanceof String || value instanceof Number) || value.toString().isBlank()) {
-        throw new SignOnException(
-            "The token needs the claim %s, with a string or number that identifies the person."
-                .formatted(personClaim.get()));
-      }
-      ids.add("claim " + value);
-    }
+    personIn(claims).ifPresent(person -> ids.add("claim " + person));
     return ids.stream().map(id -> id.toLowerCase(Locale.ROOT)).toList();
   }
 
-  List<?> groupsIn(Map<String, Object> claims) {
+  /** The value of the first person claim that the token has; empty if it identifies nobody. */
+  Optional<String> personIn(Map<String, Object> claims) {
+    return personClaims.stream()
+        .map(claim -> valueOf(claim, claims))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .filter(value -> value instanceof String || value instanceof Number)
+        .map(Object::toString)
+        .filter(value -> !value.isBlank());
+  }
+
+  List<String> emptyGroupClaims(Map<String, Object> claims) {
+    return groupClaims.stream()
+        .filter(claim -> groupsIn(claim, claims).findAny().isEmpty())
+        .toList();
+  }
+
+  /** Source: OpenID Connect Core, section 5.6.2; {@code hasgroups} is Entra ID's short form. */
+  private static boolean isOverage(String claim, Map<String, Object> claims) {
+    return (claims.get("_claim_names") instanceof Map<?, ?> elsewhere
+            && elsewhere.containsKey(claim))
+        || (claim.equals("groups") && claims.get("hasgroups") instanceof Boolean has && has);
+  }
+
+  private static Stream<?> groupsIn(String claim, Map<String, Object> claims) {
     Object value = valueOf(claim, claims);
-    return value instanceof List<?> list ? list : Stream.ofNullable(value).toList();
+    if (value instanceof String scopes && SCOPE_CLAIMS.contains(claim)) {
+      // a mapping may also name the whole string
+      return Stream.concat(Stream.of(scopes), Stream.of(scopes.split(" ", -1)));
+    }
+    return value instanceof List<?> list
+        ? list.stream().filter(Objects::nonNull)
+        : Stream.ofNullable(value);
   }
 
   private static Object valueOf(String path, Map<String, Object> claims) {

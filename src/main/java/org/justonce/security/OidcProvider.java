@@ -14,6 +14,7 @@ import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.Resource;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import com.nimbusds.oauth2.sdk.GeneralException;
@@ -37,10 +38,7 @@ import org.justonce.outbound.OutboundHttp;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 
-/**
- * An OpenID Connect provider that was discovered: its endpoints, and the checks of its tokens,
- * which Nimbus makes.
- */
+/** An OpenID Connect provider that was discovered: its endpoints, and the checks of its tokens. */
 final class OidcProvider {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -67,7 +65,9 @@ final class OidcProvider {
       throw new IOException(e.getMessage(), e);
     }
     if (!metadata.getIssuer().equals(settings.issuer())) {
-      throw new IOException("It calls itself " + metadata.getIssuer());
+      throw new IOException(
+          "Its issuer is '%s', but justonce.oidc.issuer is '%s'"
+              .formatted(metadata.getIssuer(), settings.issuer()));
     }
     Set<JWSAlgorithm> algorithms = new HashSet<>(JWSAlgorithm.Family.RSA);
     algorithms.addAll(JWSAlgorithm.Family.EC);
@@ -87,11 +87,7 @@ final class OidcProvider {
             new JOSEObjectType("at+jwt"),
             new JOSEObjectType("application/at+jwt"),
             null));
-    accessTokens.setJWTClaimsSetVerifier(
-        new DefaultJWTClaimsVerifier<>(
-            settings.audience(),
-            new JWTClaimsSet.Builder().issuer(settings.issuer().getValue()).build(),
-            Set.of("sub", "exp")));
+    accessTokens.setJWTClaimsSetVerifier(new DefaultJWTClaimsVerifier<>(null, Set.of("exp")));
   }
 
   private Resource fetchKeys(URL place) throws IOException {
@@ -144,9 +140,16 @@ final class OidcProvider {
   /** Who has this access token. An {@link IOException} says that the keys cannot be had now. */
   ApiClient callerOf(String accessToken) throws SignOnException, IOException {
     try {
-      Map<String, Object> claims = accessTokens.process(accessToken, null).getClaims();
+      SignedJWT token = SignedJWT.parse(accessToken);
+      checkIssuer(token, settings.accessTokenIssuer().orElse(settings.issuer().getValue()));
+      JWTClaimsSet verified = accessTokens.process(token, null);
+      checkAudience(verified);
+      Map<String, Object> claims = new HashMap<>(verified.getClaims());
       if ("ID".equals(claims.get("typ")) || claims.containsKey("at_hash")) {
         throw new SignOnException("This is an ID token. Send the access token.");
+      }
+      if (verified.getSubject() == null) {
+        claims.put("sub", subjectFromPersonClaim(claims));
       }
       return settings.groups().callerOf(claims);
     } catch (KeySourceException e) {
@@ -159,10 +162,43 @@ final class OidcProvider {
     }
   }
 
+  /** Comes before the signature, for which another issuer would only have an unknown key. */
+  private static void checkIssuer(JWT token, String expected)
+      throws ParseException, BadJOSEException {
+    String issuer = token instanceof SignedJWT ? token.getJWTClaimsSet().getIssuer() : null;
+    if (!expected.equals(issuer)) {
+      throw new BadJOSEException("iss must be '%s', but is '%s'".formatted(expected, issuer));
+    }
+  }
+
+  /** A token for another audience is rejected even if its client is listed; so are ID tokens. */
+  private void checkAudience(JWTClaimsSet claims) throws ParseException, BadJOSEException {
+    if (claims.getAudience().isEmpty()) {
+      String client = claims.getStringClaim("client_id");
+      if (client == null || !settings.apiClients().contains(client)) {
+        throw new BadJOSEException(
+            "it has no aud, and justonce.oidc.api-clients does not list its client_id '%s'"
+                .formatted(client));
+      }
+    } else if (!claims.getAudience().contains(settings.audience())) {
+      throw new BadJOSEException(
+          "aud must include '%s', but is %s".formatted(settings.audience(), claims.getAudience()));
+    }
+  }
+
+  /** The access token issuer of AD FS sends no subject. */
+  private String subjectFromPersonClaim(Map<String, Object> claims) throws BadJOSEException {
+    return settings
+        .accessTokenIssuer()
+        .flatMap(issuer -> settings.groups().personIn(claims))
+        .orElseThrow(() -> new BadJOSEException("it has no sub"));
+  }
+
   Map<String, Object> claimsOf(JWT idToken, Nonce nonce) throws SignOnException {
     try {
+      checkIssuer(idToken, settings.issuer().getValue());
       return idTokens.validate(idToken, nonce).toJSONObject();
-    } catch (BadJOSEException | JOSEException e) {
+    } catch (ParseException | BadJOSEException | JOSEException e) {
       throw new SignOnException("The ID token is not valid: " + e.getMessage(), e);
     }
   }

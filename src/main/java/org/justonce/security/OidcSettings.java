@@ -6,16 +6,20 @@ import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.justonce.setting.Setting;
 
 /**
  * The settings {@code justonce.oidc.*}.
  *
  * @param audience of access tokens for the API
+ * @param accessTokenIssuer their {@code iss}; empty if it is the issuer
+ * @param apiClients whose access tokens need no audience
  * @param publicUrl of this application as browsers see it; empty to take it from each request
  * @param session after which an operator has to sign in again
  */
@@ -24,6 +28,8 @@ record OidcSettings(
     ClientID client,
     Secret secret,
     String audience,
+    Optional<String> accessTokenIssuer,
+    List<String> apiClients,
     Scope scope,
     GroupRoles groups,
     Optional<String> publicUrl,
@@ -58,14 +64,23 @@ record OidcSettings(
             new ClientID(required.apply("client-id")),
             new Secret(required.apply("client-secret")),
             optional.apply("audience").orElse(Setting.OIDC_AUDIENCE.defaultValue()),
+            optional.apply("access-token-issuer"),
+            list(optional.apply("api-clients").orElse("")),
             Scope.parse(
                 "openid " + optional.apply("scopes").orElse(Setting.OIDC_SCOPES.defaultValue())),
             GroupRoles.of(
-                optional.apply("groups-claim").orElse(Setting.OIDC_GROUPS_CLAIM.defaultValue()),
-                optional.apply("person-claim"),
+                list(
+                    optional
+                        .apply("groups-claim")
+                        .orElse(Setting.OIDC_GROUPS_CLAIM.defaultValue())),
+                list(optional.apply("person-claim").orElse("")),
                 required.apply("groups")),
             optional.apply("public-url").map(url -> url.replaceFirst("/+$", "")),
             session(optional.apply("session").orElse(Setting.OIDC_SESSION.defaultValue()))));
+  }
+
+  private static List<String> list(String text) {
+    return Stream.of(text.split(",", -1)).map(String::strip).filter(one -> !one.isEmpty()).toList();
   }
 
   private static Duration session(String text) {

@@ -50,7 +50,7 @@ public class SignOnServlet extends HttpServlet {
         begin(provider, base, request, response);
       }
     } catch (SignOnException e) {
-      session.signOnFailed(request, e.getMessage());
+      session.signOnFailed(request, e);
       ConsoleAnswer.page(
           request,
           response,
@@ -107,8 +107,8 @@ public class SignOnServlet extends HttpServlet {
     setCookie(response, base, own.getName(), "", 0);
     String code = request.getParameter("code");
     if (code == null || code.isBlank()) {
-      throw new SignOnException(
-          "The identity provider says: " + request.getParameter("error") + ".");
+      throw SignOnException.ofProvider(
+          request.getParameter("error"), request.getParameter("error_description"));
     }
     String[] secretAndPage = own.getValue().split("\\.", 2);
     CodeFlow.SignedIn person = new CodeFlow(provider, base, secretAndPage[0]).finish(code);

@@ -71,6 +71,8 @@ public enum Setting {
   OIDC_PERSON_CLAIM("justonce.oidc.person-claim", null, TEXT),
   OIDC_SCOPES("justonce.oidc.scopes", "profile email", TEXT),
   OIDC_AUDIENCE("justonce.oidc.audience", "justonce-api", TEXT),
+  OIDC_ACCESS_TOKEN_ISSUER("justonce.oidc.access-token-issuer", null, TEXT),
+  OIDC_API_CLIENTS("justonce.oidc.api-clients", null, TEXT),
   OIDC_PUBLIC_URL("justonce.oidc.public-url", null, URL),
   OIDC_SESSION("justonce.oidc.session", "PT1H", duration("PT1M", "P1D")),
   APPROVAL_THRESHOLDS("justonce.approval.thresholds", null, TEXT),

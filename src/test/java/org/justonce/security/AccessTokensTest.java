@@ -174,9 +174,20 @@ class AccessTokensTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"desk", "desk=boss", "desk=ops@acme", "shop=orders"})
+  @ValueSource(
+      strings = {
+        "desk",
+        "desk=boss",
+        "desk=ops@acme",
+        "shop=orders",
+        "desk=boss,staff=viewer",
+        ",staff=viewer",
+        "staff=viewer,",
+        "CN=Desk,DC=example=viewer",
+        "\"CN=Desk,DC=example=viewer"
+      })
   void aMappingThatCannotHoldStopsTheStart(String groups) {
-    assertThatThrownBy(() -> GroupRoles.of("groups", Optional.empty(), groups))
+    assertThatThrownBy(() -> GroupRoles.of(List.of("groups"), List.of(), groups))
         .hasMessageContaining("justonce.oidc.groups");
   }
 }

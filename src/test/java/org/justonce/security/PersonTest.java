@@ -120,7 +120,11 @@ class PersonTest {
   void namingAClaimLaterMakesNobodyANewPerson() throws SignOnException {
     String requester = account(ANN_IN_CONSOLE).person();
     settings.put("person-claim", "upn");
-    ApiClient ann = account(Map.of("sub", "api-ann", "tid", "t", "oid", "ann", "upn", "ann@t"));
+    ApiClient ann =
+        account(
+            Map.of(
+                "sub", "api-ann", "tid", "t", "oid", "ann", "upn", "ann@t", "cid", "c", "uid",
+                "u"));
 
     assertThat(isOwn(requester, ann)).isTrue();
     assertThat(ann.person()).as("fits holder and requester").hasSizeLessThanOrEqualTo(300);

@@ -169,13 +169,21 @@ class SingleSignOnIT {
   void neitherAStrangerNorAForeignCallbackLogsIn() {
     assertThat(site.as(null).get("/sso/callback?code=stolen&state=other").send().status())
         .isEqualTo(403);
+    assertThat(
+            site.as(null)
+                .get(
+                    "/sso/callback?state=s&error=access_denied&error_description=Not%0Aassigned%3Cb")
+                .header("Cookie", "justonce-sso-s=secret.page")
+                .send()
+                .text())
+        .contains("access_denied: Not assigned&lt;b");
     try (Browser browser = new Browser(site.server().uri("/admin/"))) {
       browser.open("index.xhtml");
       signIn(browser, "nemo");
       browser.awaitText("No group of nemo has a role");
       assertThat(browser.attribute("main a", "href")).contains("id_token_hint");
     }
-    assertThat(site.rows().count("SELECT COUNT(*) FROM audit_entry WHERE action = 'LOGIN_FAILED'"))
-        .isEqualTo(2);
+    assertThat(site.rows().run("SELECT actor FROM audit_entry WHERE action = 'LOGIN_FAILED'"))
+        .containsExactlyInAnyOrder("(unknown)", "(unknown)", "nemo");
   }
 }

@@ -1,0 +1,116 @@
+package org.justonce.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.text.ParseException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which roles a login gets, and what a failed one says. */
+class CodeFlowTest {
+  private static final String ANN =
+      "{'iss':'~','aud':'console','sub':'1','email':'ann@example.com'}";
+
+  @AutoClose private final StandInIssuer idp;
+
+  CodeFlowTest() throws IOException, ParseException {
+    idp = new StandInIssuer();
+    idp.discoveredAt("", "{}");
+    idp.set("groups", "desk=support@acme,other=viewer@globex,admins=ops,a b=viewer,money=finance");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          groups | domain admins  |
+          groups | desk,admins    |
+          scope  | desk,admins    |
+          scope  | openid admins  | ops
+          scp    | admins  openid | ops
+          scope  | a b            | viewer
+          """)
+  void onlyScopesAreSplitAndOnlyAtSpaces(String claim, String value, String role) throws Exception {
+    idp.set("groups-claim", claim);
+
+    assertThat(idp.logIn(ANN, "{'%s':'%s'}".formatted(claim, value)).client().roles())
+        .containsExactly(role == null ? new String[0] : new String[] {role});
+  }
+
+  @Test
+  void claimsThatAreNotListedGiveNoRole() throws Exception {
+    assertThat(idp.logIn(ANN, "{'roles':['admins'],'scope':'admins'}").client().roles()).isEmpty();
+  }
+
+  @Test
+  void aGroupThatOnlyUserInfoHasLimitsTheRolesOfAnotherClaim() throws Exception {
+    idp.set("groups-claim", "roles,groups");
+    idp.responds("/userinfo", 200, "{'sub':'1','groups':['desk']}");
+
+    assertThat(idp.logIn(ANN, "{'roles':['money']}").client().tenant()).isEqualTo("acme");
+  }
+
+  @Test
+  void userInfoAboutSomebodyElseIsIgnored() throws Exception {
+    idp.responds("/userinfo", 200, "{'sub':'2','groups':['admins']}");
+
+    assertThat(idp.logIn(ANN).client().roles()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {429, 503})
+  void nobodyLogsInWithPartOfTheirGroupsWhileUserInfoIsDown(int status) {
+    idp.set("groups-claim", "roles,groups");
+    idp.responds("/userinfo", status, "");
+
+    assertThatThrownBy(() -> idp.logIn(ANN, "{'roles':['money']}")).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void theProvidersDescriptionIsShownInOneShortLine() {
+    idp.responds(
+        "/token",
+        401,
+        "{'error':'invalid_client','error_description':'The secret has expired.\\r\\n\\'é\\'%s'}"
+            .formatted("x".repeat(5_000)));
+
+    assertThatThrownBy(() -> new CodeFlow(idp.discover(), StandInIssuer.CONSOLE, "s").finish("c"))
+        .isInstanceOf(SignOnException.class)
+        .message()
+        .contains("invalid_client", "The secret has expired.")
+        .hasLineCount(1)
+        .hasSizeLessThanOrEqualTo(500);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'groups':['desk','other'],'upn':'ann'}",
+        "{'_claim_names':{'groups':'src1'},'upn':'ann'}",
+        "{'groups':['desk']}"
+      })
+  void aRejectedLoginNamesItsAccount(String claims) {
+    idp.set("person-claim", "upn");
+
+    assertThatThrownBy(() -> idp.logIn(ANN, claims))
+        .isInstanceOfSatisfying(
+            SignOnException.class,
+            failure -> assertThat(failure.account().name()).isEqualTo("ann@example.com"));
+  }
+
+  @Test
+  void aForgedIssuerCannotHideTheExpectedOneOrAddLines() {
+    assertThatThrownBy(() -> idp.call(ANN, "{'iss':'a\\nb%s'}".formatted("x".repeat(5_000))))
+        .isInstanceOf(SignOnException.class)
+        .message()
+        .contains(idp.expand("~"), "a bxxx")
+        .hasLineCount(1)
+        .hasSizeLessThanOrEqualTo(500);
+  }
+}

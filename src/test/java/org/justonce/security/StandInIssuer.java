@@ -1,0 +1,169 @@
+package org.justonce.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.KeyUse;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.util.URLUtils;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.text.ParseException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.justonce.outbound.OutboundHttp;
+import org.justonce.outbound.OutboundProxy;
+
+/**
+ * An identity provider on loopback that issues what a test tells it to. JSON is written with single
+ * quotes, and {@code ~} stands for the provider's origin.
+ */
+final class StandInIssuer implements AutoCloseable {
+  static final String CONSOLE = "https://orders.example.com";
+
+  private static final RSAKey KEY = newKey();
+
+  private record Response(int status, String json, Map<String, String> headers) {}
+
+  private final OutboundHttp http = new OutboundHttp(OutboundProxy.none(), Thread::new);
+  private final Map<String, Response> responses = new ConcurrentHashMap<>();
+  private final Map<String, String> settings =
+      new HashMap<>(Map.of("client-id", "console", "client-secret", "secret"));
+  private final HttpServer server;
+  private String header = "{'alg':'RS256','kid':'k1'}";
+
+  StandInIssuer() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::handle);
+    server.start();
+    responds("/keys", 200, new JWKSet(KEY).toString());
+    responds("/userinfo", 401, "");
+  }
+
+  private static RSAKey newKey() {
+    try {
+      return new RSAKeyGenerator(2048).keyID("k1").keyUse(KeyUse.SIGNATURE).generate();
+    } catch (JOSEException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    Response response =
+        responses.getOrDefault(exchange.getRequestURI().getPath(), new Response(404, "", Map.of()));
+    exchange.getResponseHeaders().add("Content-Type", "application/json; charset=utf-8");
+    response.headers().forEach(exchange.getResponseHeaders()::add);
+    exchange.sendResponseHeaders(response.status(), 0);
+    try (OutputStream out = exchange.getResponseBody()) {
+      out.write(expand(response.json()).getBytes(UTF_8));
+    }
+  }
+
+  String expand(String text) {
+    return text.replace('\'', '"')
+        .replace("~", "http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  void responds(String path, int status, String json) {
+    responds(path, status, json, Map.of());
+  }
+
+  void responds(String path, int status, String json, Map<String, String> headers) {
+    responses.put(path, new Response(status, json, headers));
+  }
+
+  /** Publishes a discovery document with these fields beside the usual ones, and trusts it. */
+  void discoveredAt(String path, String fields) throws ParseException {
+    Map<String, Object> document =
+        json(
+            """
+            {'issuer':'~%s','authorization_endpoint':'~/authorize','token_endpoint':'~/token',
+             'userinfo_endpoint':'~/userinfo','jwks_uri':'~/keys',
+             'subject_types_supported':['public'],'id_token_signing_alg_values_supported':['RS256']}"""
+                .formatted(path));
+    document.putAll(json(fields));
+    responds(
+        path.replaceFirst("/$", "") + "/.well-known/openid-configuration",
+        200,
+        JSONObjectUtils.toJSONString(document));
+    set("issuer", "~" + path);
+  }
+
+  void signsWith(String header) {
+    this.header = header;
+  }
+
+  /** Sets {@code justonce.oidc.<name>}; null removes it. */
+  void set(String name, String value) {
+    settings.put(name, value == null ? null : expand(value));
+  }
+
+  OidcProvider discover() throws IOException {
+    return new OidcProvider(
+        OidcSettings.read(
+                name -> Optional.ofNullable(settings.get(name.replace("justonce.oidc.", ""))))
+            .orElseThrow(),
+        http);
+  }
+
+  /** Calls the API with a token of these claims; later ones replace earlier ones, null removes. */
+  ApiClient call(String... claims) throws Exception {
+    return discover().callerOf(signed(merged(claims)));
+  }
+
+  /** Logs in to the console with an ID token of these claims. */
+  CodeFlow.SignedIn logIn(String... claims) throws Exception {
+    CodeFlow flow = new CodeFlow(discover(), CONSOLE, "of the browser");
+    String nonce =
+        URLUtils.parseParameters(flow.begin(new State()).getRawQuery()).get("nonce").get(0);
+    Map<String, Object> all = merged(claims);
+    all.put("nonce", nonce);
+    responds(
+        "/token",
+        200,
+        "{'token_type':'bearer','expires_in':3600,'access_token':'opaque','id_token':'%s'}"
+            .formatted(signed(all)));
+    return flow.finish("code");
+  }
+
+  private Map<String, Object> merged(String... claims) throws ParseException {
+    long now = Instant.now().getEpochSecond();
+    Map<String, Object> all = new HashMap<>(Map.of("iat", now, "exp", now + 3600));
+    for (String some : claims) {
+      all.putAll(json(some));
+    }
+    all.values().removeIf(value -> value == null);
+    return all;
+  }
+
+  private String signed(Map<String, Object> claims) throws ParseException, JOSEException {
+    JWSObject token = new JWSObject(JWSHeader.parse(json(header)), new Payload(claims));
+    token.sign(new RSASSASigner(KEY));
+    return token.serialize();
+  }
+
+  private Map<String, Object> json(String text) throws ParseException {
+    return JSONObjectUtils.parse(expand(text));
+  }
+
+  @Override
+  public void close() {
+    http.close();
+    server.stop(0);
+  }
+}
