@@ -1,6 +1,7 @@
 package org.justonce.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSHeader;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.justonce.outbound.OutboundHttp;
 import org.justonce.outbound.OutboundProxy;
 
@@ -61,6 +63,10 @@ final class StandInIssuer implements AutoCloseable {
     } catch (JOSEException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  static void assertRejected(ThrowingCallable attempt, String... causes) {
+    assertThatThrownBy(attempt).isInstanceOf(SignOnException.class).hasMessageContainingAll(causes);
   }
 
   private void handle(HttpExchange exchange) throws IOException {

@@ -1,0 +1,174 @@
+package org.justonce.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.justonce.security.StandInIssuer.assertRejected;
+
+import java.io.IOException;
+import java.text.ParseException;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** The settings that the manual gives for Entra ID and AD FS, with tokens of their shape. */
+class MicrosoftProvidersTest {
+  @AutoClose private final StandInIssuer idp;
+
+  MicrosoftProvidersTest() throws IOException {
+    idp = new StandInIssuer();
+  }
+
+  @Nested
+  class EntraId {
+    private static final String V1 = "https://sts.windows.net/t1/";
+    private static final String ID =
+        """
+        {'ver':'2.0','iss':'~/t1/v2.0','aud':'console','sub':'pairwise-1','tid':'t1','oid':'o1',
+         'preferred_username':'ann@example.com','groups':['0a1b']}""";
+    private static final String USER =
+        """
+        {'ver':'1.0','iss':'https://sts.windows.net/t1/','aud':'api://orders','sub':'pairwise-2',
+         'tid':'t1','oid':'o1','appid':'cli','upn':'ann@example.com','scp':'user_impersonation',
+         'groups':['0a1b']}""";
+    private static final String SERVICE =
+        """
+        {'ver':'1.0','iss':'https://sts.windows.net/t1/','aud':'api://orders','sub':'o2','tid':'t1',
+         'oid':'o2','appid':'shop','appidacr':'1','roles':['Orders.Place']}""";
+    private static final String OVERAGE =
+        """
+        {'groups':null,'_claim_names':{'groups':'src1'},
+         '_claim_sources':{'src1':{'endpoint':'~/getMemberObjects'}}}""";
+
+    @BeforeEach
+    void configure() throws ParseException {
+      idp.discoveredAt(
+          "/t1/v2.0",
+          """
+          {'subject_types_supported':['pairwise'],'end_session_endpoint':'~/logout',
+           'tenant_region_scope':null,'request_uri_parameter_supported':false}""");
+      idp.signsWith("{'typ':'JWT','alg':'RS256','x5t':'k1','kid':'k1'}");
+      idp.set("access-token-issuer", V1);
+      idp.set("audience", "api://orders");
+      idp.set("groups-claim", "groups, roles");
+      idp.set("groups", "0a1b=support@acme,Orders.Place=orders@acme,Refunds=finance");
+    }
+
+    @Test
+    void peopleAndServicesCallWithV1Tokens() throws Exception {
+      ApiClient ann = idp.logIn(ID).client();
+
+      assertThat(ann.roles()).containsExactly("support");
+      assertThat(idp.call(USER).isSamePersonAs(ann.person())).isTrue();
+      assertThat(idp.call(SERVICE).roles()).containsExactly("orders");
+    }
+
+    @Test
+    void v2TokensNeedNoSecondIssuerAndV1TokensDo() throws Exception {
+      idp.set("access-token-issuer", null);
+      idp.set("audience", "9f8e");
+
+      assertThat(idp.call(USER, "{'ver':'2.0','iss':'~/t1/v2.0','aud':'9f8e'}").roles())
+          .containsExactly("support");
+      assertRejected(() -> idp.call(USER, "{'aud':'9f8e'}"), V1, idp.expand("~/t1/v2.0"));
+    }
+
+    /** All tenants of Entra ID share their signing keys. */
+    @Test
+    void anotherTenantIsRejected() {
+      assertRejected(() -> idp.call(SERVICE, "{'iss':'https://sts.windows.net/t2/'}"), V1, "/t2/");
+      assertRejected(() -> idp.logIn(ID, "{'iss':'~/t2/v2.0'}"), "/t1/v2.0", "/t2/v2.0");
+      assertRejected(() -> idp.logIn(ID, "{'iss':'" + V1 + "'}"), V1, "/t1/v2.0");
+    }
+
+    @Test
+    void theIssuerForAllTenantsIsNotDiscovered() throws ParseException {
+      idp.discoveredAt("/common/v2.0", "{'issuer':'~/{tenantid}/v2.0'}");
+
+      assertThatThrownBy(idp::discover)
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("{tenantid}");
+    }
+
+    /** One of the missing groups may limit the role to a tenant. */
+    @Test
+    void groupOverageIsNamedAlsoWhenAnotherClaimGivesARole() throws Exception {
+      String role = "{'roles':['Refunds']}";
+
+      assertRejected(() -> idp.logIn(ID, OVERAGE), "overage", "ann@example.com");
+      assertRejected(() -> idp.call(USER, OVERAGE, role), "overage");
+      assertRejected(() -> idp.call(USER, "{'groups':null,'hasgroups':true}", role), "overage");
+      idp.set("groups-claim", "roles");
+      assertThat(idp.call(USER, OVERAGE, role).roles()).containsExactly("finance");
+    }
+  }
+
+  @Nested
+  class AdFs {
+    private static final String TRUST = "http://fs.example.com/adfs/services/trust";
+    private static final String ID =
+        """
+        {'iss':'~/adfs','aud':'console','sub':'cGFpcndpc2U=','upn':'Ann@example.com',
+         'unique_name':'CORP\\\\ann','group':'CN=Help Desk,OU=finance,DC=example'}""";
+    private static final String SERVICE =
+        """
+        {'iss':'http://fs.example.com/adfs/services/trust','aud':'urn:justonce','appid':'shop',
+         'apptype':'Confidential','auth_time':'2026-01-05T08:27:46.918Z','ver':'1.0'}""";
+    private static final String USER =
+        """
+        {'appid':'cli','upn':'ann@example.com',
+         'group':['Domain Users','CN=Help Desk,OU=finance,DC=example']}""";
+
+    @BeforeEach
+    void configure() throws ParseException {
+      idp.discoveredAt(
+          "/adfs",
+          "{'access_token_issuer':'%s','subject_types_supported':['pairwise']}".formatted(TRUST));
+      idp.signsWith("{'typ':'JWT','alg':'RS256','x5t':'k1'}");
+      idp.responds(
+          "/userinfo",
+          401,
+          "",
+          Map.of(
+              "WWW-Authenticate",
+              "Bearer error=\"invalid_token\", error_description=\"MSIS9921: \\u0027urn:justonce\\u0027\""));
+      idp.set("access-token-issuer", TRUST);
+      idp.set("audience", "urn:justonce");
+      idp.set("person-claim", "upn,appid");
+      idp.set("groups-claim", "group,appid");
+      idp.set("groups", "shop=orders@acme, 'CN=Help Desk,OU=finance,DC=example'=support@acme");
+    }
+
+    @Test
+    void thePersonClaimStandsInForTheSubject() throws Exception {
+      ApiClient ann = idp.logIn(ID).client();
+
+      assertThat(ann.roles()).containsExactly("support");
+      assertThat(idp.call(SERVICE, USER))
+          .returns(ann.roles(), ApiClient::roles)
+          .returns("ann@example.com", ApiClient::name)
+          .matches(caller -> caller.isSamePersonAs(ann.person()));
+      assertThat(idp.call(SERVICE))
+          .returns("shop", ApiClient::name)
+          .returns("acme", ApiClient::tenant)
+          .matches(caller -> !caller.isSamePersonAs(ann.person()));
+    }
+
+    @Test
+    void withoutBothSettingsATokenNeedsItsSubject() {
+      idp.set("person-claim", null);
+      assertRejected(() -> idp.call(SERVICE), "no sub");
+      idp.set("person-claim", "appid");
+      idp.set("access-token-issuer", null);
+      assertRejected(() -> idp.call(SERVICE, "{'iss':'~/adfs'}"), "no sub");
+    }
+
+    @Test
+    void eachKindOfTokenHasOneIssuer() {
+      assertRejected(() -> idp.call(ID, "{'aud':'urn:justonce'}"), TRUST);
+      idp.set("access-token-issuer", null);
+      assertRejected(() -> idp.call(SERVICE, "{'sub':'shop'}"), TRUST, idp.expand("~/adfs"));
+    }
+  }
+}
