@@ -233,6 +233,7 @@ components:
         provider: {$ref: "#/components/schemas/Provider"}
         orderId: {type: string}
         providerRef: {$ref: "#/components/schemas/Reference"}
+        reason: {$ref: "#/components/schemas/Name"}
     ReportedMoney:
       type: object
       required: [provider, providerRef, amountMinor, currency]

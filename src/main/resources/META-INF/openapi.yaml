@@ -1113,7 +1113,7 @@ paths:
       operationId: eraseMetadata
       tags: [admin orders]
       summary: Erase the metadata of an order from all tables
-      description: Stored responses and replies lose it too, and are still replayed. Role `support` or above.
+      description: Stored responses and replies lose it too, and are still replayed. The order's stored provider events keep only their payment data. Role `support` or above.
       x-problems: [malformed-request, validation-failed, order-not-found]
       requestBody:
         $ref: "#/components/requestBodies/Reason"
@@ -3389,7 +3389,7 @@ components:
         refundRef: {type: string, minLength: 1, maxLength: 255, description: required with `payment.refunded` and `payment.refund-failed`}
         refundId: {type: string, format: uuid, description: "our id of the refund, if the provider was asked for it"}
         disputeRef: {type: string, minLength: 1, maxLength: 255, description: required if the payment is disputed}
-        reason: {type: string, description: "a code of up to 64 ASCII characters: why a refund failed, or a payment is disputed"}
+        reason: {type: string, description: "a code of up to 64 ASCII characters: why a payment or refund failed, or a payment is disputed"}
         dueBy: {type: string, format: date-time, description: when the evidence for a dispute is due}
         amountMinor:
           $ref: "#/components/schemas/Money"

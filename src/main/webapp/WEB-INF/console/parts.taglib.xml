@@ -18,6 +18,11 @@
     <source>parts/choice.xhtml</source>
   </tag>
   <tag>
+    <description>The tenant field of a filter, for operators who see all tenants.</description>
+    <tag-name>tenant</tag-name>
+    <source>parts/tenant.xhtml</source>
+  </tag>
+  <tag>
     <description>The first and the last day of a filter.</description>
     <tag-name>days</tag-name>
     <source>parts/days.xhtml</source>
@@ -31,6 +36,16 @@
     <description>A page of a list, around columns that show "row": of, a bean with items and next; none, what stands in place of no rows; optional: files.</description>
     <tag-name>list</tag-name>
     <source>parts/list.xhtml</source>
+  </tag>
+  <tag>
+    <description>The links to the other pages of a list: next, the cursor, null on the last page.</description>
+    <tag-name>pages</tag-name>
+    <source>parts/pages.xhtml</source>
+  </tag>
+  <tag>
+    <description>The columns of a list or table of orders; optional: sorted, if the server can sort it.</description>
+    <tag-name>orders</tag-name>
+    <source>parts/orders.xhtml</source>
   </tag>
   <tag>
     <description>All rows at once, around columns that show "row": rows; none, what stands in place of no rows.</description>
@@ -48,7 +63,7 @@
     <source>parts/detail.xhtml</source>
   </tag>
   <tag>
-    <description>What has happened: entries, each with at, sentence and note.</description>
+    <description>What has happened: entries, each with at, title, details, layer and note.</description>
     <tag-name>timeline</tag-name>
     <source>parts/timeline.xhtml</source>
   </tag>
@@ -58,7 +73,7 @@
     <source>parts/banner.xhtml</source>
   </tag>
   <tag>
-    <description>A form that changes something, folded unless it is the main one: form, its id; title; optional: when, main, to (an address in place of the page's own).</description>
+    <description>A form that changes something, opened by a button beside the title unless it is the main one: form, its id; title; optional: when, main, direct (for one button without fields), to (an address in place of the page's own).</description>
     <tag-name>action</tag-name>
     <source>parts/action.xhtml</source>
   </tag>
@@ -88,12 +103,12 @@
     <source>parts/id.xhtml</source>
   </tag>
   <tag>
-    <description>A link to the page of one thing: page, value (its id); optional: label.</description>
+    <description>A link to the page of one thing: page, value (its id); optional: label, in place of a short id.</description>
     <tag-name>link</tag-name>
     <source>parts/link.xhtml</source>
   </tag>
   <tag>
-    <description>A link to an order; a text that is no id stays a text: value.</description>
+    <description>An order by its reference, else by a short id, as a link; a text that is the id of no order stays a text: value.</description>
     <tag-name>order</tag-name>
     <source>parts/order.xhtml</source>
   </tag>

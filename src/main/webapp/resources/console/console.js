@@ -18,7 +18,6 @@
   const foldFilters = () => document.querySelectorAll('details.filter').forEach(filter => filter.open = wide.matches);
   wide.addEventListener('change', foldFilters);
   foldFilters();
-  document.querySelectorAll('details[data-open="true"]').forEach(part => part.open = true);
 
   for (const link of document.querySelectorAll('.quick a')) {
     if (link.href === location.href) {
@@ -78,7 +77,7 @@
       interaction: {mode: 'index', intersect: false},
       plugins: {legend: {display: chart.data.datasets.length > 1, position: 'bottom', labels: {color: text(), boxHeight: 0}}},
       scales: {
-        x: {title: {display: true, text: chart.axis, color: text}, ticks: {color: text, maxRotation: 0, maxTicksLimit: 8}, grid: {display: false}},
+        x: {title: {display: true, text: chart.axis, color: text}, ticks: {color: text, maxRotation: 0, maxTicksLimit: 8, autoSkipPadding: 16}, grid: {display: false}},
         y: {beginAtZero: true, suggestedMax: 1, ticks: {color: text, precision: 0, maxTicksLimit: 5}, grid: {color: () => colour('line')}}
       }
     };

@@ -62,11 +62,11 @@
   const boxes = [...document.querySelectorAll('.tick input')];
   boxes.forEach(box => box.checked = box.dataset.checked === 'true' || boxes.length === 1);
   if (boxes.length > 1) {
-    const all = Object.assign(document.createElement('button'), {type: 'button', className: 'small', textContent: 'Tick all'});
+    const all = Object.assign(document.createElement('button'), {type: 'button', className: 'small', textContent: 'Select all'});
     all.addEventListener('click', () => {
       const tick = boxes.some(box => !box.checked);
       boxes.forEach(box => box.checked = tick);
-      all.textContent = tick ? 'Tick none' : 'Tick all';
+      all.textContent = tick ? 'Select none' : 'Select all';
     });
     document.querySelector('.list > .tools').prepend(all);
   }

@@ -12,9 +12,12 @@ import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
-import org.justonce.application.TenantScope;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.inquiry.OrderList;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyFigure;
@@ -46,13 +49,14 @@ public class MoneyFiles {
           "amount");
 
   @Inject private MoneyByDay money;
+  @Inject private OrderList orders;
 
   /** CSV files are read by scripts too and have the names of the API; xlsx files are for people. */
   private static List<String> plainMovement() {
     return List.of(
         BusinessTime.titled("Time"),
-        "What",
-        "State",
+        "Type",
+        "Status",
         "Counts as",
         "Provider",
         "Payment reference",
@@ -66,7 +70,7 @@ public class MoneyFiles {
   private static List<String> plainDay() {
     return Stream.of(
             Stream.of(BusinessTime.titled("Day"), "Provider", "Currency"),
-            Stream.of(MoneyFigure.values()).map(MoneyFiles::words),
+            Stream.of(MoneyFigure.values()).map(MoneyFigure::title),
             Stream.of("Unreadable"))
         .flatMap(titles -> titles)
         .toList();
@@ -108,49 +112,61 @@ public class MoneyFiles {
   }
 
   /**
+   * Which movements a file has.
+   *
+   * @param provider null for any
+   * @param currency null for any
+   * @param hasReferences whether a last column names each order; the API's file has fixed columns
+   */
+  public record Movements(
+      MoneyDays days, String provider, String currency, boolean hasReferences) {}
+
+  /**
    * All movements of the days, the first ones first, as {@link MoneyByDay#ofDay}.
    *
    * <p>Transaction: none; each page of movements has its own.
    *
-   * @param provider null for any
-   * @param currency null for any
    * @return a temporary file, to be deleted by the caller
    */
-  public Path ofMovements(
-      MoneyDays days, String provider, String currency, TableFormat format, Locale language)
+  public Path ofMovements(Movements wanted, TableFormat format, Locale language)
       throws IOException {
+    List<String> titles = new ArrayList<>(format == TableFormat.XLSX ? plainMovement() : MOVEMENT);
+    if (wanted.hasReferences()) {
+      titles.add(format == TableFormat.XLSX ? "Order reference" : "orderReference");
+    }
+    MoneyDays days = wanted.days();
     return format.write(
         "Movements",
         language,
         table -> {
-          table.write(format == TableFormat.XLSX ? plainMovement() : MOVEMENT);
+          table.write(titles);
           for (LocalDate day : days.from().datesUntil(days.to().plusDays(1)).toList()) {
-            writeDay(table, format, days.tenant(), day, provider, currency);
+            writeDay(table, format, wanted, day);
           }
         });
   }
 
-  private void writeDay(
-      TableWriter table,
-      TableFormat format,
-      TenantScope tenant,
-      LocalDate day,
-      String provider,
-      String currency)
+  private void writeDay(TableWriter table, TableFormat format, Movements wanted, LocalDate day)
       throws IOException {
-    List<MoneyMovement> page = money.ofDay(tenant, day, provider, currency, null, PAGE);
+    Function<ListCursor, List<MoneyMovement>> after =
+        cursor ->
+            money.ofDay(
+                wanted.days().tenant(), day, wanted.provider(), wanted.currency(), cursor, PAGE);
+    List<MoneyMovement> page = after.apply(null);
     while (!page.isEmpty()) {
+      Map<String, String> references =
+          wanted.hasReferences()
+              ? orders.references(page.stream().map(MoneyMovement::orderId).toList())
+              : Map.of();
       for (MoneyMovement one : page) {
-        table.write(format == TableFormat.XLSX ? withSign(one) : row(one));
+        List<Object> cells = new ArrayList<>(format == TableFormat.XLSX ? withSign(one) : row(one));
+        if (wanted.hasReferences()) {
+          cells.add(references.get(one.orderId()));
+        }
+        table.write(cells);
       }
-      MoneyMovement last = page.get(page.size() - 1);
-      page = money.ofDay(tenant, day, provider, currency, last.cursor(), PAGE);
+      page = after.apply(page.get(page.size() - 1).cursor());
     }
-  }
-
-  private static String words(MoneyFigure figure) {
-    return figure.name().charAt(0)
-        + figure.name().substring(1).toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   /**

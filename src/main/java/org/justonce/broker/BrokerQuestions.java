@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.justonce.messaging.BrokerSession;
@@ -60,6 +61,25 @@ record BrokerQuestions(ConnectionFactory broker) {
             ? Optional.of(first.getJMSMessageID() + " " + first.getJMSTimestamp())
             : Optional.empty();
       }
+    }
+  }
+
+  /** How many messages wait in a queue, up to the limit; empty if the broker does not show them. */
+  OptionalInt countWaiting(String queue, int limit) {
+    try (Connection connection = broker.createConnection()) {
+      Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+      try (QueueBrowser browser = session.createBrowser(session.createQueue(queue))) {
+        connection.start();
+        Enumeration<?> messages = browser.getEnumeration();
+        int count = 0;
+        for (; count < limit && messages.hasMoreElements(); count++) {
+          messages.nextElement();
+        }
+        return OptionalInt.of(count);
+      }
+    } catch (JMSException | RuntimeException e) {
+      LOG.trace("Cannot browse " + queue, e);
+      return OptionalInt.empty();
     }
   }
 

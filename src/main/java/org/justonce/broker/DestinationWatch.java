@@ -115,6 +115,13 @@ public class DestinationWatch {
     return states.stream().map(Supplier::get).toList();
   }
 
+  /**
+   * Asks the broker how many messages wait in a queue, up to the limit; empty if it does not tell.
+   */
+  public OptionalInt depth(ConsumedQueue queue, int limit) {
+    return BrokerQuestions.ofApplication().countWaiting(queue.queue(), limit);
+  }
+
   /** The destinations with the policy {@code DROP}, as far as the broker tells. */
   public List<String> dropping() {
     return dropping;

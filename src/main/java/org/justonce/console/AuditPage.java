@@ -5,6 +5,8 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Address;
@@ -42,20 +44,31 @@ public class AuditPage extends ListPage<AuditList.Row> {
   }
 
   @Override
+  protected Optional<Function<AuditList.Row, String>> orderOfRow() {
+    return Optional.of(this::orderOf);
+  }
+
+  @Override
   protected List<FileColumn<AuditList.Row>> columns() {
     return List.of(
         new FileColumn<>(BusinessTime.titled("Time"), AuditList.Row::at),
         new FileColumn<>("Operator", AuditList.Row::actor),
         new FileColumn<>("Action", row -> new Labels().of(row.action())),
         new FileColumn<>("Target", AuditList.Row::target),
-        new FileColumn<>("Reason", AuditList.Row::reason),
+        new FileColumn<>("Reason", row -> new Amounts().formatted(row.reason())),
         new FileColumn<>("Credential", AuditList.Row::credential),
         new FileColumn<>("Currency", AuditList.Row::currency),
         new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())),
         new FileColumn<>(
             "Outcome", row -> row.outcome() == null ? null : new Labels().of(row.outcome())),
-        new FileColumn<>("Order", AuditList.Row::orderId),
-        new FileColumn<>("Shop's number", AuditList.Row::orderReference));
+        new FileColumn<>("Order", this::orderOf));
+  }
+
+  /** The id of the order that an action was about; null for none. */
+  public String orderOf(AuditList.Row row) {
+    return row.orderId() == null && address(row).startsWith("order.xhtml")
+        ? row.target()
+        : row.orderId();
   }
 
   /** All who have done something. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
+import org.justonce.application.paging.TimeSlice;
 import org.justonce.console.page.Concern;
 import org.justonce.inquiry.DisputeList;
 import org.justonce.inquiry.OrderList;
@@ -41,20 +42,27 @@ class BusinessConcerns {
             concern(
                 payments.page(unapplied, OLDEST).stream().map(PaymentList.Row::at),
                 "unapplied payment",
-                "Money arrived that no order took. Finance applies it, or sends it back.",
+                "Finance applies the money to an order, or refunds it.",
                 "payments.xhtml?status=UNAPPLIED"),
             concern(
                 refunds
-                    .list(CurrentCaller.scope(), RefundStatus.PENDING, null, OLDEST.limit())
+                    .list(
+                        CurrentCaller.scope(),
+                        RefundStatus.PENDING,
+                        TimeSlice.oldestFirst(null),
+                        OLDEST.limit())
                     .stream()
                     .map(Refund::json)
                     .filter(refund -> refund.getBoolean("needsOperator"))
                     .map(refund -> Instant.parse(refund.getString("askedAt"))),
-                "open refund",
-                "No provider ends it. Finance pays it out, and says how it ended.",
+                "manual refund",
+                "Finance checks the provider's dashboard, and records the result.",
                 "refunds.xhtml?status=PENDING"),
             concern(
-                disputes.page(DisputeList.State.OPEN, OLDEST).stream().map(DisputeList.Row::at),
+                disputes
+                    .page(CurrentCaller.scope(), DisputeList.State.OPEN, Span.ALWAYS, OLDEST)
+                    .stream()
+                    .map(DisputeList.Row::at),
                 "open dispute",
                 "Send your evidence to the provider before it is due.",
                 "disputes.xhtml"))
@@ -65,7 +73,11 @@ class BusinessConcerns {
   Concern approvals() {
     return concern(
         approvals
-            .page(CurrentCaller.scope(), Approval.Status.WAITING, null, OLDEST.limit())
+            .page(
+                CurrentCaller.scope(),
+                Approval.Status.WAITING,
+                TimeSlice.oldestFirst(null),
+                OLDEST.limit())
             .stream()
             .map(Approval::requestedAt),
         "approval request",
@@ -76,8 +88,8 @@ class BusinessConcerns {
   Concern overdrawn() {
     return concern(
         orders.overdrawn(OLDEST).stream().map(OrderList.Row::at),
-        "overdrawn order",
-        "More went back or is disputed than was paid. Finance compares with the provider's pages.",
+        "overrefunded order",
+        "Refunds and disputes exceed the payments. Finance compares them with the provider's dashboard.",
         "orders.xhtml?overdrawn=true");
   }
 

@@ -108,8 +108,8 @@ class Concerns {
             0,
             isManual ? failFast.setting().flatMap(FailFastSetting::changedAt).orElse(null) : null,
             isManual
-                ? "An operator has stopped them. Resume when the reason is over."
-                : "The database fails. Check it and its disk; this node then resumes by itself.",
+                ? "An operator has stopped them. Resume when that is no longer needed."
+                : "The database is failing. Check it and its disk; this node resumes automatically.",
             "fail-fast.xhtml",
             true));
   }
@@ -124,10 +124,10 @@ class Concerns {
     }
     return Optional.of(
         new Concern(
-            (isAway ? "The broker is away: " : "Held up: ") + Concern.some(waiting, "unsent event"),
+            (isAway ? "Broker unavailable: " : "Delayed: ") + Concern.some(waiting, "unsent event"),
             waiting,
             waiting == 0 ? null : StoredInstant.now().minus(oldest),
-            "Check the broker and its disk. Events and payment results wait, and go on by themselves.",
+            "Check the broker and its disk. Events and payment results wait, and resume automatically.",
             "outbox.xhtml?state=WAITING&sort=OLDEST",
             true));
   }
@@ -141,7 +141,7 @@ class Concerns {
                 dead.queue().consumer()),
         dead.count(),
         dead.since(),
-        "Read why they failed. Send them again when that is mended, or discard them.",
+        "Fix the cause and send them again, or discard them.",
         Address.of("dead-letters", "queue", dead.queue().queue()),
         true);
   }
@@ -173,14 +173,16 @@ class Concerns {
             Concern.some(unapplied.count(), "unapplied payment") + ": " + sums(money.unapplied()),
             unapplied.count(),
             unapplied.since(),
-            "Money arrived that no order took. Apply it to its order, or send it back.",
+            "Apply the money to an order, or refund it.",
             "payments.xhtml?status=UNAPPLIED",
             true),
         new Concern(
-            Concern.some(refunds.size(), "refund") + " that no provider ends",
+            Concern.some(refunds.size(), "refund")
+                + (refunds.size() == 1 ? " needs" : " need")
+                + " manual action",
             refunds.size(),
             refunds.isEmpty() ? null : refunds.get(0),
-            "Look at the provider's pages, then say how it ended.",
+            "Check the provider's dashboard, then record the result.",
             "refunds.xhtml?status=PENDING",
             true));
   }
@@ -190,7 +192,7 @@ class Concerns {
     return Stream.of(
         note(
             backlogs.keptEvents("refund-doubled", now.minus(Duration.ofDays(7))),
-            "doubled refund",
+            "duplicate refund",
             "A provider made two refunds for one request. Ask the customer to return one.",
             "provider-events.xhtml?reason=REFUND_DOUBLED"),
         note(
@@ -201,7 +203,7 @@ class Concerns {
         note(
             backlogs.failingProviders(now.minus(Duration.ofMinutes(5))),
             "unreachable payment provider",
-            "What its webhooks miss stays unknown. Its page says why.",
+            "Missed webhooks go unnoticed meanwhile. Its page has the cause.",
             "providers.xhtml"),
         note(
             backlogs.keptEvents("webhook-missed", now.minus(Duration.ofDays(1))),
@@ -227,7 +229,7 @@ class Concerns {
             page,
             false),
         new Concern(
-            Concern.some(late, "late item") + " at " + provider,
+            Concern.some(late, "delayed item") + " at " + provider,
             late,
             StoredInstant.now().minus(lane.oldestWait()),
             "Lookups and refunds wait, because the provider is slow or limits our requests.",
@@ -255,7 +257,7 @@ class Concerns {
         note(
             backlogs.failedMessages(),
             "failed message",
-            "Read why. They are retried or dead; acknowledge those that need nothing more.",
+            "They are being retried, or are dead letters. Acknowledge those that need no action.",
             "message-failures.xhtml"),
         note(
             backlogs.troubledEndpoints(),

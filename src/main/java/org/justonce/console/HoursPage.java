@@ -16,8 +16,6 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.inquiry.HourlyFigure;
 import org.justonce.inquiry.HourlyFigures;
-import org.justonce.platform.Database;
-import org.justonce.platform.StoreFailure;
 
 /** The figures of a day by hour in the console, beside the day before and the week before. */
 @Named("hours")
@@ -27,10 +25,8 @@ public class HoursPage {
   private static final int WEEK = 7;
 
   @Inject private HourlyFigures figures;
-  @Inject private Database database;
 
   private final Map<HourlyFigure, Chart> charts = new EnumMap<>(HourlyFigure.class);
-  private List<Chart> mainCharts;
   private LocalDate day = BusinessTime.today();
 
   /** Reads the day that the address names. */
@@ -57,22 +53,9 @@ public class HoursPage {
     return Stream.of(HourlyFigure.values()).map(this::chart).toList();
   }
 
-  /**
-   * Those of orders and payments; none while the database fails, so that the overview still serves.
-   */
+  /** Those of orders and payments. */
   public List<Chart> getMainCharts() {
-    if (mainCharts == null) {
-      try {
-        mainCharts =
-            List.of(chart(HourlyFigure.ORDERS_PLACED), chart(HourlyFigure.PAYMENTS_RECEIVED));
-      } catch (RuntimeException e) {
-        if (database.classify(e) == StoreFailure.OTHER) {
-          throw e;
-        }
-        mainCharts = List.of();
-      }
-    }
-    return mainCharts;
+    return List.of(chart(HourlyFigure.ORDERS_PLACED), chart(HourlyFigure.PAYMENTS_RECEIVED));
   }
 
   private Chart chart(HourlyFigure figure) {
@@ -85,8 +68,8 @@ public class HoursPage {
         new Labels().of(figure),
         List.of(
             course(isToday ? "Today" : "This day", figure, 0),
-            course(isToday ? "Yesterday" : "The day before", figure, 1),
-            course("A week before", figure, WEEK)),
+            course(isToday ? "Yesterday" : "Day before", figure, 1),
+            course("Week before", figure, WEEK)),
         isToday);
   }
 

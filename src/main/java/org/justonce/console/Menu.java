@@ -26,7 +26,7 @@ public class Menu {
                   entry("Daily totals", "money", "money-day"),
                   entry("Products", "products", "product", "product-import"))),
           new Group(
-              "Coming in",
+              "Inbound",
               List.of(
                   entry("Idempotency keys", "records", "record"),
                   entry("Queues", "queues"),
@@ -36,7 +36,7 @@ public class Menu {
                   entry("Payment providers", "providers", "provider"),
                   entry("Provider events", "provider-events", "provider-event"))),
           new Group(
-              "Going out",
+              "Outbound",
               List.of(
                   entry("Events", "outbox", "outbox-event", "resends"),
                   entry("Webhook endpoints", "endpoints", "endpoint", "delivery"))),

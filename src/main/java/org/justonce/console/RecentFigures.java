@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.justonce.console.page.Chart;
+import org.justonce.console.page.Labels;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Outcomes;
 import org.justonce.platform.PeriodicWork;
@@ -41,9 +42,9 @@ public class RecentFigures {
 
   private static final Map<String, String> REPEATS =
       titles(
-          "api", "Duplicate requests caught",
-          "domain", "Duplicate payments caught",
-          "message", "Duplicate messages caught");
+          "api", "Duplicates stopped by the API layer",
+          "domain", "Duplicates stopped by the domain layer",
+          "message", "Duplicates stopped by the message layer");
 
   private static final Map<String, String> FIGURES =
       titles(
@@ -88,7 +89,8 @@ public class RecentFigures {
         .filter(Outcomes.Count::repeat)
         .collect(
             Collectors.groupingBy(
-                Outcomes.Count::layer, Collectors.summingLong(Outcomes.Count::count)));
+                count -> Labels.layerOf(count.layer()),
+                Collectors.summingLong(Outcomes.Count::count)));
   }
 
   private void keep(String title, double value) {

@@ -13,6 +13,7 @@ import org.justonce.admin.KeyRefusals;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ReleaseRecord;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.KeyRules;
 import org.justonce.idempotency.RecordId;
@@ -64,12 +65,12 @@ public class RecordPage {
       case ABANDONED ->
           "The request ended without a response. The next retry of the same request runs it again,"
               + " but on an at-most-once route of the gateway it gets effect-unknown until the key"
-              + " expires. Any other request with this key is rejected: the client needs a new key.";
+              + " expires. Any other request with this key is rejected.";
       case COMPLETED ->
-          "The same request gets the stored response. Any other request with this key is rejected: the client needs a new key.";
+          "The same request gets the stored response. Any other request with this key is rejected.";
       case EXPIRED ->
           rules.tombstones().isPresent()
-              ? "The response has expired. If the key has a tombstone, each request with it gets 410, and the client needs a new key."
+              ? "The response has expired. If the key has a tombstone, each request with it gets 410."
               : "The key can be used again.";
     };
   }
@@ -94,14 +95,16 @@ public class RecordPage {
       case "idempotency-request-in-progress" ->
           "The first request was still running. The client should wait, then retry.";
       case "idempotency-key-expired" ->
-          "The response was no longer stored. The client needs a new key.";
+          "The response was no longer stored. "
+              + IdempotencyProblem.KEY_EXPIRED.description().remedy();
       default ->
           (first == null
                   ? "It was another request than the first"
                   : first.equals(refused.request())
                       ? "Its body or query was not that of the first request"
                       : "Its method or path was not that of the first request")
-              + ". The client needs a new key for it.";
+              + ". "
+              + IdempotencyProblem.KEY_REUSED.description().remedy();
     };
   }
 

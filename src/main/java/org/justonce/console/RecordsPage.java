@@ -47,7 +47,7 @@ public class RecordsPage extends ListPage<StoredRecord> {
         new FileColumn<>("Tenant", row -> row.id().tenant()),
         new FileColumn<>("Key", row -> row.id().key()),
         new FileColumn<>("State", row -> new Labels().of(row.state())),
-        new FileColumn<>("Answer status", StoredRecord::status),
+        new FileColumn<>("Response status", StoredRecord::status),
         new FileColumn<>(BusinessTime.titled("Expires"), StoredRecord::expiresAt));
   }
 

@@ -7,6 +7,8 @@ import jakarta.inject.Named;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.admin.DeadLetterFigures;
 import org.justonce.console.messages.DeadLettersPage;
@@ -16,6 +18,7 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.Hit;
+import org.justonce.inquiry.OrderList;
 import org.justonce.inquiry.Search;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetters;
@@ -23,7 +26,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** The search box of the console: leads to the one thing that has an id, or lists several. */
+/** The search box of the console: leads to the one thing that it finds, or lists several. */
 @Named("search")
 @RequestScoped
 public class SearchPage {
@@ -34,8 +37,11 @@ public class SearchPage {
   @EJB private DeadLetterFigures dead;
   @Inject private Search search;
   @Inject private DeadLetters letters;
+  @Inject private OrderList list;
 
   private List<Found> items = List.of();
+  private List<OrderList.Row> orders = List.of();
+  private String allOrders;
 
   /**
    * A hit with its page; the members are those of {@link Hit}.
@@ -67,13 +73,25 @@ public class SearchPage {
                     .filter(hit -> hit.kind() != Hit.Kind.FAILED_MESSAGE || deadLetters.isEmpty())
                     .map(SearchPage::found))
             .toList();
-    if (items.size() == 1) {
+    // an equal total proves nothing, so its order is listed
+    if (items.size() == 1 && found.total() == null) {
       if (!found.isWhole() && deadLetters.isEmpty()) {
         ConsolePage.warn(
-            "“%s” is only a part of an id or a name here. Check that this is what you look for."
+            "“%s” matches only a part of an id or name here. Check that this is the right one."
                 .formatted(text));
       }
       ConsolePage.leadTo(items.get(0).address());
+      return;
+    }
+    List<String> ids =
+        found.hits().stream().filter(hit -> hit.kind() == Hit.Kind.ORDER).map(Hit::id).toList();
+    Map<String, OrderList.Row> rows = list.byId(ids);
+    orders = ids.stream().map(rows::get).filter(Objects::nonNull).toList();
+    items = items.stream().filter(item -> !item.address().startsWith("order.xhtml")).toList();
+    if (found.metadata() != null) {
+      allOrders = Address.of("orders", "metadata", found.metadata());
+    } else if (found.total() != null) {
+      allOrders = Address.of("orders", "total", found.total().toPlainString());
     }
   }
 
@@ -136,6 +154,16 @@ public class SearchPage {
     };
   }
 
+  public List<OrderList.Row> getOrders() {
+    return orders;
+  }
+
+  /** The address of all orders with the total or metadata value; null after another search. */
+  public String getAllOrders() {
+    return allOrders;
+  }
+
+  /** All but orders. */
   public List<Found> getItems() {
     return items;
   }
@@ -144,7 +172,7 @@ public class SearchPage {
   public String getLimits() {
     return String.format(
         Locale.ENGLISH,
-        "Up to %d of each kind are shown. A part needs %d characters, and is looked for among the newest %,d of each kind.",
+        "Up to %d results of each type are shown. A partial match needs %d characters, and covers the newest %,d entries of each type.",
         Search.MOST_HITS,
         Search.SHORTEST_PART,
         Search.NEWEST_ROWS);

@@ -39,7 +39,7 @@ public class SwitchPage {
   private static String words(FailFastCause cause) {
     return switch (cause) {
       case MANUAL -> "stopped by an operator";
-      case STORE_FAILURES -> "the database fails";
+      case STORE_FAILURES -> "the database is failing";
       case UNREADABLE -> "the database cannot be read";
     };
   }

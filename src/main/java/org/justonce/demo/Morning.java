@@ -78,7 +78,7 @@ final class Morning {
 
   private void retriedOrderAndRepeatedWebhook(String reference) {
     String key = newId();
-    String body = webOrder(reference, YIRGACHEFFE.line(2), GRINDER.line(1));
+    String body = webOrder(reference, "ann@example.org", YIRGACHEFFE.line(2), GRINDER.line(1));
     List<Response> placed = Stream.generate(() -> api.post("orders", key, body)).limit(3).toList();
     report.step(reference, "order, retried twice with its key", fates(placed), EFFECT, API, API);
     books.expectOrder(reference);
@@ -97,7 +97,7 @@ final class Morning {
 
   private void doubleClickAndTwoChannels(String reference) {
     String key = newId();
-    String body = webOrder(reference, ESPRESSO.line(1), KETTLE.line(1));
+    String body = webOrder(reference, "ben@example.org", ESPRESSO.line(1), KETTLE.line(1));
     CompletableFuture<Response> secondClick =
         CompletableFuture.supplyAsync(() -> api.post("orders", key, body));
     List<Response> placed =
@@ -151,7 +151,8 @@ final class Morning {
     String id = newId();
     String body =
         """
-        {"tenant":"%s","reference":"%s","currency":"EUR","lines":[%s]}"""
+        {"tenant":"%s","reference":"%s","currency":"EUR","lines":[%s],
+         "metadata":{"email":"purchasing@example.com","company":"Example Cafés"}}"""
             .formatted(Books.TENANT, reference, ESPRESSO.line(12));
     Response first = broker.order(id, body);
     Response resent = broker.order(id, body);
@@ -179,7 +180,7 @@ final class Morning {
         api.post(
             "orders",
             """
-            {"currency":"EUR","reference":"%s",
+            {"currency":"EUR","reference":"%s","metadata":{"email":"ben@example.org"},
              "lines":[{"name":"Barista training, half day","quantity":2,"unitPriceMinor":14000}]}"""
                 .formatted(reference));
     report.step(reference, "invoice of 280.00", List.of(invoice.fate()), EFFECT);
@@ -196,11 +197,11 @@ final class Morning {
     books.expectUnapplied(shortMinor);
   }
 
-  private static String webOrder(String reference, String... lines) {
+  private static String webOrder(String reference, String email, String... lines) {
     return """
-        {"currency":"EUR","reference":"%s","lines":[%s],
+        {"currency":"EUR","reference":"%s","metadata":{"email":"%s"},"lines":[%s],
          "adjustments":[{"label":"Postage","amountMinor":%s}]}"""
-        .formatted(reference, String.join(",", lines), POSTAGE_MINOR);
+        .formatted(reference, email, String.join(",", lines), POSTAGE_MINOR);
   }
 
   /** Returns the provider's id of the payment. */

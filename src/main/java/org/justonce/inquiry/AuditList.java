@@ -17,7 +17,7 @@ import org.justonce.platform.ProblemException;
 public class AuditList {
 
   private static final String SELECT =
-      "SELECT id, done_at, actor, action, target, reason, credential, amount_minor, currency, outcome, order_id, order_reference FROM audit_entry";
+      "SELECT id, done_at, actor, action, target, reason, credential, amount_minor, currency, outcome, order_id FROM audit_entry";
 
   @Inject private Database database;
 
@@ -33,8 +33,7 @@ public class AuditList {
       Long amountMinor,
       String currency,
       String outcome,
-      String orderId,
-      String orderReference)
+      String orderId)
       implements Sort.Row {}
 
   /** Which actions are wanted: those that meet all that is not null. */
@@ -66,8 +65,7 @@ public class AuditList {
                     row.getObject(8, Long.class),
                     row.getString(9),
                     row.getString(10),
-                    row.getString(11),
-                    row.getString(12)));
+                    row.getString(11)));
   }
 
   /**

@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import org.justonce.application.TenantScope;
 import org.justonce.order.report.Movements;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
@@ -53,10 +54,13 @@ public class DisputeList {
       String reason)
       implements Sort.Row {}
 
-  /** A page of those that stand so; no refund has one of these states. Transaction: required. */
-  public List<Row> page(State state, Paging page) {
-    return all()
-        .and("state = ? AND " + Movements.isOurs("money_back"), state)
+  /** A page of them; the state is null for any. Transaction: required. */
+  public List<Row> page(TenantScope tenant, State state, Span span, Paging page) {
+    return new Selection(SELECT, "told_at", "amount_minor")
+        .and(Owned.MONEY_BACK.condition(), tenant.only())
+        .and("kind = 'DISPUTE' AND " + Movements.isOurs("money_back"))
+        .and("state = ?", state)
+        .within(span)
         .read(database, page, DisputeList::row);
   }
 

@@ -1,6 +1,7 @@
 package org.justonce.inquiry;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.justonce.platform.Outcomes;
 
 /** What is counted by hour: rows of a table that keeps them all, or outcomes on the nodes. */
@@ -9,6 +10,9 @@ public enum HourlyFigure {
   PAYMENTS_RECEIVED("payment WHERE recorded_at >= ? AND recorded_at < ?"),
   PAYMENTS_NOT_APPLIED(null),
   DUPLICATES_CAUGHT(null),
+  API_DUPLICATES(null),
+  DOMAIN_DUPLICATES(null),
+  MESSAGE_DUPLICATES(null),
   KEYS_REUSED(null),
   REQUESTS_FAILED(null),
   DELIVERIES_FAILED(null);
@@ -24,10 +28,20 @@ public enum HourlyFigure {
     return Optional.ofNullable(rows);
   }
 
-  /** In which an outcome counts; empty for none. */
-  static Optional<HourlyFigure> of(Outcomes.Count outcome) {
+  /** In which figures an outcome counts. */
+  static Stream<HourlyFigure> of(Outcomes.Count outcome) {
+    return Stream.concat(
+        Stream.of(DUPLICATES_CAUGHT).filter(any -> outcome.repeat()), own(outcome).stream());
+  }
+
+  private static Optional<HourlyFigure> own(Outcomes.Count outcome) {
     if (outcome.repeat()) {
-      return Optional.of(DUPLICATES_CAUGHT);
+      return Optional.of(
+          switch (outcome.layer()) {
+            case "api" -> API_DUPLICATES;
+            case "message" -> MESSAGE_DUPLICATES;
+            default -> DOMAIN_DUPLICATES;
+          });
     }
     return Optional.ofNullable(
         switch (outcome.layer() + " " + outcome.name()) {

@@ -62,7 +62,7 @@ public class HourlyTally {
         .forEach(
             outcome ->
                 HourlyFigure.of(outcome)
-                    .ifPresent(figure -> all.merge(figure, outcome.count(), Long::sum)));
+                    .forEach(figure -> all.merge(figure, outcome.count(), Long::sum)));
     SortedMap<HourlyFigure, Long> more = new TreeMap<>(all);
     more.replaceAll((figure, count) -> count - added.getOrDefault(figure, 0L));
     more.values().removeIf(count -> count == 0);

@@ -9,14 +9,20 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.justonce.application.TenantScope;
+import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
+import org.justonce.security.CurrentCaller;
 
 /** The orders that the caller may see as rows of a list. */
 @ApplicationScoped
@@ -30,7 +36,30 @@ public class OrderList {
 
   private static final Duration RECENT = Duration.ofDays(30);
 
+  /** Of the ids in one statement. */
+  private static final int IDS_AT_ONCE = 500;
+
   @Inject private Database database;
+  @Inject private MetadataIndex index;
+
+  /** The statuses of an order, and what may have become of its money. */
+  public enum State {
+    INVENTORY_RESERVED,
+    PAID,
+    CANCELLED,
+    EXPIRED,
+    REFUNDED,
+    DISPUTED;
+
+    /** Without parameters, so that any plan can use the partial indexes. */
+    private String condition() {
+      return switch (this) {
+        case REFUNDED -> "refunded_minor > 0";
+        case DISPUTED -> "disputed_minor > 0";
+        default -> "status = '" + name() + "'";
+      };
+    }
+  }
 
   /**
    * An order.
@@ -57,13 +86,15 @@ public class OrderList {
    *
    * @param providerRef of a payment that has paid the order, or names it
    * @param total as people write it
+   * @param metadata a value under a searchable key
    */
   public record Filter(
       TenantScope tenant,
-      OrderStatus status,
+      State state,
       String reference,
       String providerRef,
       BigDecimal total,
+      String metadata,
       Span span) {}
 
   /**
@@ -72,18 +103,68 @@ public class OrderList {
    * @throws ProblemException 400 {@code invalid-parameter} for a cursor that is none
    */
   public List<Row> page(Filter filter, Paging page) {
+    if (filter.total() == null) {
+      return matching(filter).read(database, page, OrderList::row);
+    }
+    database.limitStatements();
+    TenantScope own = CurrentCaller.scope();
+    return new OrderTotals(database)
+        .ranges(filter.total(), own.isAll() ? filter.tenant() : own).stream()
+            .map(
+                range ->
+                    matching(filter)
+                        .and("total_minor = ?", range.totalMinor())
+                        .and("currency = ?", range.currency())
+                        .and("tenant = ?", range.tenant()))
+            .flatMap(selection -> selection.read(database, page, OrderList::row).stream())
+            .sorted(page.sort().comparator())
+            .limit(page.limit())
+            .toList();
+  }
+
+  /** A tenant's newest orders with this value under one searchable key. Transaction: required. */
+  public List<Row> withMetadata(String tenant, String key, String value, int limit) {
+    return all()
+        .and("tenant = ?", tenant)
+        .andMetadata(new MetadataIndex(key), value)
+        .read(database, new Paging(Sort.NEWEST, null, limit), OrderList::row);
+  }
+
+  /** The orders with these ids, by id; unknown ones are left out. Transaction: required. */
+  public Map<String, Row> byId(Collection<String> ids) {
+    List<String> possible =
+        ids.stream().filter(Objects::nonNull).filter(Identifiers::isWellFormed).distinct().toList();
+    Map<String, Row> found = new HashMap<>();
+    for (int from = 0; from < possible.size(); from += IDS_AT_ONCE) {
+      new ListQuery(SELECT)
+          .and("id IN (?)", possible.subList(from, Math.min(from + IDS_AT_ONCE, possible.size())))
+          .rows(database, OrderList::row, IDS_AT_ONCE)
+          .forEach(row -> found.put(row.id(), row));
+    }
+    found.values().removeIf(row -> !CurrentCaller.scope().includes(row.tenant()));
+    return found;
+  }
+
+  /** The references of those of the orders that have one, by id. Transaction: required. */
+  public Map<String, String> references(Collection<String> ids) {
+    Map<String, String> references = new HashMap<>();
+    byId(ids).forEach((id, row) -> references.put(id, row.reference()));
+    references.values().removeIf(Objects::isNull);
+    return references;
+  }
+
+  private Selection matching(Filter filter) {
     return all()
         .and("tenant = ?", filter.tenant().only())
-        .and("status = ?", filter.status())
+        .and(filter.state() == null ? null : filter.state().condition())
         .andText(
             "id IN (SELECT r.order_id FROM order_reference r WHERE r.reference IN (?))",
             filter.reference())
         .andText(
             "id IN (SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment p WHERE p.provider_ref IN (?))",
             filter.providerRef())
-        .andAmount(filter.total())
-        .within(filter.span())
-        .read(database, page, OrderList::row);
+        .andMetadata(index, filter.metadata())
+        .within(filter.span());
   }
 
   /**
@@ -119,12 +200,13 @@ public class OrderList {
     List<Row> byId =
         all().and("id = ?", Identifiers.inSmallLetters(text)).read(database, page, OrderList::row);
     return byId.isEmpty()
-        ? page(new Filter(TenantScope.ALL, null, text, null, null, Span.ALWAYS), page)
+        ? page(new Filter(TenantScope.ALL, null, text, null, null, null, Span.ALWAYS), page)
         : byId;
   }
 
+  /** A sort by amount must not walk the index of totals, which has the orders of all time. */
   private static Selection all() {
-    return new Selection(SELECT, "created_at", "total_minor").visible(Owned.CUSTOMER_ORDER);
+    return new Selection(SELECT, "created_at", "total_minor + 0").visible(Owned.CUSTOMER_ORDER);
   }
 
   private static Row row(ResultSet row) throws SQLException {

@@ -7,10 +7,12 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.QueryParameter;
+import org.justonce.order.search.MetadataIndex;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
@@ -65,25 +67,43 @@ final class Selection {
       codesByDecimals()
           .forEach(
               (decimals, codes) -> {
-                BigDecimal minor = wanted.movePointRight(decimals).stripTrailingZeros();
-                if (minor.scale() <= 0 && minor.toBigInteger().bitLength() < Long.SIZE) {
-                  choices.add("%s = ? AND currency IN (%s)".formatted(amount, codes));
-                  values.add(minor.longValueExact());
-                }
+                minorUnits(wanted, decimals)
+                    .ifPresent(
+                        minor -> {
+                          choices.add(
+                              "%s = ? AND currency IN ('%s')"
+                                  .formatted(amount, String.join("', '", codes)));
+                          values.add(minor);
+                        });
               });
       query.andAll(choices.toString(), values);
     }
     return this;
   }
 
-  private static Map<Integer, String> codesByDecimals() {
+  /** Empty if the amount has more decimals, or is too large. */
+  static OptionalLong minorUnits(BigDecimal amount, int decimals) {
+    BigDecimal minor = amount.movePointRight(decimals).stripTrailingZeros();
+    return minor.scale() <= 0 && minor.toBigInteger().bitLength() < Long.SIZE
+        ? OptionalLong.of(minor.longValueExact())
+        : OptionalLong.empty();
+  }
+
+  static Map<Integer, List<String>> codesByDecimals() {
     return Currency.getAvailableCurrencies().stream()
         .sorted(Comparator.comparing(Currency::getCurrencyCode))
         .collect(
             Collectors.groupingBy(
                 currency -> Math.max(0, currency.getDefaultFractionDigits()),
-                Collectors.mapping(
-                    currency -> "'" + currency.getCurrencyCode() + "'", Collectors.joining(", "))));
+                Collectors.mapping(Currency::getCurrencyCode, Collectors.toList())));
+  }
+
+  /** Narrows orders to those with this searchable value in their metadata; null for any. */
+  Selection andMetadata(MetadataIndex index, String value) {
+    if (value != null) {
+      index.narrow(query, value);
+    }
+    return this;
   }
 
   /** Narrows it to what the current caller may see. */

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -46,11 +47,19 @@ public enum Sort {
 
   /** Where the page behind the row begins. */
   public String cursor(Row row) {
-    long value =
-        isByTime()
-            ? ChronoUnit.MICROS.between(Instant.EPOCH, row.at())
-            : Objects.requireNonNullElse(row.amountMinor(), -1L);
-    return value + "_" + row.id();
+    return keyOf(row) + "_" + row.id();
+  }
+
+  /** Sorts rows as the database does. */
+  Comparator<Row> comparator() {
+    Comparator<Row> ascending = Comparator.comparingLong(this::keyOf).thenComparing(Row::id);
+    return isDescending() ? ascending.reversed() : ascending;
+  }
+
+  private long keyOf(Row row) {
+    return isByTime()
+        ? ChronoUnit.MICROS.between(Instant.EPOCH, row.at())
+        : Objects.requireNonNullElse(row.amountMinor(), -1L);
   }
 
   /** Reads what {@link #cursor} wrote; empty for anything else. */

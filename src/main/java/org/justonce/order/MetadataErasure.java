@@ -9,18 +9,20 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import jakarta.transaction.Transactional;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
+import org.justonce.order.search.MetadataIndex;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StrictJson;
 
 /**
- * Erases the metadata of an order wherever it is stored. Keys and message ids keep their responses,
- * so no retry runs again.
+ * Erases the metadata of an order wherever it is stored, and the personal data in its provider
+ * events. Keys and message ids keep their responses, so no retry runs again.
  */
 @ApplicationScoped
 public class MetadataErasure {
@@ -60,6 +62,8 @@ public class MetadataErasure {
         order -> {
           order.eraseMetadata();
           orders.flush();
+          database.executeTogether(List.of(MetadataIndex.removal(order.id())));
+          new ProviderEventErasure(database).erase(order.id());
           eraseInResponses(order.id());
           eraseInReplies(order.id());
           if (order.reference() != null) {

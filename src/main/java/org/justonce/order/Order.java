@@ -261,7 +261,7 @@ public class Order {
     return new Refusal(
         OrderProblem.AMOUNT_MISMATCH,
         balance.takesParts()
-            ? "Of the order " + dueMinor() + " " + currency() + " are due, in minor units."
+            ? "The amount due is " + dueMinor() + " " + currency() + " in minor units."
             : "The order's total is " + totalMinor() + " " + currency() + " in minor units.");
   }
 

@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Inventory;
+import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DueResult;
+import org.justonce.order.value.DuplicateRequest;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PlaceOrder;
@@ -42,6 +44,7 @@ public class OrderService {
   private PaymentLedger payments;
   private PaymentReversalLedger reversals;
   private OrderHistory history;
+  private MetadataIndex index;
   private Database database;
   private Event<Outcome> outcomes;
 
@@ -58,6 +61,7 @@ public class OrderService {
       PaymentLedger payments,
       PaymentReversalLedger reversals,
       OrderHistory history,
+      MetadataIndex index,
       Database database,
       Event<Outcome> outcomes) {
     this.orders = orders;
@@ -68,6 +72,7 @@ public class OrderService {
     this.payments = payments;
     this.reversals = reversals;
     this.history = history;
+    this.index = index;
     this.database = database;
     this.outcomes = outcomes;
   }
@@ -102,6 +107,7 @@ public class OrderService {
     }
     if (draft instanceof OrderPlacement.Draft.Known known) {
       Order order = known.order();
+      outcomes.fire(DuplicateRequest.ALREADY_PLACED);
       return new PlaceResult.PlacedBefore(OrderView.of(order, payments.of(order)));
     }
     OrderPlacement.Draft.Reserved reserved = (OrderPlacement.Draft.Reserved) draft;
@@ -111,7 +117,9 @@ public class OrderService {
     if (order.settleIfFree()) {
       events.addAll(orders.telling(order, "order.paid", order.createdAt()));
     }
-    writer.accept(orders.adding(order, inventory.writing(reserved.products()), events));
+    List<SqlChange> all = orders.adding(order, inventory.writing(reserved.products()), events);
+    all.addAll(index.inserts(order.id(), command.details().metadata()));
+    writer.accept(all);
     return new PlaceResult.Placed(OrderView.of(order, List.of()));
   }
 

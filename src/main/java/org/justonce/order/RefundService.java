@@ -13,12 +13,13 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.TimeSlice;
 import org.justonce.catalogue.Catalogue;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.DuplicateRequest;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.RefundAsked;
@@ -28,6 +29,7 @@ import org.justonce.order.value.Refundable;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ReportedRefund;
 import org.justonce.platform.Database;
+import org.justonce.platform.Outcome;
 import org.justonce.platform.ProblemException;
 
 /**
@@ -39,6 +41,8 @@ import org.justonce.platform.ProblemException;
 @ApplicationScoped
 @Transactional
 public class RefundService {
+  /** With the id of the order behind it, the reason of the stock movement of returned units. */
+  public static final String RETURN_REASON = "returned, order ";
 
   private OrderStore orders;
   private Refundables refundables;
@@ -48,6 +52,7 @@ public class RefundService {
   private Reservations reservations;
   private Database database;
   private Event<RefundAsked> asked;
+  private Event<Outcome> outcomes;
 
   /** For the container. */
   public RefundService() {}
@@ -61,7 +66,8 @@ public class RefundService {
       Catalogue catalogue,
       Reservations reservations,
       Database database,
-      Event<RefundAsked> asked) {
+      Event<RefundAsked> asked,
+      Event<Outcome> outcomes) {
     this.orders = orders;
     this.refundables = refundables;
     this.refunds = refunds;
@@ -70,6 +76,7 @@ public class RefundService {
     this.reservations = reservations;
     this.database = database;
     this.asked = asked;
+    this.outcomes = outcomes;
   }
 
   /**
@@ -92,6 +99,8 @@ public class RefundService {
     if (result instanceof RefundResult.Asked planned) {
       Order order = orders.find(tenant, orderId).orElseThrow();
       planned.parts().forEach(refund -> record(order, refund, arrival));
+    } else if (result instanceof RefundResult.DoneBefore) {
+      outcomes.fire(DuplicateRequest.REFUND_ALREADY_REQUESTED);
     }
     return result;
   }
@@ -206,13 +215,13 @@ public class RefundService {
   private static Refusal referenceUsed(String refundId) {
     return new Refusal(
         OrderProblem.REFUND_REFERENCE_USED,
-        "The refund " + refundId + " of this order has the reference, and other content.");
+        "This order already has a different refund with this reference: " + refundId + ".");
   }
 
   private static Refusal tooHigh(Order order, List<Refundable> left) {
     return new Refusal(
         OrderProblem.REFUND_TOO_HIGH,
-        "At most %d %s in minor units can be given back. Pending refunds count, and an open dispute holds its payment."
+        "At most %d %s in minor units can be refunded. Pending refunds count, and a disputed payment cannot be refunded."
             .formatted(left.stream().mapToLong(Refundable::leftMinor).sum(), order.currency()));
   }
 
@@ -232,7 +241,7 @@ public class RefundService {
             line ->
                 new Refusal(
                     OrderProblem.RETURN_TOO_HIGH,
-                    "Of '%s' at most %d can come back. What has come with an earlier refund, also with one that failed, is in the stock."
+                    "The returned units of '%s' must be at most %d. Units of earlier refunds are already back in stock, even if the refund failed."
                         .formatted(line.sku(), left.getOrDefault(line.sku(), 0))));
   }
 
@@ -244,7 +253,7 @@ public class RefundService {
                 line.sku(),
                 refund.returned().get(line.sku()),
                 "refund:" + refund.id(),
-                "returned, order " + order.id());
+                RETURN_REASON + order.id());
         if (catalogue.move(command, "refund") instanceof MovementResult.Refused refused) {
           throw new ProblemException(refused.problem());
         }
@@ -265,13 +274,12 @@ public class RefundService {
   }
 
   /**
-   * A page of the refunds of all orders, the first ones first. Transaction: required.
+   * A page of the refunds of all orders. Transaction: required.
    *
    * @param status null for any
-   * @param after the last one of the page before; null for the first page
    */
-  public List<Refund> list(TenantScope tenant, RefundStatus status, ListCursor after, int limit) {
+  public List<Refund> list(TenantScope tenant, RefundStatus status, TimeSlice slice, int limit) {
     database.connect();
-    return refunds.page(tenant, status, after, limit);
+    return refunds.page(tenant, status, slice, limit);
   }
 }

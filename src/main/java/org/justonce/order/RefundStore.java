@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.TimeSlice;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.ReportedRefund;
@@ -114,26 +114,25 @@ class RefundStore {
   }
 
   /**
-   * A page of them, the first ones first.
+   * A page of them.
    *
    * @param status null for any
-   * @param after the last one of the page before; null for the first page
    */
-  List<Refund> page(TenantScope tenant, RefundStatus status, ListCursor after, int limit) {
+  List<Refund> page(TenantScope tenant, RefundStatus status, TimeSlice slice, int limit) {
     database.limitStatements();
+    Comparator<Refund> oldestFirst =
+        Comparator.comparing(Refund::askedAt).thenComparing(Refund::id);
     // two queries: for one with OR, PostgreSQL reads all orders of the tenant first
     return Stream.of(BY_ORDER_OF_TENANT, BY_PAYMENT_OF_TENANT)
         .limit(tenant.isAll() ? 1 : 2)
-        .flatMap(
+        .map(
             ofTenant ->
                 new ListQuery("SELECT r FROM Refund r")
-                        .and(ofTenant, tenant.only())
-                        .and("r.status = ?", status)
-                        .orderBy("r.askedAt", "r.id")
-                        .after(after, ListCursor::keys)
-                        .entities(entityManager, Refund.class, limit)
-                        .stream())
-        .sorted(Comparator.comparing(Refund::askedAt).thenComparing(Refund::id))
+                    .and(ofTenant, tenant.only())
+                    .and("r.status = ?", status))
+        .map(query -> slice.applyTo(query, "r.askedAt", "r.id"))
+        .flatMap(query -> query.entities(entityManager, Refund.class, limit).stream())
+        .sorted(slice.isNewestFirst() ? oldestFirst.reversed() : oldestFirst)
         .limit(limit)
         .toList();
   }

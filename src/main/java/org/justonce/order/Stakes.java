@@ -3,12 +3,14 @@ package org.justonce.order;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.util.List;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.Refundable;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.order.value.Stake;
 import org.justonce.platform.Database;
@@ -16,8 +18,9 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
 /**
- * What is at stake in operators' decisions. Each method takes the locks of its decision, so the
- * result holds until the transaction ends. It is empty if the decision would change nothing.
+ * What is at stake in operators' decisions. Each method but {@link #preview} takes the locks of its
+ * decision, so the result holds until the transaction ends. It is empty if the decision would
+ * change nothing.
  *
  * <p>Transaction: mandatory.
  */
@@ -85,6 +88,23 @@ public class Stakes {
             .lock(TenantScope.ALL, orderId)
             .map(order -> outOf(order, command.amountMinor(), ""))
         : Optional.empty();
+  }
+
+  /** Of refunding all that is left of an order, or paying all that is due. Takes no lock. */
+  public Optional<Stake> preview(String orderId) {
+    List<Refund> asked = refunds.ofOrder(TenantScope.ALL, orderId).orElse(List.of());
+    return orders
+        .find(TenantScope.ALL, orderId)
+        .map(
+            order ->
+                order.refusalToRefund().isPresent()
+                    ? into(order, order.dueMinor(), order.dueMinor())
+                    : outOf(
+                        order,
+                        refundables.of(order, asked).stream()
+                            .mapToLong(Refundable::leftMinor)
+                            .sum(),
+                        ""));
   }
 
   /** Of {@link RefundOutcomeService#decide}, whichever way it is to end. */

@@ -87,12 +87,14 @@ class PostgresDialect extends SqlDialect {
     return true;
   }
 
+  /** They are planned each time, too: the plan for a large tenant does not suit a small one. */
   @Override
   void limitStatements(Connection connection, Duration limit) throws SQLException {
     String sql =
         """
-        SELECT set_config('statement_timeout', ?, true)
-        WHERE current_setting('statement_timeout')::interval NOT BETWEEN '1ms' AND ?::interval""";
+        SELECT set_config('plan_cache_mode', 'force_custom_plan', true),
+          CASE WHEN current_setting('statement_timeout')::interval NOT BETWEEN '1ms' AND ?::interval
+            THEN set_config('statement_timeout', ?, true) END""";
     try (var statement = connection.prepareStatement(sql)) {
       bind(statement, limit.toMillis() + "ms", limit.toMillis() + "ms").execute();
     }

@@ -30,8 +30,9 @@ public sealed interface PaymentEvent {
    * @param type {@code payment.failed}, {@code payment.expired} or {@code payment.cancelled}
    * @param provider the sender
    * @param providerRef the provider's name of the payment
+   * @param reason the provider's code for why; null for none
    */
-  record Ended(String type, String provider, String orderId, String providerRef)
+  record Ended(String type, String provider, String orderId, String providerRef, String reason)
       implements PaymentEvent {
 
     /** Composes the reference: it is the same in every form of Unicode. */

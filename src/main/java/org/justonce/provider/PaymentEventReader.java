@@ -166,7 +166,8 @@ public final class PaymentEventReader {
             type,
             data.text("provider"),
             Identifiers.inSmallLetters(data.text("orderId")),
-            data.text("providerRef"));
+            data.text("providerRef"),
+            code(data(event).getString("reason", null)));
     data.check(new EndedPayment(read.provider(), read.orderId(), read.providerRef()));
     if (!document.errors().isEmpty()) {
       return new PaymentEvent.Unknown(type, fault(document));

@@ -71,18 +71,30 @@ public class ApprovalThresholds {
 
   /** With what operators have decided for the order before. */
   public boolean isExceeded(long amountMinor, long earlierMinor, String currency) {
-    return isAbove(thresholds, amountMinor, earlierMinor, currency);
+    return amountMinor > left(thresholds, earlierMinor, currency);
   }
 
   /** With what the person has decided in the last 24 hours. */
   public boolean isOverDailyLimit(long amountMinor, long earlierMinor, String currency) {
-    return isAbove(dailyLimits, amountMinor, earlierMinor, currency);
+    return amountMinor > left(dailyLimits, earlierMinor, currency);
+  }
+
+  /**
+   * The most that exceeds neither limit, in minor units; {@link Long#MAX_VALUE} without limits.
+   *
+   * @param ofOrderMinor what operators have decided for the order before
+   * @param ofPersonMinor what the person has decided in the last 24 hours
+   */
+  public long allowance(long ofOrderMinor, long ofPersonMinor, String currency) {
+    return Math.max(
+        0,
+        Math.min(
+            left(thresholds, ofOrderMinor, currency), left(dailyLimits, ofPersonMinor, currency)));
   }
 
   /** The limit of a currency that was forgotten is 0. */
-  private static boolean isAbove(
-      Map<String, Long> limits, long minor, long earlierMinor, String currency) {
-    return !limits.isEmpty() && minor > limits.getOrDefault(currency, 0L) - earlierMinor;
+  private static long left(Map<String, Long> limits, long earlierMinor, String currency) {
+    return limits.isEmpty() ? Long.MAX_VALUE : limits.getOrDefault(currency, 0L) - earlierMinor;
   }
 
   /** For the calls of a shop, which wait for nobody: 403 for a caller that is an operator too. */

@@ -214,6 +214,10 @@ public enum Setting {
   ORDER_RESERVATION("justonce.order.reservation", "PT30M", POSITIVE),
   ORDER_LONGEST_RESERVATION("justonce.order.longest-reservation", "P14D", POSITIVE),
   ORDER_PAYMENT_TERM("justonce.order.payment-term", "P90D", POSITIVE),
+  ORDER_SEARCHABLE_METADATA(
+      "justonce.order.searchable-metadata",
+      "email",
+      listOf(" *[^,\\s][^,]{0,63} *", "none, or metadata keys, separated by commas")),
   TIME_ZONE("justonce.time-zone", "UTC", ZONE),
   ORDER_EXPIRY_INTERVAL("justonce.order.expiry-interval", "PT5S", POSITIVE),
   ORDER_RECOVERY_HOLD("justonce.order.recovery-hold", "P1D", POSITIVE),

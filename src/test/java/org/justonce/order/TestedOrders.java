@@ -16,6 +16,7 @@ import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.reference.OrderReferenceStore;
+import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.stock.StockLevelQueries;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.PlaceOrder;
@@ -35,6 +36,7 @@ public final class TestedOrders {
   public final OrderService orders;
   public final OrderQueries queries;
   public final Stakes stakes;
+  public final MetadataErasure erasure;
   public final PaymentQueries paymentQueries;
   public final RefundService refunds;
   public final RefundOutcomeService answers;
@@ -92,6 +94,7 @@ public final class TestedOrders {
                 payments,
                 ledger,
                 history,
+                new MetadataIndex("email"),
                 database,
                 Transactions.unobserved()));
     queries =
@@ -108,6 +111,7 @@ public final class TestedOrders {
                 stock.catalogue(),
                 reserved,
                 database,
+                Transactions.unobserved(),
                 Transactions.unobserved()));
     unapplied =
         transactions.managed(
@@ -134,6 +138,7 @@ public final class TestedOrders {
             RefundOutcomeService.class,
             new RefundOutcomeService(
                 store, payments, ledger, moneyBack, refundStore, refundables, history, database));
+    erasure = transactions.managed(MetadataErasure.class, new MetadataErasure(store, database));
     stakes = new Stakes(store, payments, refundables, refunds, answers, database);
   }
 

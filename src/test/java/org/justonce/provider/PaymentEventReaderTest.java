@@ -64,7 +64,7 @@ class PaymentEventReaderTest {
   void aPaymentThatEndedWithoutMoneyNamesItself() {
     String event =
         "{\"type\":\"payment.expired\",\"data\":{\"provider\":\"demo\",\"orderId\":\"O\",\"providerRef\":\"p\"}}";
-    PaymentEvent ended = new PaymentEvent.Ended("payment.expired", "demo", "O", "p");
+    PaymentEvent ended = new PaymentEvent.Ended("payment.expired", "demo", "O", "p", null);
     assertThat(PaymentEventReader.ofMessage(event)).isEqualTo(ended);
     assertThat(PaymentEventReader.ofCallback("demo", event)).isEqualTo(ended);
   }

@@ -42,7 +42,10 @@ final class MoneyMethods {
           "RefundService.plan",
           "UnappliedPayments.isRecorded",
           // they change no amount, and no state of money
+          "MetadataBackfill",
           "MetadataErasure",
+          "MetadataIndex",
+          "MetadataIndexing",
           "OrderReferenceStore",
           "StockLevelQueries",
           "OrderService.awaitProvider",

@@ -22,6 +22,7 @@ import org.justonce.admin.approval.Approvals;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListParameters;
+import org.justonce.application.paging.TimeSlice;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
 import org.justonce.platform.Problem;
@@ -55,7 +56,11 @@ public class AdminApprovalResource {
         ListParameters.read(Approval.Status.class, status, limit, after);
     return ListAnswer.of(
         uri,
-        store.page(CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1),
+        store.page(
+            CurrentCaller.scope(),
+            page.status(),
+            TimeSlice.oldestFirst(page.after()),
+            page.limit() + 1),
         page.limit(),
         Approval::json,
         last -> last.cursor().encode());

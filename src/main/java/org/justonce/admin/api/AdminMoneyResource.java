@@ -152,9 +152,11 @@ public class AdminMoneyResource {
     LocalDate wanted = QueryParameter.day("day", day);
     return FileAnswer.of(
         files.ofMovements(
-            new MoneyDays(wanted, wanted, tenant()),
-            QueryParameter.text("provider", provider),
-            QueryParameter.text("currency", currency),
+            new MoneyFiles.Movements(
+                new MoneyDays(wanted, wanted, tenant()),
+                QueryParameter.text("provider", provider),
+                QueryParameter.text("currency", currency),
+                false),
             TableFormat.CSV,
             FirstLanguage.of(languages)),
         TableFormat.CSV.mediaType(),

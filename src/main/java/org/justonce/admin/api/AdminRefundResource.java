@@ -20,6 +20,7 @@ import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListParameters;
+import org.justonce.application.paging.TimeSlice;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
 import org.justonce.order.Refund;
@@ -54,7 +55,11 @@ public class AdminRefundResource {
     ListParameters<RefundStatus> page =
         ListParameters.read(RefundStatus.class, status, limit, after);
     List<Refund> found =
-        refunds.list(CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
+        refunds.list(
+            CurrentCaller.scope(),
+            page.status(),
+            TimeSlice.oldestFirst(page.after()),
+            page.limit() + 1);
     return ListAnswer.of(
         uri, found, page.limit(), Refund::forOperators, last -> last.cursor().encode());
   }

@@ -33,7 +33,6 @@ class ApprovalExposure {
 
   /** In minor units. The person's other decisions wait until the transaction ends. */
   long lockAndSum(ApiClient caller, String currency) {
-    Map<String, Long> byDecision = new HashMap<>();
     for (String person : caller.personIds().stream().sorted().toList()) {
       database.insertIfAbsent("INSERT INTO daily_stake (person, id) VALUES (?, ?)", person, "lock");
       database.execute(
@@ -42,12 +41,21 @@ class ApprovalExposure {
           "DELETE FROM daily_stake WHERE person = ? AND decided_at < "
               + database.nowPlus(DAY.negated()),
           person);
+    }
+    return sum(caller, currency);
+  }
+
+  /** In minor units. Takes no lock. */
+  long sum(ApiClient caller, String currency) {
+    String sql =
+        "SELECT id, stake_minor FROM daily_stake WHERE person = ? AND currency = ? AND decided_at >= "
+            + database.nowPlus(DAY.negated())
+            + database.withoutWaiting();
+    Map<String, Long> byDecision = new HashMap<>();
+    for (String person : caller.personIds()) {
       database
           .read(
-              new SqlQuery<>(
-                  "SELECT id, stake_minor FROM daily_stake WHERE person = ? AND currency = ?"
-                      + database.withoutWaiting(),
-                  row -> Map.entry(row.getString(1), row.getLong(2))),
+              new SqlQuery<>(sql, row -> Map.entry(row.getString(1), row.getLong(2))),
               person,
               currency)
           .forEach(decision -> byDecision.put(decision.getKey(), decision.getValue()));

@@ -13,7 +13,7 @@ import java.sql.Timestamp;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.TimeSlice;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
@@ -99,14 +99,15 @@ public class ApprovalStore {
     return find(id).orElseThrow();
   }
 
-  /** A page, oldest first. The status is null for any. */
+  /** A page of them. The status is null for any. */
   public List<Approval> page(
-      TenantScope tenant, Approval.Status status, ListCursor after, int limit) {
-    return new ListQuery("SELECT * FROM approval")
-        .and("tenant = ?", tenant.only())
-        .and("status = ?", status)
-        .orderBy("requested_at", "id")
-        .after(after, ListCursor::keys)
+      TenantScope tenant, Approval.Status status, TimeSlice slice, int limit) {
+    ListQuery query =
+        new ListQuery("SELECT * FROM approval")
+            .and("tenant = ?", tenant.only())
+            .and("status = ?", status);
+    return slice
+        .applyTo(query, "requested_at", "id")
         .rows(database, ApprovalStore::approval, limit);
   }
 

@@ -79,15 +79,45 @@ public class DualControl {
     this.ownership = ownership;
   }
 
+  /**
+   * What a form can say in advance, in minor units.
+   *
+   * @param mostMinor what is left to refund of a paid order, or due of another
+   * @param aloneMinor a larger amount needs a second person
+   */
+  public record Preview(long mostMinor, long aloneMinor) {}
+
+  /** How an order stands now for the current operator. Transaction: required; takes no lock. */
+  @Transactional
+  public Optional<Preview> preview(String orderId) {
+    return stakes.preview(orderId).map(stake -> new Preview(stake.minor(), gate.allowance(stake)));
+  }
+
   /** As {@link RefundService#ask}, for an order of any tenant. Transaction: required. */
   public Guarded<RefundResult> refund(String orderId, AskRefund command) {
-    return gate.submit(refunding(orderId, command, CurrentCaller.get().name()));
+    return refund(orderId, command, false);
+  }
+
+  /**
+   * As {@link #refund(String, AskRefund)}, from a form that may have promised only to request
+   * approval. That holds even if the limits allow more by now.
+   */
+  public Guarded<RefundResult> refund(String orderId, AskRefund command, boolean requestsApproval) {
+    return gate.submit(refunding(orderId, command, CurrentCaller.get().name()), requestsApproval);
   }
 
   /** As {@link OrderService#markPaid}, for an order of any tenant. Transaction: required. */
   public Guarded<PaymentResult> markPaid(MarkOrderPaid command) {
+    return markPaid(command, false);
+  }
+
+  /**
+   * As {@link #markPaid(MarkOrderPaid)}, from a form that may have promised only to request
+   * approval.
+   */
+  public Guarded<PaymentResult> markPaid(MarkOrderPaid command, boolean requestsApproval) {
     providers.checkReference(command.fact().provider(), command.fact().providerRef());
-    return gate.submit(paying(command));
+    return gate.submit(paying(command), requestsApproval);
   }
 
   /** As {@link UnappliedPayments#refund}. Transaction: required. */

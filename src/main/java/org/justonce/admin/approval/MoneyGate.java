@@ -49,9 +49,17 @@ class MoneyGate {
 
   /** Carries the current operator's action out, or stores it for a second person. */
   <T> Guarded<T> submit(MoneyAction<T> action) {
+    return submit(action, false);
+  }
+
+  /**
+   * As {@link #submit(MoneyAction)}; one for which approval is requested waits below the limits
+   * too.
+   */
+  <T> Guarded<T> submit(MoneyAction<T> action, boolean requestsApproval) {
     ApiClient caller = CurrentCaller.get();
     Optional<Stake> stake = action.stake().get();
-    if (stake.filter(known -> needsSecondPerson(caller, known)).isPresent()) {
+    if (stake.filter(known -> requestsApproval || needsSecondPerson(caller, known)).isPresent()) {
       return Guarded.waitingFor(
           approvals.waitingFor(action.request().subject()).stream()
               .filter(one -> one.isRepeatedBy(action.request(), caller))
@@ -77,6 +85,12 @@ class MoneyGate {
             || (thresholds.hasDailyLimits()
                 && thresholds.isOverDailyLimit(
                     minor, daily.lockAndSum(caller, stake.currency()), stake.currency())));
+  }
+
+  /** The most of a stake that the current operator can decide alone now, in minor units. */
+  long allowance(Stake stake) {
+    long today = thresholds.hasDailyLimits() ? daily.sum(CurrentCaller.get(), stake.currency()) : 0;
+    return thresholds.allowance(stake.earlierMinor(), today, stake.currency());
   }
 
   private Approval store(MoneyRequest request, Stake stake, ApiClient caller) {

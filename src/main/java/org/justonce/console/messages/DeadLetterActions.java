@@ -59,7 +59,7 @@ public class DeadLetterActions {
                         .map(id -> changes.discard(queue, id, reason, ConsolePage.operator()))
                         .orElse(false)
                     ? "The message is discarded. The audit log leads to its text."
-                    : "The broker did not give this message: it is gone, or somebody else holds it."));
+                    : "The broker did not deliver this message: it is gone, or in use by somebody else."));
   }
 
   private Optional<DeadLetterId> shown() {

@@ -11,10 +11,12 @@ import java.util.stream.Stream;
 import org.justonce.admin.ClosedMessages;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.NamedOrder;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.OrderNames;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetterId;
@@ -31,6 +33,7 @@ public class DeadLettersPage {
   /** The broker has no index of orders. */
   public static final int MOST_SEARCHED = 1000;
 
+  @Inject private OrderNames names;
   @Inject private DeadLetters letters;
   @Inject private ClosedMessages closed;
 
@@ -46,7 +49,9 @@ public class DeadLettersPage {
 
   /** Reads the page that the parameters name. */
   public void load() {
-    String named = ConsolePage.orTell(() -> QueryParameter.text("order", order), null);
+    String named =
+        ConsolePage.orTell(
+            () -> names.idOf(QueryParameter.text("order", order), TenantScope.ALL), null);
     found = named == null ? page() : new ListedPage<>(naming(named), null);
   }
 
@@ -131,7 +136,8 @@ public class DeadLettersPage {
                     .map(ClosedMessages.Closed::failure)
                     .filter(Objects::nonNull)
                     .findFirst())
-        .orElse(one.message().expiredAt() == null ? "Not known" : "It expired before it was taken");
+        .orElse(
+            one.message().expiredAt() == null ? "Unknown" : "It expired before it was consumed");
   }
 
   /** Of its page. */

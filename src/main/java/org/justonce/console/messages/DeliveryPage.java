@@ -55,10 +55,10 @@ public class DeliveryPage {
     }
     return switch (delivery.step()) {
       case NEW -> "It waits for its turn.";
-      case TRIED -> "The next try is not before " + Times.exactly(delivery.nextTryAt()) + ".";
+      case TRIED -> "The next attempt is not before " + Times.exactly(delivery.nextTryAt()) + ".";
       case BEHIND -> "It waits for an earlier event of its order.";
-      case TAKEN -> "The endpoint took it at " + Times.exactly(delivery.endedAt()) + ".";
-      case FAILED -> "It was given up at " + Times.exactly(delivery.endedAt()) + ".";
+      case TAKEN -> "Delivered at " + Times.exactly(delivery.endedAt()) + ".";
+      case FAILED -> "Retries ended at " + Times.exactly(delivery.endedAt()) + ".";
     };
   }
 

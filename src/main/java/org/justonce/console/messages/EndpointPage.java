@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.justonce.admin.AuditedEndpoints;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.OrderNames;
 import org.justonce.console.page.Times;
 import org.justonce.endpoint.Attempt;
 import org.justonce.endpoint.Delivery;
@@ -25,6 +27,7 @@ public class EndpointPage {
   private static final int MAX_REASON = 1024;
   private static final int MOST_COUNTED = 10_000;
 
+  @Inject private OrderNames names;
   @Inject private EndpointQueries queries;
   @Inject private AuditedEndpoints changes;
 
@@ -50,7 +53,8 @@ public class EndpointPage {
                   queries.deliveries(
                       endpoint,
                       QueryParameter.name("state", state, Delivery.State.class),
-                      QueryParameter.text("order", order),
+                      names.idOf(
+                          QueryParameter.text("order", order), TenantScope.of(endpoint.tenant())),
                       QueryParameter.text("after", after),
                       limit),
               Delivery::eventId);
@@ -60,10 +64,6 @@ public class EndpointPage {
   /** Null when there is none. */
   public Endpoint getFound() {
     return endpoint;
-  }
-
-  public String getEvents() {
-    return String.join(", ", endpoint.events());
   }
 
   public String getWaiting() {
@@ -84,19 +84,18 @@ public class EndpointPage {
       case ENABLED ->
           endpoint.health().failures() == 0
               ? null
-              : "It has taken nothing since "
+              : "Failing since "
                   + since
                   + ". Its events wait and are retried. Show the tenant the last response.";
       case GONE ->
-          "It answered 410 Gone, and has taken nothing since "
+          "Disabled after a 410 Gone response, and failing since "
               + since
               + ". Enable it when the tenant wants its events again.";
       case GIVEN_UP ->
-          "It has taken nothing since "
+          "Failing since "
               + since
-              + ", so nothing is sent. Note that time. When it works again, enable it, then send the events from that time again.";
-      case DISABLED, DELETED ->
-          "It was disabled, so nothing is sent. What waits is sent when it is enabled.";
+              + ", and therefore disabled. Note that time. When it works again, enable it and resend the events from that time.";
+      case DISABLED, DELETED -> "It is disabled. Waiting events are sent when it is enabled.";
     };
   }
 
@@ -126,7 +125,7 @@ public class EndpointPage {
     }
     ConsolePage.done(
         enabled
-            ? "The endpoint is enabled. What waits is tried now."
+            ? "The endpoint is enabled. Waiting events are sent now."
             : "The endpoint is disabled.");
     return ConsolePage.leadTo("endpoint.xhtml?id=" + endpoint.id());
   }

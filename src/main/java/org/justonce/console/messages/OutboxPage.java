@@ -5,12 +5,16 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.justonce.admin.api.OutboxSearch;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.OrderNames;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
 
@@ -19,6 +23,7 @@ import org.justonce.messaging.StoredEvent;
 @RequestScoped
 public class OutboxPage extends ListPage<StoredEvent> {
 
+  @Inject private OrderNames names;
   @Inject private OutboxEvents events;
 
   @Override
@@ -27,7 +32,7 @@ public class OutboxPage extends ListPage<StoredEvent> {
     OutboxSearch.Page page =
         new OutboxSearch(
                 Asked.text("state"),
-                Asked.text("stream"),
+                names.idOf(Asked.text("stream"), TenantScope.ALL),
                 Asked.text("type"),
                 order,
                 after,
@@ -42,12 +47,17 @@ public class OutboxPage extends ListPage<StoredEvent> {
   }
 
   @Override
+  protected Optional<Function<StoredEvent, String>> orderOfRow() {
+    return Optional.of(StoredEvent::stream);
+  }
+
+  @Override
   protected List<FileColumn<StoredEvent>> columns() {
     return List.of(
         new FileColumn<>(BusinessTime.titled("Created"), StoredEvent::createdAt),
         new FileColumn<>("Event", StoredEvent::id),
         new FileColumn<>("Order", StoredEvent::stream),
-        new FileColumn<>("Number", StoredEvent::sequence),
+        new FileColumn<>("Sequence", StoredEvent::sequence),
         new FileColumn<>("Type", StoredEvent::type),
         new FileColumn<>("State", row -> new Labels().of(row.state())),
         new FileColumn<>(BusinessTime.titled("Sent"), StoredEvent::sentAt));

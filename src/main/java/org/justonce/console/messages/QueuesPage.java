@@ -6,6 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.justonce.broker.DestinationWatch;
 import org.justonce.broker.PairWatch;
 import org.justonce.broker.QueueState;
@@ -13,6 +14,7 @@ import org.justonce.broker.UnreadableDeadLetters;
 import org.justonce.console.page.Concern;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.Destinations;
+import org.justonce.messaging.OutboxRelay;
 import org.justonce.reply.ReplyRelay;
 import org.justonce.reply.UndeliverableReplies;
 
@@ -22,8 +24,10 @@ import org.justonce.reply.UndeliverableReplies;
 public class QueuesPage {
   private static final String ADDRESS = "queues.xhtml";
   private static final int MOST_DESTINATIONS = 100;
+  private static final int MOST_COUNTED = 1000;
 
   @EJB private DestinationWatch destinations;
+  @EJB private OutboxRelay relay;
   @EJB private PairWatch pair;
   @EJB private ReplyRelay replies;
   @Inject private UnreadableDeadLetters unreadable;
@@ -60,6 +64,28 @@ public class QueuesPage {
 
   public List<QueueState> getItems() {
     return destinations.queues();
+  }
+
+  /** How a queue stands, as a state. */
+  public String status(QueueState state) {
+    if (!relay.reachesBroker().orElse(true)) {
+      return "BROKER_UNAVAILABLE";
+    }
+    if (state.fault() != null || Integer.valueOf(0).equals(state.consumers())) {
+      return "FAILING";
+    }
+    return state.consumers() == null ? "NOT_KNOWN" : "CONSUMING";
+  }
+
+  /** How many messages wait in a queue now; a dash if the broker does not tell. */
+  public String depth(QueueState state) {
+    int depth =
+        relay.reachesBroker().orElse(true)
+            ? destinations.depth(state.queue(), MOST_COUNTED).orElse(-1)
+            : -1;
+    return depth < 0
+        ? "–"
+        : String.format(Locale.ENGLISH, depth < MOST_COUNTED ? "%,d" : "%,d+", depth);
   }
 
   public List<String> getDropping() {

@@ -96,7 +96,7 @@ public class ResendsPage {
       ConsolePage.refusedHere(e, LABELS);
       return null;
     }
-    ConsolePage.done("Sending again has begun. The list below shows how far it is.");
+    ConsolePage.done("The resend has started. The list below shows its progress.");
     return ConsolePage.leadTo(
         isToTopic() ? "resends.xhtml" : "resends.xhtml?endpoint=" + endpoint.id());
   }

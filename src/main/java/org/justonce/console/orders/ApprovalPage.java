@@ -42,7 +42,8 @@ public class ApprovalPage {
 
   /** For a form whose command has to wait. */
   static String leadTo(Approval approval) {
-    ConsolePage.warn("This amount needs a second person. No money has moved yet.");
+    ConsolePage.warn(
+        "Approval requested: this amount needs a second person. No money has moved yet.");
     return ConsolePage.leadTo(Address.of("approval", "id", approval.id()));
   }
 
@@ -113,7 +114,7 @@ public class ApprovalPage {
         .asJsonArray()
         .getValuesAs(JsonObject.class)
         .stream()
-        .map(line -> line.getInt("quantity") + " of " + line.getString("sku"))
+        .map(line -> line.getInt("quantity") + " × " + line.getString("sku"))
         .reduce((some, more) -> some + ", " + more)
         .orElse("–");
   }

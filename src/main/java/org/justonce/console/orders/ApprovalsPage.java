@@ -5,31 +5,31 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.json.JsonObject;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.application.BusinessTime;
-import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
-import org.justonce.security.CurrentCaller;
+import org.justonce.security.ApprovalThresholds;
 
 /** The approval requests in the console. */
 @Named("approvals")
 @RequestScoped
 public class ApprovalsPage extends ListPage<Approval> {
   @Inject private ApprovalStore store;
+  @Inject private ApprovalThresholds thresholds;
 
   @Override
   protected List<Approval> read(String after, int limit) {
+    Approval.Status status = Asked.status(Approval.Status.WAITING);
     return store.page(
-        CurrentCaller.scope(),
-        Objects.requireNonNullElse(
-            Asked.name("status", Approval.Status.class), Approval.Status.WAITING),
-        QueryParameter.cursor(after, ListCursor::decode),
+        Asked.tenant(),
+        status,
+        Asked.slice("requested", status != Approval.Status.WAITING, after),
         limit);
   }
 
@@ -39,21 +39,34 @@ public class ApprovalsPage extends ListPage<Approval> {
   }
 
   @Override
+  protected Optional<Function<Approval, String>> orderOfRow() {
+    return Optional.of(row -> row.stake().orderId());
+  }
+
+  @Override
   protected List<FileColumn<Approval>> columns() {
     return List.of(
         new FileColumn<>(BusinessTime.titled("Requested"), Approval::requestedAt),
-        new FileColumn<>("What", row -> new Labels().of(row.request().kind())),
+        new FileColumn<>("Request", row -> new Labels().of(row.request().kind())),
         new FileColumn<>("Order", row -> row.stake().orderId()),
         new FileColumn<>("Currency", row -> row.stake().currency()),
         new FileColumn<>(
             "Amount", row -> Amounts.decimal(row.stake().amountMinor(), row.stake().currency())),
         new FileColumn<>("Requested by", Approval::requestedBy),
         new FileColumn<>("Reason", row -> row.request().reason()),
-        new FileColumn<>("Decided by", Approval::decidedBy));
+        new FileColumn<>("Decided by", Approval::decidedBy),
+        new FileColumn<>("Status", row -> new Labels().of(row.status())));
   }
 
-  public Approval.Status[] getStatuses() {
-    return Approval.Status.values();
+  public List<String> getStatuses() {
+    return Asked.statuses(Approval.Status.values());
+  }
+
+  /** What a dialog says will happen to a decision about money whose stake it does not know. */
+  public String getConsequence() {
+    return thresholds.isOn()
+        ? "Above the approval limit, this only requests a second person's approval. Otherwise it cannot be undone."
+        : "This cannot be undone.";
   }
 
   /** Those about the money of an order that wait; none for null. */

@@ -4,16 +4,18 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
+import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.inquiry.DisputeList;
 import org.justonce.inquiry.Paging;
 import org.justonce.inquiry.Sort;
 
-/** The disputes in the console, the oldest first. */
+/** The disputes in the console: the open ones oldest first, else newest first. */
 @Named("disputes")
 @RequestScoped
 public class DisputesPage extends ListPage<DisputeList.Row> {
@@ -22,15 +24,20 @@ public class DisputesPage extends ListPage<DisputeList.Row> {
 
   @Override
   protected List<DisputeList.Row> read(String after, int limit) {
+    DisputeList.State state = Asked.status(DisputeList.State.OPEN);
+    Sort sort = state == DisputeList.State.OPEN ? Sort.OLDEST : Sort.NEWEST;
     return disputes.page(
-        Objects.requireNonNullElse(
-            Asked.name("status", DisputeList.State.class), DisputeList.State.OPEN),
-        new Paging(Sort.OLDEST, after, limit));
+        Asked.tenant(), state, Asked.span("opened"), new Paging(sort, after, limit));
   }
 
   @Override
   protected String cursor(DisputeList.Row row) {
     return Sort.OLDEST.cursor(row);
+  }
+
+  @Override
+  protected Optional<Function<DisputeList.Row, String>> orderOfRow() {
+    return Optional.of(DisputeList.Row::order);
   }
 
   @Override
@@ -43,10 +50,11 @@ public class DisputesPage extends ListPage<DisputeList.Row> {
         new FileColumn<>("Currency", DisputeList.Row::currency),
         new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())),
         new FileColumn<>(BusinessTime.titled("Evidence due"), DisputeList.Row::dueBy),
-        new FileColumn<>("Reason", DisputeList.Row::reason));
+        new FileColumn<>("Reason", DisputeList.Row::reason),
+        new FileColumn<>("Status", row -> new Labels().of(row.state())));
   }
 
-  public DisputeList.State[] getStatuses() {
-    return DisputeList.State.values();
+  public List<String> getStatuses() {
+    return Asked.statuses(DisputeList.State.values());
   }
 }

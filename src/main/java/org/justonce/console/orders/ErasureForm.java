@@ -9,7 +9,7 @@ import org.justonce.order.MetadataErasure;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
-/** The form on the page of an order that erases its metadata. */
+/** The form on the page of an order that erases its personal data. */
 @Named("erasure")
 @RequestScoped
 public class ErasureForm {
@@ -18,13 +18,6 @@ public class ErasureForm {
   @Inject private OrderPage order;
   @Inject private MetadataErasure erasure;
   @Inject private AuditTrail audit;
-
-  /** The names in the metadata; empty for none. */
-  public String getNames() {
-    return order.getOrder() == null
-        ? ""
-        : String.join(", ", order.getOrder().getJsonObject("metadata").keySet());
-  }
 
   public String erase() {
     if (order.getOrder() == null || !ConsolePage.isReason(order.getReason(), MAX_REASON)) {
@@ -37,7 +30,13 @@ public class ErasureForm {
         order.getReason(),
         () -> erasure.erase(id),
         isThere -> isThere);
-    ConsolePage.done("The metadata is erased.");
+    ConsolePage.done("The personal data is erased.");
+    if (order.getPayments().stream()
+        .anyMatch(
+            one -> one.isNull("providerRef") && one.getString("status").equals("UNAPPLIED"))) {
+      ConsolePage.warn(
+          "The event of an unreadable payment is kept as evidence. Resolve that payment, then erase again.");
+    }
     return ConsolePage.leadTo(Address.of("order", "id", id));
   }
 }

@@ -4,6 +4,7 @@ import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -75,9 +76,24 @@ public class MissingMoney {
                             payment.isNull("amountMinor")
                                 ? "A payment"
                                 : new Amounts().of(payment, "amountMinor"),
-                            Timeline.why(payment.getString("reason"))),
-                    "Resolve the payment",
+                            why(payment)),
+                    "Open the payment",
                     Address.of("payment", "id", payment.getString("id"))));
+  }
+
+  private String why(JsonObject payment) {
+    String reason = payment.getString("reason");
+    if (reason.equals("amount-mismatch")
+        && order.isWaiting()
+        && payment.getString("currency").equals(order.currencyOfOrder())) {
+      long more =
+          payment.getJsonNumber("amountMinor").longValueExact()
+              - order.getOrder().getJsonNumber("dueMinor").longValueExact();
+      return "it is %s %s than is due"
+          .formatted(
+              Amounts.written(Math.abs(more), order.currencyOfOrder()), more > 0 ? "more" : "less");
+    }
+    return Timeline.why(reason);
   }
 
   /** Unapplied payments that name the shop's number in place of the order's id. */
@@ -94,7 +110,7 @@ public class MissingMoney {
         .map(
             payment ->
                 check(
-                    "%s arrived with this order's number in place of its id, and waits."
+                    "%s arrived with this order's reference instead of its id, and is unapplied."
                         .formatted(Amounts.written(payment.amountMinor(), payment.currency())),
                     payment));
   }
@@ -109,7 +125,7 @@ public class MissingMoney {
   private Stream<Clue> dead() {
     Clue away =
         new Clue(
-            "The broker is away. A payment result may wait there, and goes on by itself.",
+            "The broker is unavailable. A payment result may be waiting there, and is processed when it is back.",
             "See what needs attention",
             "index.xhtml");
     if (!relay.reachesBroker().orElse(true)) {
@@ -138,7 +154,7 @@ public class MissingMoney {
         .map(
             id ->
                 new Clue(
-                    "A provider sent something about this order that took no effect.",
+                    "A provider event about this order was ignored.",
                     "Read the event",
                     Address.of("provider-event", "id", id)));
   }
@@ -154,7 +170,7 @@ public class MissingMoney {
         .map(
             payment ->
                 check(
-                    "%s, which is what is due, arrived with the reference %s and waits. It names “%s”, which is no order."
+                    "%s, which is what is due, arrived with the reference %s and is unapplied. It names the unknown order “%s”."
                         .formatted(
                             Amounts.written(due, payment.currency()),
                             payment.providerRef(),

@@ -49,9 +49,11 @@ public class MoneyDayPage {
       ConsolePage.sendOrTell(
           () ->
               files.ofMovements(
-                  new MoneyDays(day, day, Asked.tenant()),
-                  Asked.text("provider"),
-                  Asked.text("currency"),
+                  new MoneyFiles.Movements(
+                      new MoneyDays(day, day, Asked.tenant()),
+                      Asked.text("provider"),
+                      Asked.text("currency"),
+                      true),
                   format.get(),
                   ConsolePage.language()),
           format.get(),

@@ -55,7 +55,9 @@ public class MoneyPage {
     Locale language = ConsolePage.language();
     return isAskedFor("movements")
         ? ConsolePage.sendOrTell(
-            () -> files.ofMovements(days, null, null, format, language),
+            () ->
+                files.ofMovements(
+                    new MoneyFiles.Movements(days, null, null, true), format, language),
             format,
             MoneyFiles.nameOf(days) + "-movements")
         : ConsolePage.sendOrTell(

@@ -72,7 +72,7 @@ public class OrderAtProvider {
     Set<String> faults = inquiries.askAbout(id());
     faults.forEach(ConsolePage::refused);
     if (faults.isEmpty()) {
-      ConsolePage.done("The provider was asked. The order shows its payments and refunds.");
+      ConsolePage.done("The order is up to date with the provider.");
     }
     return ConsolePage.leadTo(Address.of("order", "id", id()));
   }

@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.json.JsonObject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredInstant;
 
 /** One order in the console: what it is, its payments, what has happened to it; to be settled. */
 @Named("order")
@@ -36,7 +38,7 @@ public class OrderPage {
   private static final Map<String, String> LABELS =
       Map.of(
           "provider", "Provider",
-          "providerRef", "Reference",
+          "providerRef", "Payment reference",
           "amountMinor", "Amount",
           "currency", "Currency",
           "reason", "Reason");
@@ -53,6 +55,7 @@ public class OrderPage {
   private List<PaymentView> payments = List.of();
   private List<HistoryView> history = List.of();
 
+  private Optional<DualControl.Preview> preview = Optional.empty();
   private List<String> providerNames;
 
   private String provider;
@@ -93,18 +96,36 @@ public class OrderPage {
     return found.map(OrderView::tenant).orElse(null);
   }
 
-  /** None before the order is read, as when a form is. */
-  public List<JsonObject> getLines() {
-    return found
-        .map(one -> one.json().getJsonArray("lines").getValuesAs(JsonObject.class))
-        .orElse(List.of());
+  /**
+   * The most that the operator can refund or book alone, as a plain number; null for any amount.
+   */
+  public String getAllowance() {
+    return preview()
+        .map(DualControl.Preview::aloneMinor)
+        .filter(minor -> minor < Long.MAX_VALUE)
+        .map(minor -> Amounts.writtenNumber(minor, currencyOfOrder()))
+        .orElse(null);
   }
 
-  /** Postage, vouchers and the like. */
-  public List<JsonObject> getAdjustments() {
-    return found
-        .map(one -> one.json().getJsonArray("adjustments").getValuesAs(JsonObject.class))
-        .orElse(List.of());
+  /** Whether the dialog of the form that was sent has said that it only requests approval. */
+  static boolean requestsApproval() {
+    return Boolean.parseBoolean(ConsolePage.request().getParameter("requestsApproval"));
+  }
+
+  /** Empty before the order is read. */
+  Optional<DualControl.Preview> preview() {
+    if (preview.isEmpty()) {
+      preview = found.flatMap(order -> money.preview(order.id()));
+    }
+    return preview;
+  }
+
+  /** Whether it still waits, well past its expiry. */
+  public boolean isOnHold() {
+    return isWaiting()
+        && Instant.parse(getOrder().getString("expiresAt"))
+            .plusSeconds(60)
+            .isBefore(StoredInstant.now());
   }
 
   /** Of all its amounts; null when there is no order. */
@@ -126,22 +147,17 @@ public class OrderPage {
     return history.size() > LIMIT ? HistoryPage.cursor(history.get(LIMIT - 1)) : null;
   }
 
-  /** One sentence for each entry of this page of the history, and for the approvals of its time. */
+  /** A title for each entry of this page of the history, and for the approvals of its time. */
   public List<Timeline.Entry> getHistory() {
-    List<Timeline.Entry> entries =
-        history.stream().map(HistoryView::json).map(Timeline::entry).toList();
+    List<Timeline.Entry> entries = entries().stream().map(Timeline::entry).toList();
     return entries.isEmpty()
         ? entries
         : Timeline.page(entries, LIMIT, approvals.ofOrder(getOrder().getString("id")));
   }
 
-  /** What stands in place of refunds that were asked for here, when there are none. */
-  public String getWithoutRefunds() {
-    JsonObject shown = getOrder();
-    return shown == null || shown.getJsonNumber("refundedMinor").longValueExact() == 0
-        ? "No refunds were asked for."
-        : "No refunds were asked for here. %s were refunded elsewhere."
-            .formatted(Amounts.written(shown.get("refundedMinor"), shown.getString("currency")));
+  /** This page of the history, as the API shows it. */
+  List<JsonObject> entries() {
+    return history.stream().map(HistoryView::json).toList();
   }
 
   /** The names that payments usually come by. */
@@ -177,7 +193,7 @@ public class OrderPage {
     try {
       MarkOrderPaid command =
           members().read(document -> MarkOrderPaid.read(document, id, ConsolePage.operator()));
-      Guarded<PaymentResult> guarded = money.markPaid(command);
+      Guarded<PaymentResult> guarded = money.markPaid(command, requestsApproval());
       if (guarded.waiting().isPresent()) {
         return ApprovalPage.leadTo(guarded.waiting().get());
       }
@@ -207,7 +223,7 @@ public class OrderPage {
     JsonObject json = order.json();
     return json.getJsonNumber("dueMinor").longValueExact() == 0
         ? "The order is paid."
-        : "The payment is a part. %s is still due."
+        : "Partial payment recorded. %s is still due."
             .formatted(Amounts.written(json.get("dueMinor"), json.getString("currency")));
   }
 

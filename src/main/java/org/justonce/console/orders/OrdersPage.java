@@ -15,8 +15,7 @@ import org.justonce.console.page.ListedPage;
 import org.justonce.inquiry.OrderList;
 import org.justonce.inquiry.Sort;
 import org.justonce.inquiry.Span;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.platform.Identifiers;
+import org.justonce.order.search.MetadataIndex;
 
 /** The orders of all tenants in the console. */
 @Named("orders")
@@ -24,6 +23,7 @@ import org.justonce.platform.Identifiers;
 public class OrdersPage extends ListPage<OrderList.Row> {
 
   @Inject private OrderList orders;
+  @Inject private MetadataIndex index;
 
   @Override
   protected List<OrderList.Row> read(String after, int limit) {
@@ -34,13 +34,18 @@ public class OrdersPage extends ListPage<OrderList.Row> {
     if (Asked.text("overdrawn") != null) {
       return orders.overdrawn(Asked.page(after, limit));
     }
-    OrderStatus status = Asked.name("status", OrderStatus.class);
+    OrderList.State status = Asked.name("status", OrderList.State.class);
+    String metadata = Asked.text("metadata");
     String reference = Asked.text("reference");
     String providerRef = Asked.text("providerRef");
     BigDecimal total = Asked.amount("total");
     boolean areFew =
-        reference != null || providerRef != null || status == OrderStatus.INVENTORY_RESERVED;
-    Span span = Asked.span("created", !areFew && (total != null || !Asked.sort().isByTime()));
+        reference != null
+            || providerRef != null
+            || metadata != null
+            || status == OrderList.State.INVENTORY_RESERVED;
+    boolean isRareAmongTotals = total != null && status != null && status != OrderList.State.PAID;
+    Span span = Asked.span("created", !areFew && (isRareAmongTotals || !Asked.sort().isByTime()));
     return orders.page(
         new OrderList.Filter(
             TenantScope.ofFilter(Asked.text("tenant")),
@@ -48,6 +53,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
             reference,
             providerRef,
             total,
+            metadata,
             span),
         Asked.page(after, limit));
   }
@@ -62,7 +68,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
     return List.of(
         new FileColumn<>(BusinessTime.titled("Created"), OrderList.Row::at),
         new FileColumn<>("Order", OrderList.Row::id),
-        new FileColumn<>("Shop's number", OrderList.Row::reference),
+        new FileColumn<>("Reference", OrderList.Row::reference),
         new FileColumn<>("Tenant", OrderList.Row::tenant),
         new FileColumn<>("Status", row -> new Labels().of(row.status())),
         new FileColumn<>("Currency", OrderList.Row::currency),
@@ -71,16 +77,16 @@ public class OrdersPage extends ListPage<OrderList.Row> {
         new FileColumn<>("Refunded", row -> Amounts.decimal(row.refundedMinor(), row.currency())));
   }
 
-  public OrderStatus[] getStatuses() {
-    return OrderStatus.values();
+  public OrderList.State[] getStatuses() {
+    return OrderList.State.values();
+  }
+
+  /** The metadata keys that can be searched, as a text; empty for none. */
+  public String getSearchableKeys() {
+    return String.join(", ", index.keys());
   }
 
   public Sort[] getSorts() {
     return Sort.values();
-  }
-
-  /** Whether a text may be the id of an order, and so is worth a link. */
-  public boolean isId(String text) {
-    return Identifiers.isWellFormed(text);
   }
 }

@@ -6,12 +6,15 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.json.JsonObject;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.Labels;
 import org.justonce.order.Payment;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
@@ -38,9 +41,9 @@ public class PaymentAttemptsPart {
           entry("payment-expired", "Expired at the provider"),
           entry("payment-cancelled", "Cancelled at the provider"),
           entry("payment-refused", "Rejected by the provider"),
-          entry("payment-attempt-ended", "Ended, see the timeline"),
-          entry("amount-changed", "Another amount became due"),
-          entry("same-payment", "The provider continues the same payment"));
+          entry("payment-attempt-ended", "Closed"),
+          entry("amount-changed", "Closed: the amount due changed"),
+          entry("same-payment", "Continued as the same payment"));
 
   @Inject private AuditTrail audit;
   @Inject private PaymentAttempts attempts;
@@ -79,10 +82,42 @@ public class PaymentAttemptsPart {
     return order.isWaiting() ? getItems().stream().filter(Attempt::isUnderWay).toList() : List.of();
   }
 
+  /** What has become of the newest attempt, for an order that is not paid. */
+  public String getLastResult() {
+    Optional<JsonObject> report =
+        order.entries().stream()
+            .filter(entry -> entry.getString("type").matches("payment-(failed|expired|cancelled)"))
+            .reduce((earlier, later) -> later);
+    Optional<Attempt> last =
+        getItems().stream().max(Comparator.comparing(attempt -> Instant.parse(attempt.begunAt())));
+    if (last.isEmpty()) {
+      return report
+          .map(
+              entry ->
+                  "Last report of the provider: %s%s."
+                      .formatted(new Labels().of(entry.getString("type")), why(entry)))
+          .orElse("No payment was started through Justonce.");
+    }
+    Attempt attempt = last.get();
+    String why =
+        report
+            .filter(entry -> attempt.paymentId().equals(entry.getString("providerRef", null)))
+            .map(PaymentAttemptsPart::why)
+            .orElse("");
+    return attempt.isUnderWay()
+        ? "A payment was started at %s, but not completed.".formatted(attempt.provider())
+        : "Last payment attempt, at %s: %s%s.".formatted(attempt.provider(), attempt.result(), why);
+  }
+
+  private static String why(JsonObject entry) {
+    return entry.containsKey("reason") ? " (" + Timeline.why(entry.getString("reason")) + ")" : "";
+  }
+
   static Attempt attempt(JsonObject json, List<JsonObject> payments) {
     boolean isPaid = payments.stream().anyMatch(payment -> isOf(payment, json));
     boolean isEnded = !json.isNull("endedAt");
-    String result = isEnded ? ENDS.getOrDefault(json.getString("endReason"), "Ended") : "Under way";
+    String result =
+        isEnded ? ENDS.getOrDefault(json.getString("endReason"), "Closed") : "In progress";
     return new Attempt(
         json.getString("provider") + ":" + json.getInt("attempt"),
         json.getString("provider"),
@@ -131,8 +166,8 @@ public class PaymentAttemptsPart {
             ended -> ended);
     ConsolePage.done(
         isEnded
-            ? "The attempt has ended. The next payment request opens a new payment."
-            : "This attempt had already ended. Nothing was changed.");
+            ? "The attempt is closed. The next payment request opens a new payment."
+            : "This attempt was already closed. Nothing was changed.");
     return "/admin/order.xhtml?faces-redirect=true&id=" + order.getId();
   }
 

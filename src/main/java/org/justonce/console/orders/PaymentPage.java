@@ -150,7 +150,7 @@ public class PaymentPage {
                 .formatted(amount, difference > 0 ? "more" : "less"))
         + (missingMinor == 0
             ? ""
-            : "%s of the payment went back or are disputed. ".formatted(getMissing()));
+            : "%s of the payment was refunded or is disputed. ".formatted(getMissing()));
   }
 
   /**
@@ -188,7 +188,7 @@ public class PaymentPage {
     List<OrderList.Row> named = orderList.named(order, Candidates.MOST_NAMED);
     if (!Candidates.isOfOneTenant(named)) {
       return stay(
-          "Orders of several tenants have this number. Enter the order's id. Nothing was changed.");
+          "Orders of several tenants have this reference. Enter the order's id. Nothing was changed.");
     }
     // of the orders with one number, only the newest can still wait
     return resolve(

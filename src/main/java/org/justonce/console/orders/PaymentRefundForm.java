@@ -53,8 +53,8 @@ public class PaymentRefundForm {
     }
     ConsolePage.done(
         result instanceof RefundResult.Asked
-            ? "The provider is asked to refund the payment. Follow it under Refunds."
-            : "This refund was asked for before. Nothing was changed.");
+            ? "Refund requested. Follow it under Refunds."
+            : "This refund was already requested. Nothing was changed.");
     return ConsolePage.leadTo(Address.of("payment", "id", payment.getId()));
   }
 }

@@ -5,6 +5,8 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
@@ -50,6 +52,11 @@ public class PaymentsPage extends ListPage<PaymentList.Row> {
   @Override
   protected String cursor(PaymentList.Row row) {
     return Asked.sort().cursor(row);
+  }
+
+  @Override
+  protected Optional<Function<PaymentList.Row, String>> orderOfRow() {
+    return Optional.of(PaymentList.Row::order);
   }
 
   @Override

@@ -25,17 +25,17 @@ public class ProviderEventsPage {
   static final Map<String, String> ADVICE =
       Map.of(
           "unknown-type",
-          "Its type is unknown, or its data is incomplete. If it tells that a payment has"
-              + " arrived, mark the order as paid, and ask the provider to send a known type.",
+          "Its type is unknown, or its data is incomplete. If it reports a"
+              + " payment, mark the order as paid, and ask the provider to send a known type.",
           "unreadable",
-          "This is no event. Read the body, then ask the provider what it means.",
+          "This is not a valid event. Read the body, then ask the provider what it means.",
           "unknown-subject",
           "No order or payment fits it yet. A refund or dispute counts as soon as an order has its"
               + " payment. Look at the order, and for the money among the unapplied payments.",
           "other-amount",
           "It names another amount than the refund has, and is not booked; or it is booked, and more"
-              + " is gone than was paid. Compare the order's refunds with the provider's pages. End a"
-              + " refund as made if any of its money went back.",
+              + " was refunded than paid. Compare the order's refunds with the provider's dashboard. Mark a"
+              + " refund as succeeded if any of its money was refunded.",
           "other-account",
           "It is of another account, or its mode (live or test) is not that of the API key. Check which webhooks point here.",
           "refund-doubled",

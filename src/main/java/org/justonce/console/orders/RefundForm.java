@@ -12,6 +12,8 @@ import java.util.UUID;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.Guarded;
 import org.justonce.application.TenantScope;
+import org.justonce.console.page.Address;
+import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
@@ -33,17 +35,35 @@ public class RefundForm {
   @Inject private RefundService refunds;
   @Inject private OrderPage order;
 
+  @Inject private OrderSummary summary;
+  @Inject private Address address;
+
+  private List<JsonObject> requested;
   private String amount;
   private String reason;
 
   /** Tells one form from another, so that each asks for one refund, however often it is sent. */
   private String reference = "console-" + UUID.randomUUID();
 
-  /** All of an order, the first ones first. */
-  public List<JsonObject> of(String orderId) {
-    return refunds.ofOrder(TenantScope.ALL, orderId).orElse(List.of()).stream()
-        .map(Refund::json)
-        .toList();
+  /** Those of the order that were requested here, the first ones first. */
+  public List<JsonObject> getItems() {
+    if (requested == null && order.isPaid()) {
+      requested =
+          refunds.ofOrder(TenantScope.ALL, order.getId()).orElse(List.of()).stream()
+              .map(Refund::json)
+              .toList();
+    }
+    return requested == null ? List.of() : requested;
+  }
+
+  /** What can still be refunded, in minor units; null before the order is read. */
+  public Long getLeftMinor() {
+    return order.preview().map(DualControl.Preview::mostMinor).orElse(null);
+  }
+
+  /** As {@link #getLeftMinor}, as it would be typed. */
+  public String getLeft() {
+    return Amounts.writtenNumber(getLeftMinor(), order.currencyOfOrder());
   }
 
   /** Asks for the refund that was typed in. */
@@ -66,7 +86,7 @@ public class RefundForm {
         ConsolePage.refusedHere("Give a reason. Nothing was changed.");
         return null;
       }
-      Guarded<RefundResult> guarded = money.refund(orderId, command);
+      Guarded<RefundResult> guarded = money.refund(orderId, command, OrderPage.requestsApproval());
       if (guarded.waiting().isPresent()) {
         return ApprovalPage.leadTo(guarded.waiting().get());
       }
@@ -78,9 +98,10 @@ public class RefundForm {
       ConsolePage.done(
           result instanceof RefundResult.Asked
               ? command.amountMinor() == 0
-                  ? "The goods are back in stock."
-                  : "The provider is asked to refund it."
-              : "This refund was asked for before. Nothing was changed.");
+                  ? "The items are back in stock."
+                  : "Refund of %s requested."
+                      .formatted(Amounts.written(command.amountMinor(), order.currencyOfOrder()))
+              : "This refund was already requested. Nothing was changed.");
       return "/admin/order.xhtml?faces-redirect=true&id=" + orderId;
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, labels(returned));
@@ -94,7 +115,7 @@ public class RefundForm {
     labels.put("amountMinor", "Amount");
     labels.put("returnLines", "Returned units");
     for (int i = 0; i < returned.size(); i++) {
-      String label = "Returned of " + returned.get(i).getString("sku");
+      String label = "Returned units of " + returned.get(i).getString("sku");
       labels.put("returnLines[" + i + "].sku", label);
       labels.put("returnLines[" + i + "].quantity", label);
     }
@@ -129,8 +150,9 @@ public class RefundForm {
     return lines;
   }
 
+  /** What was typed in, else all that is left. */
   public String getAmount() {
-    return amount;
+    return address.isSent("refund") || order.getOrder() == null ? amount : getLeft();
   }
 
   public void setAmount(String amount) {
@@ -153,8 +175,21 @@ public class RefundForm {
     this.reference = reference;
   }
 
-  /** The lines of products. */
-  public List<JsonObject> getReturnable() {
-    return order.getLines().stream().filter(line -> line.containsKey("sku")).toList();
+  /** How many units of a product have not been returned yet. */
+  public int unitsLeft(OrderSummary.Item item) {
+    return item.quantity()
+        - getItems().stream()
+            .flatMap(
+                refund -> refund.getJsonArray("returnLines").getValuesAs(JsonObject.class).stream())
+            .filter(line -> line.getString("sku").equals(item.sku()))
+            .mapToInt(line -> line.getInt("quantity"))
+            .sum();
+  }
+
+  /** The lines of products of which units can still be returned. */
+  public List<OrderSummary.Item> getReturnable() {
+    return summary.getItems().stream()
+        .filter(item -> item.sku() != null && unitsLeft(item) > 0)
+        .toList();
   }
 }

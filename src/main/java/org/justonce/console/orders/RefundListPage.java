@@ -6,10 +6,10 @@ import jakarta.inject.Named;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
@@ -17,9 +17,8 @@ import org.justonce.console.page.ListPage;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
 import org.justonce.order.value.RefundStatus;
-import org.justonce.security.CurrentCaller;
 
-/** The refunds of all orders in the console, the oldest first. */
+/** The refunds of all orders in the console: the pending ones oldest first, else newest first. */
 @Named("refundList")
 @RequestScoped
 public class RefundListPage extends ListPage<JsonObject> {
@@ -28,11 +27,13 @@ public class RefundListPage extends ListPage<JsonObject> {
 
   @Override
   protected List<JsonObject> read(String after, int limit) {
-    RefundStatus status =
-        Objects.requireNonNullElse(Asked.name("status", RefundStatus.class), RefundStatus.PENDING);
+    RefundStatus status = Asked.name("status", RefundStatus.class);
     return refunds
         .list(
-            CurrentCaller.scope(), status, QueryParameter.cursor(after, ListCursor::decode), limit)
+            Asked.tenant(),
+            status,
+            Asked.slice("requested", status != RefundStatus.PENDING, after),
+            limit)
         .stream()
         .map(Refund::json)
         .toList();
@@ -44,14 +45,19 @@ public class RefundListPage extends ListPage<JsonObject> {
   }
 
   @Override
+  protected Optional<Function<JsonObject, String>> orderOfRow() {
+    return Optional.of(row -> row.getString("orderId", null));
+  }
+
+  @Override
   protected List<FileColumn<JsonObject>> columns() {
     return List.of(
         new FileColumn<>(
-            BusinessTime.titled("Asked for"), row -> Instant.parse(row.getString("askedAt"))),
+            BusinessTime.titled("Requested"), row -> Instant.parse(row.getString("askedAt"))),
         new FileColumn<>("Refund", row -> row.getString("id")),
         new FileColumn<>("Order", row -> row.getString("orderId", null)),
         new FileColumn<>("Provider", row -> row.getString("provider")),
-        new FileColumn<>("The provider's refund", row -> row.getString("refundRef", null)),
+        new FileColumn<>("Provider's refund id", row -> row.getString("refundRef", null)),
         new FileColumn<>("Status", row -> new Labels().of(row.getString("status"))),
         new FileColumn<>("Currency", row -> row.getString("currency")),
         new FileColumn<>(

@@ -64,21 +64,19 @@ public class RefundsPage {
   /** What happens next, in a sentence. */
   public String next(JsonObject of) {
     if (of.getBoolean("needsOperator")) {
-      return "Needs you: the provider cannot be asked from here, or has not said whether it made the refund.";
+      return "Needs manual action: the provider is not connected, or has not confirmed the refund.";
     }
     return switch (RefundStatus.valueOf(of.getString("status"))) {
       case PENDING ->
-          of.isNull("refundRef")
-              ? "The provider is being asked."
-              : "The provider is working on it.";
+          of.isNull("refundRef") ? "Being sent to the provider." : "Processing at the provider.";
       case DONE ->
           of.getJsonNumber("amountMinor").longValue() == 0
-              ? "Goods were returned without money."
-              : "The customer has the money.";
+              ? "Items were returned without a refund."
+              : "Refunded to the customer.";
       case FAILED ->
           OrderProblem.REFUND_TOO_HIGH.code().equals(of.getString("failure", null))
               ? "Not sent: less was left of the payment by then."
-              : "Not made. The money is still here.";
+              : "Failed. The money was not refunded.";
     };
   }
 
@@ -98,7 +96,7 @@ public class RefundsPage {
     String reference = refundRef == null || refundRef.isBlank() ? null : refundRef.strip();
     if (reference != null
         && (reference.length() > MAX_REFERENCE || !StoredText.FORM.matcher(reference).matches())) {
-      return stay("The provider's reference is not usable. Nothing was changed.");
+      return stay("The provider's refund id is not valid. Nothing was changed.");
     }
     try {
       return money
@@ -107,7 +105,7 @@ public class RefundsPage {
     } catch (ProblemException e) {
       return stay(
           e.problem().type().retryable()
-              ? "The provider did not say how the refund stands. Try again later. Nothing was changed."
+              ? "The provider did not report the status of the refund. Try again later. Nothing was changed."
               : e.problem().detail());
     }
   }
@@ -118,8 +116,8 @@ public class RefundsPage {
     }
     ConsolePage.done(
         result instanceof RefundResult.Asked
-            ? "The refund is ended."
-            : "The refund had ended this way before. Nothing was changed.");
+            ? "The result of the refund is recorded."
+            : "This result was already recorded. Nothing was changed.");
     return "/admin/refund.xhtml?faces-redirect=true&id=" + id;
   }
 

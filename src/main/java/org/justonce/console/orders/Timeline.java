@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.Approval;
@@ -14,36 +15,36 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.order.AttemptOutcome;
 
-/** Says in one sentence what an entry of an order's history means. */
+/** Gives each entry of an order's history a short title, and its details. */
 public final class Timeline {
 
-  private static final Map<String, String> DOORS =
-      Map.of(
-          "API", " by the shop's call", "CALLBACK", " from the provider", "QUEUE", " by message");
-
   /** By the type of the entry; {@code %s} stands for its amount. */
-  private static final Map<String, String> NOTES =
+  private static final Map<String, String> TITLES =
       Map.ofEntries(
-          Map.entry("placed", "The order was placed"),
-          Map.entry("cancelled", "The shop cancelled the order"),
-          Map.entry("expired", "The order expired unpaid"),
-          Map.entry("difference-accepted", "A difference of %s was accepted"),
-          Map.entry("payments-released", "The %s that had been paid became unapplied"),
-          Map.entry("refund-requested", "A refund of %s was asked for"),
-          Map.entry("refund-pending", "A refund of %s is pending at the provider"),
-          Map.entry("returned", "Goods were returned without a refund"),
-          Map.entry("inquiry", "The customer's bank inquires about %s"),
-          Map.entry("payment-processing", "The customer has paid, and the payment is processing"),
-          Map.entry("refunded", "%s went back to the customer"),
-          Map.entry("refund-failed", "The refund of %s failed"),
-          Map.entry("disputed", "The customer's bank disputes %s"),
-          Map.entry("dispute-won", "The dispute about %s was won"),
-          Map.entry("dispute-lost", "The dispute about %s was lost"),
-          Map.entry("payment-failed", "The payment failed at the provider"),
-          Map.entry("payment-expired", "The payment expired at the provider"),
-          Map.entry("payment-cancelled", "The payment was cancelled at the provider"),
-          Map.entry("payment-refused", "The provider rejected the payment request"),
-          Map.entry("payment-attempt-ended", "An attempt to pay was ended"));
+          Map.entry("placed", "Order placed"),
+          Map.entry("cancelled", "Order cancelled"),
+          Map.entry("expired", "Order expired unpaid"),
+          Map.entry("difference-accepted", "Difference of %s accepted"),
+          Map.entry("payments-released", "Partial payments of %s unapplied"),
+          Map.entry("refund-requested", "Refund of %s requested"),
+          Map.entry("refund-pending", "Refund of %s pending"),
+          Map.entry("returned", "Items returned without a refund"),
+          Map.entry("inquiry", "Bank inquiry about %s"),
+          Map.entry("payment-processing", "Payment processing"),
+          Map.entry("refunded", "%s refunded"),
+          Map.entry("refund-failed", "Refund of %s failed"),
+          Map.entry("disputed", "%s disputed"),
+          Map.entry("dispute-won", "Dispute of %s won"),
+          Map.entry("dispute-lost", "Dispute of %s lost"),
+          Map.entry("payment-refused", "Payment request rejected by the provider"),
+          Map.entry("payment-attempt-ended", "Payment attempt closed"));
+
+  /** How the layers recognize a duplicate. */
+  private static final Map<AttemptOutcome, String> REPEATS =
+      Map.of(
+          AttemptOutcome.REPLAYED, "same idempotency key",
+          AttemptOutcome.DUPLICATE_DELIVERY, "same message id",
+          AttemptOutcome.ALREADY_PAID, "same payment reference");
 
   private Timeline() {}
 
@@ -51,22 +52,48 @@ public final class Timeline {
    * An entry as people read it.
    *
    * @param at as RFC 3339 has it
+   * @param details empty for none
+   * @param layer that has stopped a duplicate; null for any other entry
    * @param note in an operator's words; null for none
    */
-  public record Entry(String at, String sentence, String note) {}
+  public record Entry(String at, String title, String details, String layer, String note) {}
 
   /** Of an entry as the API shows it. One of a type that is not known is called by that. */
   static Entry entry(JsonObject json) {
     String type = json.getString("type");
-    String amount = Amounts.written(json.get("amountMinor"), json.getString("currency", null));
-    String what =
-        json.containsKey("outcome")
-            ? ofPayment(json, amount)
-            : NOTES.getOrDefault(type, new Labels().of(type).replace("%", "%%")).formatted(amount)
-                + source(json)
-                + because(json);
-    String actor = json.containsKey("actor") ? ", by " + json.getString("actor") : "";
-    return new Entry(json.getString("at"), what + actor + ".", json.getString("note", null));
+    String amount =
+        json.containsKey("amountMinor")
+            ? Amounts.written(json.get("amountMinor"), json.getString("currency", null))
+            : null;
+    AttemptOutcome outcome =
+        json.containsKey("outcome") ? AttemptOutcome.valueOf(json.getString("outcome")) : null;
+    String repeat = outcome == null ? null : REPEATS.get(outcome);
+    String door = json.getString("door", "OPERATOR");
+    String details =
+        Stream.of(
+                json.containsKey("reason") ? why(json.getString("reason")) : repeat,
+                repeat == null ? null : amount,
+                door.equals("OPERATOR")
+                    ? null
+                    : "via "
+                        + (door.equals("API")
+                            ? door
+                            : new Labels().of(door).toLowerCase(Locale.ROOT)),
+                json.getString("provider", null),
+                json.getString("providerRef", null),
+                json.containsKey("actor") ? "by " + json.getString("actor") : null)
+            .filter(Objects::nonNull)
+            .collect(Collectors.joining(" · "));
+    return new Entry(
+        json.getString("at"),
+        outcome == null
+            ? TITLES
+                .getOrDefault(type, new Labels().of(type).replace("%", "%%"))
+                .formatted(Objects.toString(amount, "–"))
+            : ofPayment(type, outcome, amount == null ? "" : " of " + amount),
+        details,
+        repeat == null ? null : json.getString("stoppedBy", null),
+        json.getString("note", null));
   }
 
   /**
@@ -98,56 +125,35 @@ public final class Timeline {
         };
     return new Entry(
         approval.decidedAt().toString(),
-        "%s %s the request of %s (%s: %s)."
+        "Request " + decided,
+        "%s · %s · requested by %s · decided by %s"
             .formatted(
-                approval.decidedBy(),
-                decided,
-                approval.requestedBy(),
                 new Labels().of(approval.request().kind()),
-                Amounts.written(approval.stake().amountMinor(), approval.stake().currency())),
-        approval.note());
+                Amounts.written(approval.stake().amountMinor(), approval.stake().currency()),
+                approval.requestedBy(),
+                approval.decidedBy()),
+        null,
+        new Amounts().formatted(approval.note()));
   }
 
-  private static String ofPayment(JsonObject json, String amount) {
-    String payment =
-        (json.containsKey("amountMinor") ? "A payment of " + amount : "A payment") + source(json);
-    String came = payment + " came" + DOORS.getOrDefault(json.getString("door", ""), "");
-    String type = json.getString("type");
-    boolean isResolution = type.equals("payment-resolution");
-    return switch (AttemptOutcome.valueOf(json.getString("outcome"))) {
-      case APPLIED ->
-          isResolution
-              ? payment + " that had waited was applied"
-              : came + (type.equals("part-paid") ? " and paid a part" : " and paid the order");
-      case REPLAYED -> came + " again; its idempotency key kept it from counting twice";
-      case DUPLICATE_DELIVERY -> came + " again; its message id kept it from counting twice";
-      case ALREADY_PAID -> came + " again; its reference kept it from counting twice";
-      case REFUSED -> came + " and was rejected" + because(json);
-      case UNAPPLIED -> came + " and was not applied" + because(json);
-      case DISMISSED -> payment + " was dismissed";
-      case REFUNDED -> payment + " was marked as refunded";
+  private static String ofPayment(String type, AttemptOutcome outcome, String ofAmount) {
+    String payment = (type.equals("part-paid") ? "Partial payment" : "Payment") + ofAmount;
+    return switch (outcome) {
+      case APPLIED -> payment + (type.equals("payment-resolution") ? " applied" : " received");
+      case REPLAYED, DUPLICATE_DELIVERY, ALREADY_PAID -> "Duplicate payment ignored";
+      case REFUSED -> payment + " rejected";
+      case UNAPPLIED -> payment + " not applied";
+      case DISMISSED -> payment + " dismissed";
+      case REFUNDED -> payment + " marked as refunded";
     };
-  }
-
-  private static String source(JsonObject json) {
-    String names =
-        Stream.of("provider", "providerRef")
-            .filter(json::containsKey)
-            .map(json::getString)
-            .collect(Collectors.joining(", "));
-    return names.isEmpty() ? "" : " (" + names + ")";
-  }
-
-  private static String because(JsonObject json) {
-    return json.containsKey("reason") ? ": " + why(json.getString("reason")) : "";
   }
 
   /** Why a payment was not applied, as a part of a sentence; any other reason as its words. */
   static String why(String reason) {
     return switch (reason) {
-      case "order-not-found" -> "no order has the id that it names";
+      case "order-not-found" -> "it names an unknown order";
       case "order-state-conflict" -> "the order was already paid, cancelled or expired";
-      case "provider-not-allowed" -> "its provider is not for this tenant";
+      case "provider-not-allowed" -> "its provider is not enabled for this tenant";
       case "amount-mismatch" -> "another amount or currency is due";
       case "payment-reference-used" -> "another payment has its reference";
       case "order-cancelled" -> "it paid a part of an order that was then cancelled";

@@ -2,6 +2,7 @@ package org.justonce.console.page;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
+import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URLEncoder;
@@ -20,9 +21,16 @@ import java.util.stream.Stream;
 @RequestScoped
 public class Address {
 
+  @Inject private PageTrail trail;
+
   /** Of the page with one parameter; pages are named without their extension. */
   public String to(String page, String name, Object value) {
     return of(page, name, value);
+  }
+
+  /** Of a list with a parameter, narrowed to a tenant. */
+  public String withTenant(String list, String tenant) {
+    return list + "&" + pair("tenant", tenant);
   }
 
   public static String of(String page, String name, Object value) {
@@ -54,6 +62,21 @@ public class Address {
     return join(
         Stream.concat(
             without(Set.of("after")), Stream.of(pair("after", Objects.toString(cursor, "")))));
+  }
+
+  /** Of the page of its list that follows this one, from which {@link #getPrevious} leads back. */
+  public String next(String cursor) {
+    trail.add(current(), behind(cursor));
+    return behind(cursor);
+  }
+
+  /** Of the page before this one in its list; null if that is not known. */
+  public String getPrevious() {
+    return trail.before(current());
+  }
+
+  private String current() {
+    return behind(ConsolePage.request().getParameter("after"));
   }
 
   /** Of all that its filter finds, as a file: {@code csv} or {@code xlsx}. */

@@ -26,7 +26,7 @@ public class Amounts {
 
   private static final Pattern TYPED = Pattern.compile("([0-9]{1,18})(?:[.,]([0-9]+))?");
 
-  private static final Pattern IN_MINOR_UNITS = Pattern.compile("([0-9]+) ([A-Z]{3})\\b");
+  private static final Pattern IN_MINOR_UNITS = Pattern.compile("\\b([0-9]+) ([A-Z]{3})\\b");
 
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
 
@@ -112,14 +112,19 @@ public class Amounts {
     return "must be an amount such as " + exampleOf(currency);
   }
 
-  /** Replaces the amounts in minor units that a sentence of the API has. */
-  static String inWords(String detail) {
-    Matcher first = IN_MINOR_UNITS.matcher(detail);
-    if (!detail.contains("in minor units") || !first.find()) {
-      return detail;
+  /** Formats the amounts in minor units that a sentence of the API has; null stays null. */
+  public String formatted(String sentence) {
+    if (sentence == null || !sentence.contains("in minor units")) {
+      return sentence;
     }
-    String currency = first.group(2);
-    return inWords(detail.replaceAll(" " + currency + "\\b|,? in minor units", ""), currency);
+    return IN_MINOR_UNITS
+        .matcher(sentence.replaceAll(",? in minor units", ""))
+        .replaceAll(
+            amount ->
+                Matcher.quoteReplacement(
+                    known(amount.group(2)).isPresent()
+                        ? written(amount.group(1), amount.group(2))
+                        : amount.group()));
   }
 
   /** Replaces the numbers of a sentence, which are all amounts in minor units of the currency. */

@@ -4,13 +4,16 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
+import org.justonce.application.paging.TimeSlice;
 import org.justonce.inquiry.Paging;
 import org.justonce.inquiry.Sort;
 import org.justonce.inquiry.Span;
@@ -29,6 +32,7 @@ public final class Asked {
   private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,18}([.,][0-9]{1,4})?");
 
   private static final int USUAL_DAYS = 31;
+  private static final String ANY = "ANY";
 
   private Asked() {}
 
@@ -38,6 +42,28 @@ public final class Asked {
 
   public static <E extends Enum<E>> E name(String name, Class<E> names) {
     return QueryParameter.name(name, text(name), names);
+  }
+
+  /** The parameter {@code status} of a list that shows one status unless asked; null for any. */
+  public static <E extends Enum<E>> E status(E usual) {
+    return ANY.equals(text("status"))
+        ? null
+        : Objects.requireNonNullElse(name("status", usual.getDeclaringClass()), usual);
+  }
+
+  /** The choices of such a parameter. */
+  public static List<String> statuses(Enum<?>[] all) {
+    return Stream.concat(Stream.of(ANY), Stream.of(all).map(Enum::name)).toList();
+  }
+
+  /** By the days of the filter, and a cursor that is null for the first page. */
+  public static TimeSlice slice(String verb, boolean isNewestFirst, String cursor) {
+    Span span = span(verb);
+    return new TimeSlice(
+        span.after(),
+        span.before(),
+        isNewestFirst,
+        QueryParameter.cursor(cursor, ListCursor::decode));
   }
 
   public static LocalDate day(String name) {

@@ -5,6 +5,7 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonValue;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -15,14 +16,17 @@ import org.justonce.application.BusinessTime;
 /**
  * Courses of a figure, to be drawn and to be read as a table.
  *
- * @param summary what is worth knowing of them, in words
+ * @param figures what is worth knowing of them
  * @param axis what the labels are
  * @param courses the first is the main one; none has more values than there are labels
  */
 public record Chart(
-    String title, String summary, String axis, List<String> labels, List<Course> courses) {
+    String title, List<Figure> figures, String axis, List<String> labels, List<Course> courses) {
 
   private static final int HOURS = 24;
+
+  /** A number with its label. */
+  public record Figure(String label, String value) {}
 
   /**
    * One line of a chart.
@@ -55,7 +59,9 @@ public record Chart(
             .orElse(Double.NaN);
     return new Chart(
         title,
-        "%s now, peak %s".formatted(number(values.get(values.size() - 1)), number(peak)),
+        List.of(
+            new Figure("Now", number(values.get(values.size() - 1))),
+            new Figure("Peak", number(peak))),
         "Minutes ago",
         IntStream.range(0, values.size())
             .mapToObj(place -> step.multipliedBy(values.size() - 1L - place))
@@ -72,20 +78,17 @@ public record Chart(
   public static Chart ofDays(String title, List<Course> days, boolean isRunning) {
     Course first = days.get(0);
     int whole = first.values().size() - (isRunning ? 1 : 0);
-    String sums =
-        days.stream()
-            .map(day -> day.name().toLowerCase(Locale.ROOT) + " " + day.sumOfFirst(whole))
-            .collect(Collectors.joining(", "));
-    String summary = sums;
+    List<Figure> figures = new ArrayList<>();
     if (isRunning) {
-      summary =
-          first.textAt(whole)
-              + " in this hour"
-              + (whole == 0 ? "" : "; until %s %s".formatted(hour(whole), sums));
+      figures.add(new Figure("This hour", first.textAt(whole)));
+    }
+    if (whole > 0) {
+      String until = isRunning ? " by " + hour(whole) : "";
+      days.forEach(day -> figures.add(new Figure(day.name() + until, day.sumOfFirst(whole))));
     }
     return new Chart(
         title,
-        summary,
+        figures,
         BusinessTime.titled("Hour"),
         IntStream.range(0, HOURS).mapToObj(Chart::hour).toList(),
         days);
@@ -93,6 +96,13 @@ public record Chart(
 
   private static String hour(int hour) {
     return String.format(Locale.ROOT, "%02d:00", hour);
+  }
+
+  /** The figures as one text, for screen readers. */
+  public String summary() {
+    return figures.stream()
+        .map(one -> one.label() + " " + one.value())
+        .collect(Collectors.joining(", "));
   }
 
   /** For each label: the label, then the value of each course. */

@@ -78,7 +78,10 @@ public final class ConsolePage {
             .collect(Collectors.joining("; "));
     refusedHere(
         "%s Nothing was changed."
-            .formatted(members.isEmpty() ? wrong.problem().detail() : members + "."));
+            .formatted(
+                members.isEmpty()
+                    ? new Amounts().formatted(wrong.problem().detail())
+                    : members + "."));
   }
 
   /** Of a member without a label of its own, the words of its last name. */
@@ -90,7 +93,7 @@ public final class ConsolePage {
   public static String words(Refusal refusal) {
     String detail =
         STATE
-            .matcher(Amounts.inWords(refusal.detail()))
+            .matcher(new Amounts().formatted(refusal.detail()))
             .replaceAll(
                 state ->
                     state.group().equals("PAID")
@@ -164,7 +167,7 @@ public final class ConsolePage {
   /** Whether something was ticked; if not, the operator is told, on this page. */
   public static boolean isSomeChosen(List<?> chosen) {
     if (chosen.isEmpty()) {
-      refusedHere("Tick at least one message. Nothing was changed.");
+      refusedHere("Select at least one message. Nothing was changed.");
     }
     return !chosen.isEmpty();
   }
@@ -178,7 +181,7 @@ public final class ConsolePage {
                 done,
                 done == chosen
                     ? ""
-                    : " Gone before, or held by somebody else: %d.".formatted(chosen - done)));
+                    : " Already gone, or in use by somebody else: %d.".formatted(chosen - done)));
   }
 
   /** Whether {@link #orTell} has told the operator. */

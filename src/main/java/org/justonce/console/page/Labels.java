@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.justonce.platform.Identifiers;
 
 /** Shows the names of states, actions and problem codes as words. Filters and the API keep them. */
 @Named("labels")
@@ -20,7 +21,18 @@ public class Labels {
           entry("INVENTORY_RESERVED", "Awaiting payment"),
           entry("API", "API"),
           entry("QUEUE", "Message"),
-          entry("DUPLICATE_DELIVERY", "Repeated delivery"),
+          entry("CALLBACK", "Webhook"),
+          entry("TAKEN", "Delivered"),
+          entry("DONE", "Succeeded"),
+          entry("METADATA_ERASED", "Personal data erased"),
+          entry("NOT_KNOWN", "Unknown"),
+          entry("NOT_OURS", "Other application"),
+          entry("PARTLY_REFUNDED", "Partially refunded"),
+          entry("DUPLICATES_CAUGHT", "Duplicates stopped"),
+          entry("API_DUPLICATES", "Duplicates stopped by the API layer"),
+          entry("DOMAIN_DUPLICATES", "Duplicates stopped by the domain layer"),
+          entry("MESSAGE_DUPLICATES", "Duplicates stopped by the message layer"),
+          entry("DUPLICATE_DELIVERY", "Duplicate delivery"),
           entry("OVER", "Expired"),
           entry("NEWEST", "Newest first"),
           entry("OLDEST", "Oldest first"),
@@ -41,20 +53,19 @@ public class Labels {
           entry("RECORD_EXPIRED", "Idempotency key expired"),
           entry("MARK_PAYMENT_REFUNDED", "Mark a payment as refunded"),
           entry("DISMISS_PAYMENT", "Dismiss a payment"),
-          entry("MARK_REFUND_DONE", "End a refund as made"),
-          entry("MARK_REFUND_FAILED", "End a refund as not made"),
-          entry("OVERDRAWN", "More returned than paid"),
-          entry("GONE", "Off: answered 410"),
-          entry("GIVEN_UP", "Off: failed for days"),
+          entry("MARK_REFUND_DONE", "Mark a refund as succeeded"),
+          entry("MARK_REFUND_FAILED", "Mark a refund as failed"),
+          entry("OVERDRAWN", "Overrefunded"),
+          entry("GONE", "Disabled: 410 Gone"),
+          entry("GIVEN_UP", "Disabled: failed for days"),
           entry("ENDPOINT_ENABLED", "Endpoint enabled or retried"),
-          entry("EVENTS_RESENT", "Events sent again"),
+          entry("EVENTS_RESENT", "Events resent"),
           entry("API_KEY_CREATED", "API key created"),
           entry("API_KEY_ROTATED", "API key replaced"),
           entry("API_KEY_REVOKED", "API key revoked"));
 
-  /** What tells duplicates apart, by the layer that looks at it. */
-  private static final Map<String, String> LAYERS =
-      Map.of("api", "Idempotency key", "domain", "Payment check", "message", "Message id");
+  /** Ids of one minute begin alike, so their end is shown. */
+  private static final int SHORT_ID = 8;
 
   /**
    * The name as words, for example {@code ALREADY_PAID} as "Already paid".
@@ -71,9 +82,19 @@ public class Labels {
     return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
   }
 
-  /** The check that a layer makes; any other text stays as it is. */
+  /** For example "Domain layer", of the name that the metrics have. */
   public String ofLayer(String layer) {
-    return LAYERS.getOrDefault(layer, layer);
+    return of(layerOf(layer).toUpperCase(Locale.ROOT)) + " layer";
+  }
+
+  /** The metrics count the domain layer's payments and its other requests apart. */
+  public static String layerOf(String counted) {
+    return counted.replace("_requests", "");
+  }
+
+  /** The end of an id that Justonce has assigned; any other text stays whole. */
+  public String shortId(String id) {
+    return Identifiers.isWellFormed(id) ? "…" + id.substring(id.length() - SHORT_ID) : id;
   }
 
   /** The states that stand beside the status of an order with this money. */
@@ -103,6 +124,7 @@ public class Labels {
           "TAKEN",
           "ENABLED",
           "WON",
+          "CONSUMING",
           "ON_SALE" ->
           "good";
       case "UNAPPLIED",
@@ -114,6 +136,7 @@ public class Labels {
           "ABANDONED",
           "LOST",
           "OVERDRAWN",
+          "BROKER_UNAVAILABLE",
           "DISPUTED" ->
           "bad";
       case "INVENTORY_RESERVED",

@@ -1,7 +1,10 @@
 package org.justonce.console.page;
 
+import jakarta.inject.Inject;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.application.BusinessTime;
@@ -18,6 +21,8 @@ public abstract class ListPage<T> {
 
   private static final int ROWS_AT_ONCE = 1000;
 
+  @Inject private OrderNames names;
+
   private ListedPage<T> found = ListedPage.empty();
 
   /**
@@ -33,6 +38,13 @@ public abstract class ListPage<T> {
 
   /** Those of the file. */
   protected abstract List<FileColumn<T>> columns();
+
+  /**
+   * The id of a row's order, whose reference ends the row in the file; empty for no such column.
+   */
+  protected Optional<Function<T, String>> orderOfRow() {
+    return Optional.empty();
+  }
 
   /**
    * A column of the file.
@@ -55,16 +67,28 @@ public abstract class ListPage<T> {
   }
 
   private void writeTo(TableWriter table) throws IOException {
-    List<FileColumn<T>> columns = columns();
-    table.write(columns.stream().map(FileColumn::title).toList());
+    table.write(columnsFor(List.of()).stream().map(FileColumn::title).toList());
     List<T> rows = read(null, ROWS_AT_ONCE);
     while (!rows.isEmpty()) {
+      List<FileColumn<T>> columns = columnsFor(rows);
       for (T row : rows) {
         table.write(
             columns.stream().map(column -> BusinessTime.cell(column.cell().apply(row))).toList());
       }
       rows = read(cursor(rows.get(rows.size() - 1)), ROWS_AT_ONCE);
     }
+  }
+
+  private List<FileColumn<T>> columnsFor(List<T> rows) {
+    List<FileColumn<T>> columns = new ArrayList<>(columns());
+    orderOfRow()
+        .ifPresent(
+            order -> {
+              Map<String, String> references = names.references(rows.stream().map(order).toList());
+              columns.add(
+                  new FileColumn<>("Order reference", row -> references.get(order.apply(row))));
+            });
+    return columns;
   }
 
   public List<T> getItems() {

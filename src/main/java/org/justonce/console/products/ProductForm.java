@@ -12,7 +12,7 @@ public final class ProductForm {
 
   /** Of the fields, by the names of the members. */
   static final Map<String, String> LABELS =
-      Map.of("sku", "Sku", "name", "Name", "currency", "Currency", "priceMinor", "Price");
+      Map.of("sku", "SKU", "name", "Name", "currency", "Currency", "priceMinor", "Price");
 
   private String name;
   private String currency;

@@ -53,7 +53,7 @@ public class ProductImportPage {
           "handle",
           "Shared by variants",
           "sku",
-          "Sku",
+          "SKU",
           "name",
           "Name",
           "price",

@@ -18,6 +18,7 @@ import org.justonce.catalogue.ProductView;
 import org.justonce.catalogue.StockMovement;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
+import org.justonce.order.RefundService;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
@@ -78,6 +79,15 @@ public class ProductPage {
     return product.filter(found -> !found.json().getBoolean("withdrawn")).isPresent();
   }
 
+  /** The id of the order from which a movement has returned units; null for any other movement. */
+  public String orderOf(JsonObject movement) {
+    String reason = movement.getString("reason", "");
+    return movement.getString("actor").equals("refund")
+            && reason.startsWith(RefundService.RETURN_REASON)
+        ? reason.substring(RefundService.RETURN_REASON.length())
+        : null;
+  }
+
   /** What came and went last. */
   public List<JsonObject> getMovements() {
     return queries.movements(sku, null, LAST_MOVEMENTS).orElse(List.of()).stream()
@@ -88,7 +98,7 @@ public class ProductPage {
   /** Gives the product another name or price. */
   public String change() {
     try {
-      return ended(catalogue.put(form.command(sku)), "The product is changed, and sold.");
+      return ended(catalogue.put(form.command(sku)), "The product is saved, and on sale.");
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, ProductForm.LABELS);
       return null;
@@ -127,7 +137,7 @@ public class ProductPage {
       }
       ConsolePage.done(
           result instanceof MovementResult.MovedBefore
-              ? "This movement was counted before. Nothing was changed."
+              ? "This movement was already recorded. Nothing was changed."
               : "The stock is changed.");
       return ConsolePage.leadTo(place(sku));
     } catch (ProblemException e) {

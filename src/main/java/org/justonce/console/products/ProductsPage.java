@@ -55,10 +55,10 @@ public class ProductsPage {
     try {
       PutProduct command = form.command(sku);
       if (!catalogue.make(command)) {
-        ConsolePage.refusedHere("There is a product with this sku already. Nothing was changed.");
+        ConsolePage.refusedHere("A product with this SKU already exists. Nothing was changed.");
         return null;
       }
-      ConsolePage.done("The product is made. Now add stock: it has none yet.");
+      ConsolePage.done("The product is created. Now add stock: it has none yet.");
       return ConsolePage.leadTo(ProductPage.place(sku));
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, ProductForm.LABELS);

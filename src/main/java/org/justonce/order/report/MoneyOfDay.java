@@ -40,6 +40,13 @@ public record MoneyOfDay(
         : sums.getOrDefault(figure, BigInteger.ZERO);
   }
 
+  /** What was received, less refunds and disputes, in minor units. */
+  public BigInteger net() {
+    return sum(MoneyFigure.ARRIVED)
+        .subtract(sum(MoneyFigure.GIVEN_BACK))
+        .subtract(sum(MoneyFigure.DISPUTED));
+  }
+
   MoneyOfDay plus(Map<MoneyFigure, BigInteger> more, long moreUnreadable) {
     Map<MoneyFigure, BigInteger> all = new EnumMap<>(MoneyFigure.class);
     all.putAll(sums);

@@ -22,8 +22,8 @@ public record Refusal(ProblemType problem, String detail) {
   public static Refusal moneyIsGone(long amountMinor, String currency, long missingMinor) {
     return new Refusal(
         OrderProblem.PAYMENT_STATE_CONFLICT,
-        "Of the payment's %d %s, %d were given back or are disputed, in minor units. Accept the difference to apply it all the same."
-            .formatted(amountMinor, currency, missingMinor));
+        "Of the payment's %d %s, %d %s were refunded or are disputed, in minor units. Accept the difference to apply it anyway."
+            .formatted(amountMinor, currency, missingMinor, currency));
   }
 
   public static Refusal paymentNotFound(String paymentId) {

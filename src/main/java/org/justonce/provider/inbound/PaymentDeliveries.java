@@ -216,7 +216,7 @@ public class PaymentDeliveries {
             ended.type().replace('.', '-'),
             ended.provider(),
             ended.providerRef(),
-            null,
+            ended.reason(),
             arrival.withoutEvent());
     if (requests.endPayment(ended.orderId(), ended.provider(), ended.providerRef(), note)) {
       return DeliveryOutcome.NOTED;

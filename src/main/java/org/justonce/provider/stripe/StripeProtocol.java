@@ -153,13 +153,13 @@ public class StripeProtocol implements ProviderProtocol {
   private static SessionCreateParams session(CheckoutRequest request) {
     JsonObject wish = request.json();
     String orderId = wish.getString("orderId");
-    String number = Objects.requireNonNullElse(request.orderReference(), orderId);
+    String name = "Order " + Objects.requireNonNullElse(request.orderReference(), orderId);
     String currency = wish.getString("currency");
     long amount = StripeAmount.of(wish.getJsonNumber("amountMinor").longValueExact(), currency);
     Map<String, String> metadata = Map.of(ORDER_ID, orderId, INSTALLATION, request.installation());
     return SessionCreateParams.builder()
         .setMode(SessionCreateParams.Mode.PAYMENT)
-        .addLineItem(line("Order " + number, amount, currency))
+        .addLineItem(line(name, amount, currency))
         .setExpiresAt(end(request.begunAt(), request.orderExpiresAt()).getEpochSecond())
         // the order takes its own currency only
         .setAdaptivePricing(SessionCreateParams.AdaptivePricing.builder().setEnabled(false).build())
@@ -168,7 +168,10 @@ public class StripeProtocol implements ProviderProtocol {
         .setClientReferenceId(orderId)
         .putAllMetadata(metadata)
         .setPaymentIntentData(
-            SessionCreateParams.PaymentIntentData.builder().putAllMetadata(metadata).build())
+            SessionCreateParams.PaymentIntentData.builder()
+                .setDescription(name)
+                .putAllMetadata(metadata)
+                .build())
         .setSuccessUrl(wish.getString("returnUrl", null))
         .setCancelUrl(wish.getString("cancelUrl", null))
         .setLocale(locale(wish.getString("locale", null)))

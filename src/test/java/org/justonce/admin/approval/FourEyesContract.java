@@ -7,6 +7,7 @@ import static org.justonce.security.TestedCaller.as;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -125,6 +126,43 @@ abstract class FourEyesContract {
             shop.strings(
                 "SELECT actor || ': ' || credential FROM audit_entry WHERE target = ?", order))
         .containsExactly("ann: approved by ben, test");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5 EUR,,300", ",4 EUR,200", "5 EUR,9 EUR,300", "5 USD,,0"})
+  void thePreviewNamesTheLargestRefundThatNeedsNoApproval(
+      String threshold, String dailyLimit, long aloneMinor) {
+    arrive(2000);
+    DualControl limited = gate(threshold, dailyLimit).money();
+    ApiClient clerk = operator(order, order, Roles.SUPPORT);
+    LongPredicate waits =
+        minor ->
+            as(
+                    clerk,
+                    () ->
+                        limited.refund(
+                            order, new AskRefund(minor, "goodwill", Identifiers.next(), List.of())))
+                .waiting()
+                .isPresent();
+    long leftMinor = waits.test(200) ? 2000 : 1800;
+
+    assertThat(as(clerk, () -> limited.preview(order)))
+        .contains(new DualControl.Preview(leftMinor, aloneMinor));
+    assertThat(waits.test(aloneMinor + 1)).isTrue();
+    assertThat(aloneMinor > 0 && waits.test(aloneMinor)).isFalse();
+  }
+
+  @Test
+  void whatWasConfirmedAsARequestMovesNoMoneyBelowTheThresholdEither() {
+    assertThat(waiting(() -> money.markPaid(new MarkOrderPaid(fact(1), WHY), true))).isPresent();
+    arrive(2000);
+
+    Optional<String> request =
+        waiting(() -> money.refund(order, new AskRefund(1, "goodwill", "a", List.of()), true));
+
+    assertThat(refunds()).isEmpty();
+    assertThat(approve(BEN, request)).isEqualTo(Approval.Status.APPROVED);
+    assertThat(refunds()).containsExactly("1");
   }
 
   @Test

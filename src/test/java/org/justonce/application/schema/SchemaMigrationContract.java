@@ -43,6 +43,8 @@ abstract class SchemaMigrationContract {
           "idempotency_record",
           "idempotency_tombstone",
           "inbox",
+          "indexed_metadata_key",
+          "order_metadata_index",
           "key_refusal",
           "message_failure",
           "money_back",

@@ -10,7 +10,7 @@ class OrderPageTest {
 
   @Test
   void aPartPaymentSaysWhatIsStillDue() {
-    assertThat(OrderPage.paid(due(150))).isEqualTo("The payment is a part. €1.50 is still due.");
+    assertThat(OrderPage.paid(due(150))).isEqualTo("Partial payment recorded. €1.50 is still due.");
     assertThat(OrderPage.paid(due(0))).isEqualTo("The order is paid.");
   }
 

@@ -29,7 +29,7 @@ class PaymentAttemptsPartTest {
     assertThat(attempt("'endedAt':null,'endReason':null"))
         .isEqualTo(
             new PaymentAttemptsPart.Attempt(
-                "demo:2", "demo", 2, "b", "p-1", "Under way", "–", true));
+                "demo:2", "demo", 2, "b", "p-1", "In progress", "–", true));
     PaymentAttemptsPart.Attempt ended = attempt("'endedAt':'e','endReason':'payment-expired'");
     assertThat(ended.result()).isEqualTo("Expired at the provider");
     assertThat(ended.isUnderWay()).isFalse();
@@ -38,9 +38,9 @@ class PaymentAttemptsPartTest {
   @ParameterizedTest
   @CsvSource({
     "APPLIED, demo, p-1, Paid",
-    "UNAPPLIED, demo, p-1, Under way",
-    "APPLIED, other, p-1, Under way",
-    "APPLIED, demo, p-2, Under way"
+    "UNAPPLIED, demo, p-1, In progress",
+    "APPLIED, other, p-1, In progress",
+    "APPLIED, demo, p-2, In progress"
   })
   void anAttemptWhosePaymentHasReachedTheOrderIsPaid(
       String status, String provider, String reference, String result) {
@@ -50,6 +50,6 @@ class PaymentAttemptsPartTest {
                 .formatted(status, provider, reference));
     PaymentAttemptsPart.Attempt attempt = attempt("'endedAt':null,'endReason':null", payment);
     assertThat(attempt.result()).isEqualTo(result);
-    assertThat(attempt.isUnderWay()).isEqualTo(result.equals("Under way"));
+    assertThat(attempt.isUnderWay()).isEqualTo(result.equals("In progress"));
   }
 }

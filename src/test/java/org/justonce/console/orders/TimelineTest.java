@@ -30,21 +30,43 @@ class TimelineTest {
             .add("reason", "amount-mismatch")
             .build();
 
-    assertThat(Timeline.entry(entry).sentence())
+    assertThat(Timeline.entry(entry))
         .isEqualTo(
-            "A payment of €25.80 (demo, 100%s) came from the provider and was not applied: another amount or currency is due.");
+            new Timeline.Entry(
+                "t",
+                "Payment of €25.80 not applied",
+                "another amount or currency is due · via webhook · demo · 100%s",
+                null,
+                null));
   }
 
   @Test
-  void eachOutcomeHasASentenceOfItsOwn() {
+  void eachOutcomeReadsDifferently() {
     assertThat(
             Stream.of(AttemptOutcome.values())
                 .map(
-                    outcome ->
-                        Timeline.entry(money("paid").add("outcome", outcome.name()).build())
-                            .sentence()))
+                    outcome -> Timeline.entry(money("paid").add("outcome", outcome.name()).build()))
+                .map(entry -> entry.title() + " " + entry.details()))
         .doesNotHaveDuplicates()
-        .allMatch(sentence -> sentence.startsWith("A payment of €25.80 "));
+        .allMatch(text -> text.contains("€25.80"));
+  }
+
+  @Test
+  void onlyADuplicateIsMarkedByItsLayer() {
+    JsonObject duplicate =
+        money("payment-attempt").add("outcome", "ALREADY_PAID").add("stoppedBy", "domain").build();
+    assertThat(Timeline.entry(duplicate))
+        .isEqualTo(
+            new Timeline.Entry(
+                "t",
+                "Duplicate payment ignored",
+                "same payment reference · €25.80",
+                "domain",
+                null));
+    assertThat(
+            Timeline.entry(JSON.createObjectBuilder(duplicate).add("outcome", "REFUSED").build())
+                .layer())
+        .isNull();
   }
 
   @Test
@@ -57,11 +79,11 @@ class TimelineTest {
                     .build()))
         .isEqualTo(
             new Timeline.Entry(
-                "t", "A refund of €25.80 was asked for, by night-shift.", "too small"));
+                "t", "Refund of €25.80 requested", "by night-shift", null, "too small"));
   }
 
   @Test
   void whatALaterReleaseNotesIsCalledByItsType() {
-    assertThat(Timeline.entry(money("fee-kept").build()).sentence()).isEqualTo("Fee kept.");
+    assertThat(Timeline.entry(money("fee-kept").build()).title()).isEqualTo("Fee kept");
   }
 }

@@ -7,6 +7,7 @@ import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.order.value.Refusal;
 
 class AmountsTest {
 
@@ -82,17 +83,20 @@ class AmountsTest {
 
   @Test
   void aSentenceOfTheApiIsShownWithoutMinorUnits() {
-    assertThat(Amounts.inWords("The order's total is 5069 EUR in minor units."))
+    assertThat(new Amounts().formatted("The order's total is 5069 EUR in minor units."))
         .isEqualTo("The order's total is €50.69.");
-    assertThat(Amounts.inWords("Of the order 500 JPY are due, in minor units."))
-        .isEqualTo("Of the order ¥500 are due.");
-    assertThat(Amounts.inWords("The total is 100 USD in minor units."))
+    assertThat(new Amounts().formatted("The amount due is 500 JPY in minor units."))
+        .isEqualTo("The amount due is ¥500.");
+    assertThat(new Amounts().formatted("The total is 100 USD in minor units."))
         .isEqualTo("The total is $1.00.");
     assertThat(
-            Amounts.inWords(
-                "At most 30 EUR in minor units can be given back at once, and 60 in several refunds."))
-        .isEqualTo("At most €0.30 can be given back at once, and €0.60 in several refunds.");
-    assertThat(Amounts.inWords("Of 'A4' at most 1 can come back."))
-        .isEqualTo("Of 'A4' at most 1 can come back.");
+            new Amounts()
+                .formatted(
+                    "Requested by clerk-2. At most 100000 EUR in minor units can be refunded."))
+        .isEqualTo("Requested by clerk-2. At most €1,000.00 can be refunded.");
+    assertThat(new Amounts().formatted(Refusal.moneyIsGone(500, "EUR", 30).detail()))
+        .startsWith("Of the payment's €5.00, €0.30 were refunded or are disputed. ");
+    assertThat(new Amounts().formatted("The returned units of '500 EUR' must be at most 1."))
+        .isEqualTo("The returned units of '500 EUR' must be at most 1.");
   }
 }

@@ -18,7 +18,7 @@ class ChartTest {
   void theLastMinutesEndNowAndNameTheirPeak() {
     Chart chart = Chart.ofMinutes("x", STEP, List.of(0.0, 1200.0, 2.449));
 
-    assertThat(chart.summary()).isEqualTo("2.4 now, peak 1,200");
+    assertThat(chart.summary()).isEqualTo("Now 2.4, Peak 1,200");
     assertThat(chart.rows())
         .containsExactly(List.of("1:20", "0"), List.of("0:40", "1,200"), List.of("0:00", "2.4"));
   }
@@ -27,11 +27,11 @@ class ChartTest {
   void whatWasNotKnownIsAGapAndSaidToBe() {
     Chart chart = Chart.ofMinutes("x", STEP, List.of(1.0, Double.NaN));
 
-    assertThat(chart.summary()).isEqualTo("unknown now, peak 1");
+    assertThat(chart.summary()).isEqualTo("Now unknown, Peak 1");
     try (JsonReader json = JSON.createReader(new StringReader(chart.json()))) {
       assertThat(json.readObject().getValue("/data/datasets/0/data")).hasToString("[1.0,null]");
     }
-    assertThat(Chart.ofMinutes("x", STEP, List.of(Double.NaN)).summary()).endsWith("peak unknown");
+    assertThat(Chart.ofMinutes("x", STEP, List.of(Double.NaN)).summary()).endsWith("Peak unknown");
   }
 
   @Test
@@ -44,7 +44,7 @@ class ChartTest {
                 new Chart.Course("Yesterday", Collections.nCopies(24, 10.0))),
             true);
 
-    assertThat(chart.summary()).isEqualTo("4 in this hour; until 02:00 today 3, yesterday 20");
+    assertThat(chart.summary()).isEqualTo("This hour 4, Today by 02:00 3, Yesterday by 02:00 20");
     assertThat(chart.rows())
         .hasSize(24)
         .contains(List.of("02:00", "4", "10"), List.of("03:00", "–", "10"));
@@ -53,6 +53,6 @@ class ChartTest {
   @Test
   void inTheFirstHourNothingIsCompared() {
     assertThat(Chart.ofDays("x", List.of(new Chart.Course("Today", List.of(7.0))), true).summary())
-        .isEqualTo("7 in this hour");
+        .isEqualTo("This hour 7");
   }
 }

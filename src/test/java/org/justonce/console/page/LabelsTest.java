@@ -31,8 +31,14 @@ class LabelsTest {
   }
 
   @Test
-  void aLayerIsShownAsItsCheck() {
-    assertThat(labels.ofLayer("api")).isEqualTo("Idempotency key");
-    assertThat(labels.ofLayer("–")).isEqualTo("–");
+  void aLayerHasTheNameOfTheManual() {
+    assertThat(labels.ofLayer("api")).isEqualTo("API layer");
+    assertThat(labels.ofLayer("message")).isEqualTo("Message layer");
+  }
+
+  @Test
+  void onlyAnIdOfJustonceIsShortened() {
+    assertThat(labels.shortId("01a22de3-c260-7cf1-8c2c-5849bda900df")).isEqualTo("…bda900df");
+    assertThat(labels.shortId("pi_3NxLongerThanEight")).isEqualTo("pi_3NxLongerThanEight");
   }
 }

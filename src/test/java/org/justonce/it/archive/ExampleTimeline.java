@@ -12,8 +12,9 @@ public class ExampleTimeline {
 
   public List<Timeline.Entry> getEntries() {
     return List.of(
-        new Timeline.Entry("2026-01-31T12:00:00Z", "One sentence says what has happened.", null),
+        new Timeline.Entry("2026-01-31T12:00:00Z", "A short title", "its details", null, null),
+        new Timeline.Entry("2026-01-31T12:01:00Z", "A duplicate", "", "domain", null),
         new Timeline.Entry(
-            "2026-01-31T12:05:00Z", "An operator has done something.", "with this reason"));
+            "2026-01-31T12:05:00Z", "An operator's action", "by demo-ops", null, "its reason"));
   }
 }

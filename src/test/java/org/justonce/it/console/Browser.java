@@ -45,6 +45,7 @@ final class Browser implements AutoCloseable {
       const [hidden] = arguments;
       return document.readyState !== 'complete' ? null
         : hidden.closest('details:not([open])')?.querySelector('summary')
+          ?? document.querySelector(`.toolbar [aria-controls="${hidden.closest('.panel:not(.shown)')?.id}"]`)
           ?? (hidden.closest('nav:not(.shown)') && document.querySelector('button.menu'));""";
 
   private static final String AXE = axe();
@@ -143,7 +144,7 @@ final class Browser implements AutoCloseable {
 
   /** Pastes the text into the search box, and presses Enter. */
   void search(String text) {
-    type("Search for any id", text + Keys.ENTER);
+    type("Search", text + Keys.ENTER);
   }
 
   /** Presses keys, wherever the focus is. */
@@ -195,6 +196,18 @@ final class Browser implements AutoCloseable {
     click(yes);
   }
 
+  /** Presses a button that asks; what it asks. */
+  String question(String button) {
+    press(button);
+    awaitQuestion();
+    return driver.findElement(By.className("ui-confirm-dialog-message")).getText();
+  }
+
+  /** Waits until a question that was answered has faded out. */
+  void awaitNoQuestion() {
+    awaitTrue("!document.querySelector('.ui-widget-overlay')");
+  }
+
   /** Waits until a question has found its place; its button that says yes. */
   WebElement awaitQuestion() {
     WebElement yes = find(By.className("ui-confirmdialog-yes"));
@@ -214,7 +227,8 @@ final class Browser implements AutoCloseable {
   }
 
   private static By button(String label) {
-    return By.xpath("//button[normalize-space(.) = '" + label + "']");
+    return By.xpath(
+        "//button[normalize-space(.) = '" + label + "'][not(parent::*[@class = 'toolbar'])]");
   }
 
   private void click(WebElement element) {
@@ -271,8 +285,9 @@ final class Browser implements AutoCloseable {
     driver.navigate().refresh();
   }
 
+  /** Follows the link with this text, or to the thing with this whole id. */
   void follow(String link) {
-    follow(By.xpath("//a[normalize-space(.) = \"" + link + "\"]"));
+    follow(By.xpath("//a[normalize-space(.) = \"%1$s\" or @title = \"%1$s\"]".formatted(link)));
   }
 
   /** Follows the first link with these words in its text. */

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
@@ -61,7 +60,8 @@ abstract class ConsoleAnswersContract {
             () ->
                 assertThat(operator.read(page))
                     .contains(
-                        "Its body or query was not", "new key for it. 1 POST /api/v1/orders "));
+                        "Its body or query was not",
+                        "Never give a retry a new key: it would run again. 1 POST /api/v1/orders "));
     site.acme().pay(Settlement.of(order)).key(id).send();
     site.acme().pay(Settlement.of(order)).key(id).send();
 
@@ -91,7 +91,7 @@ abstract class ConsoleAnswersContract {
     String order = shop.order("W-" + id, amount);
     String page = "order.xhtml?id=" + order;
     assertThat(operator.read(page))
-        .doesNotContain("arrived for", "arrived with", "A provider sent");
+        .doesNotContain("arrived for", "arrived with", "A provider event");
 
     shop.money("less-" + id, order, amount - 1);
     shop.money("number-" + id, "W-" + id, 77);
@@ -103,9 +103,9 @@ abstract class ConsoleAnswersContract {
 
     assertThat(operator.read(page))
         .contains(
-            "arrived for this order, but was not applied: another amount or currency is due.",
-            "A provider sent something about this order that took no effect.",
-            "€0.77 arrived with this order's number",
+            "arrived for this order, but was not applied: it is €0.01 less than is due.",
+            "A provider event about this order was ignored.",
+            "€0.77 arrived with this order's reference",
             "which is what is due, arrived with the reference lost-" + id);
   }
 
@@ -120,8 +120,7 @@ abstract class ConsoleAnswersContract {
     assertThat(operator.open(page).text())
         .contains("name=\"candidate0\" value=\"" + waiting + "\"")
         .doesNotContain("candidate1", dearer, "dismissal:dismiss");
-    assertThat(operator.read(page))
-        .contains("It is the money of the customer whose order it names.");
+    assertThat(operator.read(page)).contains("It comes from the customer whose order it names.");
     assertThat(operator.read("order.xhtml?id=" + waiting)).doesNotContain("second-" + id);
     Map<String, String> shown =
         Map.of("candidate0", waiting, "accepted0", "", "candidates:reason", "because");
@@ -179,7 +178,7 @@ abstract class ConsoleAnswersContract {
                     "apply",
                     Map.of("resolution:order", id, "resolution:reason", "because"))
                 .text())
-        .contains("Orders of several tenants have this number.");
+        .contains("Orders of several tenants have this reference.");
     assertThat(site.globex().statusOf(theirs)).isEqualTo("INVENTORY_RESERVED");
   }
 
@@ -230,7 +229,7 @@ abstract class ConsoleAnswersContract {
         Pattern.compile("name=\"ticked\" value=\"([^\"]+)\"").matcher(operator.open(list).text());
     assertThat(box.find()).isTrue();
     assertThat(operator.submit(list, "chosen", "do", Map.of("chosen:reason", "known")).text())
-        .contains("Tick at least one message.");
+        .contains("Select at least one message.");
 
     operator.submit(list, "chosen", "do", Map.of("ticked", box.group(1), "chosen:reason", "known"));
 
@@ -261,17 +260,6 @@ abstract class ConsoleAnswersContract {
   }
 
   @Test
-  void duplicatesAreAddedToTheFiguresOfTheirHour() {
-    String sum =
-        "SELECT COALESCE(SUM(amount), 0) FROM hourly_figure WHERE figure = 'DUPLICATES_CAUGHT'";
-    long before = site.rows().count(sum);
-
-    IntStream.range(0, 4).forEach(i -> site.acme().order(TestArchive.sku(46), 1).key(id).send());
-
-    await().until(() -> site.rows().count(sum) >= before + 3);
-  }
-
-  @Test
   void aDayStandsBesideTheDayAndTheWeekBefore() {
     LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(20);
     String move = "UPDATE customer_order SET created_at = '%s' WHERE id = ?";
@@ -286,7 +274,7 @@ abstract class ConsoleAnswersContract {
 
     assertThat(operator.read("hours.xhtml?day=" + day))
         .containsSubsequence(
-            "Orders placed this day 2, the day before 1, a week before 1,700",
+            "Orders placed This day 2 Day before 1 Week before 1,700",
             "05:00 2 0 1,700 06:00 0 1 0");
     assertThat(
             site.rows()

@@ -49,7 +49,7 @@ class ConsoleEndpointsIT {
     browser.type("API key", Api.OPERATOR);
     browser.press("Log in");
     browser.followPart("failing webhook endpoint");
-    browser.awaitText("Off: answered 410");
+    browser.awaitText("Disabled: 410 Gone");
     browser.assertServesEverybody("endpoints");
     browser.follow(receiver.url());
     browser.awaitText("410 <b>moved away</b>");
@@ -65,14 +65,14 @@ class ConsoleEndpointsIT {
     browser.awaitText("thanks");
     browser.assertServesEverybody("delivery");
 
-    browser.follow("Send it again");
+    browser.follow("Resend this event");
     browser.awaitText("To one endpoint");
-    sendAgain("Sending again has begun");
+    sendAgain("The resend has started");
     shop.awaitNothingWaits(id);
     sendAgain("From is required");
     browser.set(
         "From", LocalDateTime.now(ZoneOffset.UTC).minusMinutes(1).toString().substring(0, 16));
-    sendAgain("Sending again has begun");
+    sendAgain("The resend has started");
     await().until(() -> receiver.steps(order).size() == 4);
     browser.assertServesEverybody("resends-to-endpoint");
 
@@ -81,9 +81,9 @@ class ConsoleEndpointsIT {
         .until(
             () -> site.rows().count("SELECT COUNT(sent_at) FROM outbox WHERE id = ?", event) == 1);
     browser.open("outbox-event.xhtml?id=" + event);
-    browser.follow("Send it to the topic again");
+    browser.follow("Resend to the topic");
     browser.awaitText("Every subscriber");
-    sendAgain("Sending again has begun");
+    sendAgain("The resend has started");
     await()
         .until(
             () ->
@@ -97,7 +97,7 @@ class ConsoleEndpointsIT {
 
   private void sendAgain(String expected) {
     browser.type("Reason", "the shop has lost them");
-    browser.pressAndConfirm("Send again");
+    browser.pressAndConfirm("Resend");
     browser.awaitText(expected);
   }
 }

@@ -131,7 +131,7 @@ class ConsoleFormsIT {
                     "primefaces.nonce", ConsolePages.nonce(page)))
             .send();
     assertThat(refused.text())
-        .contains("Reference is required")
+        .contains("Payment reference is required")
         .contains("value=\"acme-pay\"")
         .contains("action=\"" + address + "\"");
   }
@@ -164,11 +164,11 @@ class ConsoleFormsIT {
     Call form = operator.sending(address, "attempt", ConsolePages.view(page), fields);
     assertThat(form.send().status()).isEqualTo(302);
     assertThat(operator.open(address).text())
-        .contains("Ended, see the timeline", "because " + id)
-        .doesNotContain("End this attempt");
+        .contains("test-pay: Closed.", "because " + id)
+        .doesNotContain("Close attempt");
     site.globex().requestPayment(order, "test-pay").send();
     assertThat(form.send().status()).isEqualTo(302);
-    assertThat(operator.open(address).text()).contains("End this attempt", "Under way");
+    assertThat(operator.open(address).text()).contains("Close attempt", "In progress");
     assertThat(
             site.rows()
                 .count(

@@ -86,13 +86,13 @@ class ConsoleIT {
     order.send();
     logInAsOperator();
     browser.follow("This node");
-    browser.awaitText("Duplicate requests caught");
+    browser.awaitText("Duplicates stopped by the API layer");
     long before = replays();
     order.send();
     await("without a reload").until(() -> replays() > before);
     assertThat(browser.attribute(".chart canvas", "aria-label"))
-        .startsWith("Duplicate requests caught: ")
-        .contains("now, peak");
+        .startsWith("Duplicates stopped by the API layer: ")
+        .contains(", Peak ");
     browser.press("Pause updates");
     browser.awaitText("Updates are paused");
     assertThat(browser.has("[id='live:poll']")).isFalse();
@@ -108,7 +108,7 @@ class ConsoleIT {
     return browser
         .text()
         .lines()
-        .filter(line -> line.startsWith("Idempotency key Replayed"))
+        .filter(line -> line.startsWith("API layer Replayed"))
         .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
         .sum();
   }
@@ -243,13 +243,13 @@ class ConsoleIT {
     site.acme().requestPayment(order, PROVIDER).send();
     logInAsOperator();
     browser.open("order.xhtml?id=" + order);
-    browser.awaitText("Under way");
+    browser.awaitText("A payment was started at test-pay, but not completed.");
     browser.assertServesEverybody("order-with-attempt.xhtml");
-    browser.pressWithoutReason("End this attempt");
-    browser.type("Reason for ending", "the provider shows none");
-    browser.pressAndConfirm("End this attempt");
-    browser.awaitText("The attempt has ended.");
-    browser.awaitText("Ended, see the timeline");
+    browser.pressWithoutReason("Close attempt");
+    browser.type("Reason for closing", "the provider shows none");
+    browser.pressAndConfirm("Close attempt");
+    browser.awaitText("The attempt is closed.");
+    browser.awaitText("Last payment attempt, at test-pay: Closed.");
     browser.awaitText("the provider shows none");
     browser.assertAccessible();
     assertThat(site.acme().requestPayment(order, PROVIDER).send().status()).isEqualTo(202);
@@ -395,14 +395,14 @@ class ConsoleIT {
     browser.follow("Orders");
     browser.type("Payment reference", key);
     browser.filter();
-    browser.awaitText(order);
+    browser.awaitState("Awaiting payment");
     browser.screenshot("orders-found");
     browser.follow(order);
     browser.awaitState("Awaiting payment");
     browser.pressWithoutReason("Mark as paid");
     browser.type("Reason", "the bank has told us");
     browser.pressAndConfirm("Mark as paid");
-    browser.awaitText("Reference is required");
+    browser.awaitText("Payment reference is required");
     pay("1.01", key);
     browser.awaitText("The payment reference was already used");
     pay("1.01", key + "-2");
@@ -413,8 +413,8 @@ class ConsoleIT {
     browser.pressAndConfirm("Mark as paid");
     browser.awaitText("The order is paid.");
     browser.awaitText("the bank has told us");
-    browser.awaitText("and paid the order, by ");
-    browser.awaitText("was not applied: another amount or currency is due");
+    browser.awaitText("Payment of €1.00 received");
+    browser.awaitText("another amount or currency is due · via webhook");
     browser.assertAccessible();
     browser.screenshot("order-paid");
     assertThat(site.globex().statusOf(order)).isEqualTo("PAID");
@@ -439,24 +439,24 @@ class ConsoleIT {
     browser.open("order.xhtml?id=" + order);
     browser.type("Amount", "0.30");
     browser.pressWithoutReason("Refund");
-    browser.type("Returned of " + TestArchive.sku(0), "2");
+    browser.type("Returned units of " + TestArchive.sku(0), "2");
     browser.type("Reason", "too small");
     browser.pressAndConfirm("Refund");
-    browser.awaitText("at most 1 can come back");
-    browser.type("Returned of " + TestArchive.sku(0), "1");
+    browser.awaitText("must be at most 1.");
+    browser.type("Returned units of " + TestArchive.sku(0), "1");
     browser.pressAndConfirm("Refund");
-    browser.awaitText("The provider is asked to refund it.");
+    browser.awaitText("Refund of €0.30 requested.");
     browser.assertAccessible();
     browser.screenshot("order-refunded");
     await("an operator is needed").until(() -> !site.rows().run(UNCLEAR_REFUNDS, order).isEmpty());
     browser.open("refund.xhtml?id=" + site.rows().run(UNCLEAR_REFUNDS, order).get(0));
-    browser.awaitText("Needs you");
+    browser.awaitText("Needs manual action");
     browser.assertAccessible();
     browser.screenshot("refund");
     browser.type("Reason", "transferred");
-    browser.pressAndConfirm("The customer has the money");
-    browser.awaitText("The refund is ended.");
-    browser.awaitState("Done");
+    browser.pressAndConfirm("Mark as succeeded");
+    browser.awaitText("The result of the refund is recorded.");
+    browser.awaitState("Succeeded");
     assertThat(site.acme().get(Api.ORDERS + "/" + order).send().json().getInt("refundedMinor"))
         .isEqualTo(30);
   }
@@ -473,7 +473,7 @@ class ConsoleIT {
 
   private void pay(String amount, String reference) {
     browser.type("Provider", Settlement.PROVIDER);
-    browser.type("Reference", reference);
+    browser.type("Payment reference", reference);
     browser.type("Amount", amount);
     browser.type("Currency", "EUR");
     browser.type("Reason", "the bank has told us");
@@ -558,7 +558,7 @@ class ConsoleIT {
       browser.screenshot("fail-fast-closed");
       ClosedSwitch.awaitClosed(bed);
       browser.follow("Products");
-      browser.awaitText("Make a product");
+      browser.awaitText("New product");
       browser.awaitText("This node rejects orders and payments: stopped by an operator.");
       assertThat(site.acme().order(TestArchive.sku(0), 1).key(key).send().summary())
           .isEqualTo("503 idempotency-unavailable");
@@ -577,12 +577,12 @@ class ConsoleIT {
     logInAsOperator();
     browser.open("products.xhtml");
     browser.assertAccessible();
-    browser.type("Sku", "tea & co. " + key);
+    browser.type("SKU", "tea & co. " + key);
     browser.type("Name", "Green tea");
     browser.type("Price", "4.90");
     browser.type("Currency", "EUR");
-    browser.press("Make product");
-    browser.awaitText("The product is made.");
+    browser.press("Create product");
+    browser.awaitText("The product is created.");
     browser.type("Quantity", "50");
     browser.type("Reference", "delivery-1");
     browser.press("Change stock");

@@ -87,7 +87,7 @@ class ConsoleJobsIT {
     browser.awaitText("which is what is due, arrived with the reference tx-" + id);
     browser.screenshot("night-2-order");
     browser.follow("Check this payment");
-    browser.awaitText("no order has the id that it names");
+    browser.awaitText("it names an unknown order");
     browser.type("Reason", "the customer has sent the receipt");
     browser.screenshot("night-3-payment");
     browser.press("Apply to this order");
@@ -99,6 +99,49 @@ class ConsoleJobsIT {
 
     assertThat(browser.clicks() + 1).as("clicks").isEqualTo(3);
     assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+  }
+
+  @Test
+  void anAddressLeadsToWhyAnOrderIsUnpaidAndToAPartialRefundInFiveClicks() {
+    String email = id.substring(0, 8) + "@example.org";
+    String body =
+        """
+        {"currency":"EUR","reference":"%s","metadata":{"email":"%s"},"lines":[{"name":"Tea","quantity":2,"unitPriceMinor":1290}]}""";
+    String prefix = "W-" + id.substring(0, 8);
+    String paid =
+        site.acme().post(Api.ORDERS, body.formatted(prefix + "-1", email)).send().orderId();
+    String unpaid =
+        site.acme().post(Api.ORDERS, body.formatted(prefix + "-2", email)).send().orderId();
+    shop.money(prefix + "-full", paid, 2580);
+    shop.money(prefix + "-short", unpaid, 2500);
+    fromTheOverview();
+
+    browser.search(email);
+    browser.awaitText("All matching orders");
+    browser.assertAccessible();
+    browser.follow(prefix + "-2");
+    browser.awaitText(
+        "€25.00 arrived for this order, but was not applied: it is €0.80 less than is due.");
+    browser.follow(prefix + "-1");
+    browser.awaitText("Payment of €25.80 received");
+    assertThat(browser.typed("Amount")).isEqualTo("25.80");
+    browser.type("Reason", "one pack was torn");
+    for (String wrong : List.of("1.000", "25.81", "ten")) {
+      browser.type("Amount", wrong + Keys.ENTER);
+      assertThat(browser.has("[id='refund:refundAmount']:invalid")).as(wrong).isTrue();
+    }
+    browser.type("Amount", "12,9");
+    browser.assertAccessible();
+    assertThat(browser.question("Refund"))
+        .isEqualTo(
+            "Refund €12.90 of order " + prefix + "-1 to the customer. This cannot be undone.");
+    browser.awaitQuestion().click();
+    browser.awaitText("Refund of €12.90 requested.");
+
+    assertThat(browser.clicks() + 1).as("clicks").isEqualTo(5);
+    assertThat(site.rows().run("SELECT amount_minor FROM refund WHERE order_id = ?", paid))
+        .containsExactly("1290");
+    assertThat(browser.typed("Amount")).isEqualTo("12.90");
   }
 
   @Test
@@ -133,9 +176,9 @@ class ConsoleJobsIT {
             "Payments",
             "Needs attention",
             "unapplied payment",
-            "Apply it to its order",
+            "Apply the money to an order",
             "Orders placed",
-            "in this hour");
+            "This hour");
     browser.followPart("unapplied payment");
     browser.follow("tx-" + id);
     browser.awaitText("The payment names it.");
@@ -172,16 +215,16 @@ class ConsoleJobsIT {
     fromTheOverview();
 
     browser.search("…" + order.substring(19).toUpperCase(Locale.ROOT));
-    browser.awaitText("The order was placed.");
-    browser.awaitText("is only a part of an id");
+    browser.awaitText("Order placed");
+    browser.awaitText("matches only a part of an id");
     assertClicks(0);
 
-    assertThat(browser.attribute(".timeline time", "title"))
-        .matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC");
+    assertThat(browser.text())
+        .containsPattern("Order placed\n\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC");
     browser.tabTo("Copy " + order);
     browser.awaitGlimpse("[data-says=Copied]", () -> browser.keys(Keys.ENTER));
-    browser.type("Search for any id", Keys.chord(Keys.CONTROL, "v"));
-    assertThat(browser.typed("Search for any id")).isEqualTo(order);
+    browser.type("Search", Keys.chord(Keys.CONTROL, "v"));
+    assertThat(browser.typed("Search")).isEqualTo(order);
   }
 
   @Test
@@ -203,7 +246,7 @@ class ConsoleJobsIT {
     assertThat(browser.place()).contains("sort=LARGEST").doesNotContain("hours");
     browser.open("search.xhtml?q=sku-00");
     assertThat(browser.text()).containsSubsequence("sku-009", "sku-005");
-    browser.press("Found");
+    browser.press("Id");
     assertThat(browser.text()).containsSubsequence("sku-005", "sku-009");
   }
 
@@ -212,7 +255,7 @@ class ConsoleJobsIT {
     String order = site.acme().newOrder();
     browser.open("order.xhtml?id=" + order);
     browser.type("Provider", Settlement.PROVIDER);
-    browser.type("Reference", id);
+    browser.type("Payment reference", id);
     browser.type("Reason", "told by telephone");
     browser.forget();
 
@@ -221,7 +264,7 @@ class ConsoleJobsIT {
     logIn();
     browser.awaitText("Your entries are back.");
 
-    assertThat(browser.typed("Reference")).isEqualTo(id);
+    assertThat(browser.typed("Payment reference")).isEqualTo(id);
     assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
     browser.pressAndConfirm("Mark as paid");
     browser.awaitText("The order is paid.");
@@ -270,7 +313,7 @@ class ConsoleJobsIT {
         browser.follow("Next page");
       }
       browser.clicks();
-      messages.forEach(message -> browser.tick("Choose " + message));
+      messages.forEach(message -> browser.tick("Select " + message));
       browser.type("Reason", "they are no payments");
       browser.assertServesEverybody("dead-letters-ticked");
       browser.pressAndConfirm("Discard");

@@ -74,20 +74,20 @@ class ConsolePaymentsIT {
     fields.put("refund:refundReason", "too small");
     fields.put("returned:" + sku, "2");
     assertThat(operator.submit(page, "refund", "do", fields).text())
-        .contains("At most €2.00 can be given back.", "Nothing was changed.")
+        .contains("At most €2.00 can be refunded.", "Nothing was changed.")
         .contains("value=\"9,50\"", "value=\"too small\"")
         .containsPattern("name=\"returned:" + sku + "\"[^>]* value=\"2\"");
     fields.put("returned:" + sku, "two");
     assertThat(operator.submit(page, "refund", "do", fields).text())
-        .contains("Returned of " + sku + " must be")
+        .contains("Returned units of " + sku + " must be")
         .doesNotContain("returnLines");
 
     fields.put("refund:refundAmount", "0,50");
     fields.put("returned:" + sku, "2");
     assertThat(operator.submit(page, "refund", "do", fields).status()).isEqualTo(302);
-    assertThat(operator.open(page).text()).contains("€0.50");
+    assertThat(operator.open(page).text()).contains("€0.50").doesNotContain("returned:" + sku);
     String refund = site.rows().run("SELECT id FROM refund WHERE order_id = ?", order).get(0);
-    assertThat(operator.open("refund.xhtml?id=" + refund).text()).contains("2 of " + sku);
+    assertThat(operator.open("refund.xhtml?id=" + refund).text()).contains("2 × " + sku);
   }
 
   @Test
@@ -126,8 +126,7 @@ class ConsolePaymentsIT {
         Map.of("resolution:order", "  " + order + " ", "resolution:reason", " found ");
     assertThat(operator.submit(lost, "resolution", "apply", fields).status()).isEqualTo(302);
     assertThat(operator.open(lost).text()).contains("Reason: found");
-    assertThat(operator.open("order.xhtml?id=" + order).text())
-        .contains("<dt>Paid</dt><dd>€0.50</dd>", "<dt>Due</dt><dd>€1.50</dd>");
+    assertThat(operator.read("order.xhtml?id=" + order)).contains("Paid €0.50 Due €1.50");
   }
 
   @Test
@@ -170,10 +169,10 @@ class ConsolePaymentsIT {
             .replace("payment.settled", "payment.refunded")
             .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
     assertThat(site.webhooks().deliver("back-" + id, refunded).send().status()).isEqualTo(200);
-    assertThat(operator.open("order.xhtml?id=" + order).text())
-        .contains("shop-" + id, "Postage", "€4.90")
-        .contains("<dt>Paid</dt><dd>€6.90</dd>", "<dt>Refunded</dt><dd>€0.90</dd>")
-        .contains("No refunds were asked for here. €0.90 were refunded elsewhere.")
+    assertThat(operator.read("order.xhtml?id=" + order))
+        .contains("Order shop-" + id, "€0.90 refunded", "Up to €6.00 can be refunded.")
+        .contains(
+            "2 × €1.00 €2.00 Subtotal €2.00 Postage €4.90 Total €6.90 Paid €6.90 Refunded -€0.90 Net €6.00")
         .doesNotContain("minor units");
   }
 

@@ -81,7 +81,7 @@ class ConsoleProductsIT {
         .contains("Price must be an amount such as 12.90", "Currency is required")
         .contains("value=\"1.490,00\"");
     make();
-    assertThat(make().text()).contains("There is a product with this sku already");
+    assertThat(make().text()).contains("A product with this SKU already exists");
     assertThat(move("-1", "x").text())
         .contains("Not enough stock", "action=\"" + address)
         .contains("value=\"-1\"", "value=\"Green tea\"", "value=\"4.90\"");
@@ -89,6 +89,6 @@ class ConsoleProductsIT {
 
   @Test
   void aProductThatIsNotThereIsSaidSo() {
-    assertThat(operator.open(address).text()).contains("No product has this sku");
+    assertThat(operator.open(address).text()).contains("No product has this SKU");
   }
 }

@@ -79,13 +79,13 @@ class ConsoleProvidersIT {
     awaitOn("disputes.xhtml", dispute);
     browser.assertServesEverybody("open-disputes");
     browser.open("order.xhtml?id=" + order);
-    List.of("Paid", "Partly refunded", "Disputed").forEach(browser::awaitState);
+    List.of("Paid", "Partially refunded", "Disputed").forEach(browser::awaitState);
     browser.assertServesEverybody("disputed-order");
     awaitOn("", "open dispute");
     assertThat(browser.text()).contains("missed webhook");
-    browser.follow("1 overdrawn order");
-    browser.awaitText(order);
-    browser.awaitState("More returned than paid");
+    browser.follow("1 overrefunded order");
+    browser.awaitText(order.substring(28));
+    browser.awaitState("Overrefunded");
     browser.assertServesEverybody("overdrawn-orders");
     browser.follow("Payment providers");
     browser.follow("stripe");
@@ -150,9 +150,9 @@ class ConsoleProvidersIT {
     browser.screenshot("askable-order");
     stripe.ledger.pay(session);
 
-    browser.press("Ask the provider");
+    browser.press("Sync with provider");
 
-    browser.awaitText("The provider was asked.");
+    browser.awaitText("The order is up to date with the provider.");
     browser.awaitState("Paid");
   }
 
@@ -172,7 +172,7 @@ class ConsoleProvidersIT {
 
     browser.pressAndConfirm("Refund");
 
-    browser.awaitText("The provider is asked to refund");
+    browser.awaitText("Refund requested.");
     await().until(() -> stripe.ledger.refunded(intent, "succeeded") == 70);
     String refund = site.rows().run("SELECT id FROM refund WHERE provider_ref = ?", intent).get(0);
     awaitOn("refund.xhtml?id=" + refund, "too little");

@@ -94,15 +94,14 @@ abstract class ConsoleSearchContract {
 
     assertThat(operator.read("search.xhtml?q=" + id))
         .containsSubsequence(
-            order, "Order", "W-" + id, "Payment", "tx-" + id, "m-" + id, "Message");
+            "Orders", "W-" + id, "Other results", "Payment", "tx-" + id, "m-" + id, "Message");
     for (String nothing :
         List.of("no-" + id, "%%%%", "_".repeat(30), "!!!!", "'; --", "x".repeat(300))) {
-      assertThat(operator.read("search.xhtml?q=" + encode(nothing)))
-          .contains("Nothing has this id.");
+      assertThat(operator.read("search.xhtml?q=" + encode(nothing))).contains("No results.");
     }
     assertThat(operator.read("search.xhtml?q=a%00b"))
         .contains("The search must not contain")
-        .doesNotContain("Nothing has");
+        .doesNotContain("No results");
   }
 
   @Test
@@ -139,7 +138,7 @@ abstract class ConsoleSearchContract {
           .contains("No payments found.");
     }
     assertThat(operator.read("orders.xhtml?total=" + typed + "&from=" + day.minusDays(1)))
-        .contains(order);
+        .contains("W-" + id);
     assertThat(operator.read("payments.xhtml?amount=1.290,00"))
         .contains("Amount must be an amount such as 12.90");
   }
@@ -171,17 +170,25 @@ abstract class ConsoleSearchContract {
   private List<String> walk(String sort) {
     List<String> seen = new ArrayList<>();
     String address = "payments.xhtml?order=" + id + "&sort=" + sort;
+    String previous = null;
     while (address != null) {
       String page = operator.open(address).text();
+      assertThat(link(page, "prev")).isEqualTo(previous);
       Pattern.compile("tx\\d\\d-" + id)
           .matcher(page)
           .results()
           .map(MatchResult::group)
           .forEach(seen::add);
-      Matcher next = Pattern.compile("href=\"([^\"]*)\" rel=\"next\"").matcher(page);
-      address = next.find() ? next.group(1).replace("&amp;", "&") : null;
+      previous = address;
+      address = link(page, "next");
     }
     return seen;
+  }
+
+  /** Null for none. */
+  private static String link(String page, String relation) {
+    Matcher link = Pattern.compile("href=\"([^\"]*)\" rel=\"" + relation + "\"").matcher(page);
+    return link.find() ? link.group(1).replace("&amp;", "&") : null;
   }
 
   @Test
@@ -204,10 +211,11 @@ abstract class ConsoleSearchContract {
 
     assertThat(rowWith("re-" + id, "money.xhtml?movements=true&format=xlsx").getCell(10).asNumber())
         .isEqualByComparingTo("-0.80");
+    assertThat(payment.getCell(7).asNumber()).isEqualByComparingTo("25.80");
+    assertThat(movement.getCell(10).asNumber()).isEqualByComparingTo("25.80");
     for (Row row : List.of(payment, movement)) {
       assertThat(row.getCell(0).asDate().toLocalDate())
           .isBetween(today.minusDays(1), today.plusDays(1));
-      assertThat(row.getCell(row.getCellCount() - 1).asNumber()).isEqualByComparingTo("25.80");
       assertThat(row.stream().filter(Objects::nonNull).map(Cell::getType))
           .doesNotContain(CellType.FORMULA);
     }

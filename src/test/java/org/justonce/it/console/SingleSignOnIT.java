@@ -87,11 +87,18 @@ class SingleSignOnIT {
       browser.awaitText("sam, acme");
       assertThat(browser.source()).contains(order).doesNotContain(foreign, "API keys");
       browser.open("order.xhtml?id=" + order);
-      browser.type("Amount", "9000");
+      browser.type("Amount", "500");
       browser.type("Reason", "never delivered");
       browser.screenshot("invoice");
-      browser.pressAndConfirm("Refund");
-      browser.awaitText("This amount needs a second person");
+      assertThat(browser.question("Refund")).contains("€500.00", "This cannot be undone.");
+      browser.press("Cancel");
+      browser.awaitNoQuestion();
+      browser.type("Amount", "9000");
+      assertThat(browser.question("Refund"))
+          .contains("€9,000.00", "only requests their approval")
+          .doesNotContain("undone");
+      browser.press("Request approval");
+      browser.awaitText("Approval requested: this amount needs a second person");
       assertThat(site.rows().count("SELECT COUNT(*) FROM refund")).isZero();
       browser.press("Log out");
       browser.press("Sign out");
@@ -104,7 +111,8 @@ class SingleSignOnIT {
       browser.open("order.xhtml?id=" + order);
       browser.type("Amount", "600");
       browser.type("Reason", "late");
-      browser.pressAndConfirm("Refund");
+      browser.question("Refund");
+      browser.press("Request approval");
       browser.awaitText("waits, by sam");
       browser.follow("Another request");
       browser.awaitText("waits, by fiona");
@@ -113,17 +121,17 @@ class SingleSignOnIT {
       browser.pressAndConfirm("Approve");
       browser.awaitText("approved and carried out");
       browser.open("index.xhtml");
-      browser.awaitText("1 open refund");
+      browser.awaitText("1 manual refund");
       browser.follow("1 approval request");
       browser.follow("Refund");
       browser.awaitText("of €9,000.00 is pending on this order, by sam");
       browser.follow("A refund");
       browser.type("Reason", "transferred");
-      browser.pressAndConfirm("The customer has the money");
-      browser.awaitText("This amount needs a second person");
+      browser.pressAndConfirm("Mark as succeeded");
+      browser.awaitText("Approval requested: this amount needs a second person");
       browser.assertServesEverybody("ending-a-refund");
       browser.open("order.xhtml?id=" + order);
-      browser.awaitText("fiona approved the request of sam (Refund: €9,000.00).");
+      browser.awaitText("Refund · €9,000.00 · requested by sam · decided by fiona");
       browser.screenshot("approved-order");
     }
 

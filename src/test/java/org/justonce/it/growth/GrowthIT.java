@@ -100,12 +100,26 @@ class GrowthIT {
     ServerSetup setup =
         ServerSetup.postgres("growth", TestArchive.writeWithJobs(), database)
             .withProviders(bed.providerUrl())
-            .with("justonce.endpoints.allowed-networks", "127.0.0.1");
+            .with("justonce.endpoints.allowed-networks", "127.0.0.1")
+            .with("justonce.order.searchable-metadata", "customer");
     site = new Site(bed.start(setup), rows);
     shop = new GrownShop(database, YOUNG / DAYS_OF_THE_YOUNG);
-    shop.growTo(YOUNG);
+    growTo(YOUNG);
     pages = new PagesRead(rows);
     tour = new Tour(site, pages);
+  }
+
+  /**
+   * The server does not look for orders that are inserted behind its index, so this indexes them.
+   */
+  private void growTo(int orders) {
+    shop.growTo(orders);
+    rows.run(
+        """
+        INSERT INTO order_metadata_index
+        SELECT id, 'customer', left(encode(sha256(convert_to(metadata::json ->> 'customer', 'UTF8')), 'hex'), 32)
+        FROM customer_order WHERE metadata LIKE '%customer%' ON CONFLICT DO NOTHING""");
+    rows.run("VACUUM ANALYZE order_metadata_index");
   }
 
   @AfterAll
@@ -123,7 +137,7 @@ class GrowthIT {
         rows.run(
             "SELECT relname FROM pg_class WHERE relkind = 'r' AND reltuples < "
                 + Search.NEWEST_ROWS);
-    shop.growTo(OLD);
+    growTo(OLD);
     Map<String, Map<String, Cost>> old = measureAll();
 
     List<String> steady = new ArrayList<>();
@@ -201,6 +215,12 @@ class GrowthIT {
       partner.send("justonce.payment-results", id, Settlement.of(order).asEvent());
       await().until(() -> rows.payments(order) == 1);
     }
+  }
+
+  @Test
+  void anOldOrderIsFoundByItsMetadata() {
+    assertThat(ConsolePages.of(site, Api.OPERATOR).read("orders.xhtml?metadata=C" + (OLD - 1)))
+        .contains("S-" + (OLD - 1));
   }
 
   @Test

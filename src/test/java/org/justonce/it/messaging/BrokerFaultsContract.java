@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.apache.qpid.protonj2.client.Message;
 import org.apache.qpid.protonj2.client.exceptions.ClientException;
@@ -41,6 +42,21 @@ abstract class BrokerFaultsContract extends RealClientsContract {
                 .property("status"))
         .isEqualTo(201);
     awaitDegraded(false);
+  }
+
+  @Test
+  void theConsoleCountsTheMessagesThatWaitInAQueue() throws ClientException {
+    console.call("queue." + ORDERS, "pause");
+    try {
+      for (String copy : List.of("a", "b", "c")) {
+        partner.sendByAmqp(ORDERS, Message.create(order("acme")).messageId(id + copy));
+      }
+      assertThat(ConsolePages.of(site, Api.OPERATOR).read("queues.xhtml"))
+          .containsPattern(ORDERS + " (Consuming|Failing) 3 ");
+    } finally {
+      console.call("queue." + ORDERS, "resume");
+    }
+    awaitOn("queues.xhtml", ORDERS + " Consuming 0 ");
   }
 
   @Test

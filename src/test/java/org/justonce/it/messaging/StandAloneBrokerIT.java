@@ -364,8 +364,11 @@ class StandAloneBrokerIT {
     assertThat(first.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL"))
         .isEqualTo(2 * orders.size() + 1);
     ConsolePages operator = ConsolePages.of(first, Api.OPERATOR);
-    assertThat(operator.read("index.xhtml")).contains("The broker is away: ");
-    assertThat(operator.read("order.xhtml?id=" + unpaid)).contains("The broker is away.");
+    assertThat(operator.read("index.xhtml")).contains("Broker unavailable: ");
+    assertThat(operator.read("queues.xhtml"))
+        .contains("Broker unavailable")
+        .doesNotContain("Consuming");
+    assertThat(operator.read("order.xhtml?id=" + unpaid)).contains("The broker is unavailable.");
 
     broker.restart();
     await("nothing is missing").until(this::degraded, Set.of()::equals);

@@ -159,7 +159,8 @@ class StripeIT {
         .containsEntry("client_reference_id", order)
         .containsEntry("success_url", "https://shop.example/thanks?session={CHECKOUT_SESSION_ID}")
         .containsEntry("locale", "de")
-        .containsEntry("line_items[0][price_data][product_data][name]", "Order " + order);
+        .containsEntry("line_items[0][price_data][product_data][name]", "Order " + order)
+        .containsEntry("payment_intent_data[description]", "Order " + order);
     JsonObject intent = stripe.pay(session);
     String event = event("payment_intent.succeeded", intent);
     assertThat(deliver(event("charge.succeeded", intent)))

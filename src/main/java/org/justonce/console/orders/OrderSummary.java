@@ -1,0 +1,151 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import org.justonce.catalogue.Product;
+import org.justonce.catalogue.ProductQueries;
+import org.justonce.console.page.Amounts;
+import org.justonce.inquiry.OrderList;
+import org.justonce.order.search.MetadataIndex;
+
+/**
+ * The part of an order's page that shows its items and sums, its metadata, and its customer's other
+ * orders.
+ */
+@Named("summary")
+@RequestScoped
+public class OrderSummary {
+
+  private static final int MOST_RELATED = 5;
+
+  @Inject private OrderPage page;
+  @Inject private ProductQueries products;
+  @Inject private OrderList orders;
+  @Inject private MetadataIndex index;
+
+  private List<Item> items;
+  private List<OrderList.Row> related;
+
+  /**
+   * A line of the order.
+   *
+   * @param name for a product its name of today, else its SKU
+   * @param sku null for a line without a product
+   */
+  public record Item(String name, String sku, int quantity, String unitPrice, String total) {}
+
+  /** A row below the items. */
+  public record Sum(String label, String amount, boolean isMain) {}
+
+  /** A key of the metadata with its value. */
+  public record Field(String key, String value) {}
+
+  /** None before the order is read. */
+  public List<Item> getItems() {
+    if (items == null && page.getOrder() != null) {
+      List<JsonObject> lines = page.getOrder().getJsonArray("lines").getValuesAs(JsonObject.class);
+      Map<String, Product> named =
+          products.named(
+              lines.stream()
+                  .filter(line -> line.containsKey("sku"))
+                  .map(line -> line.getString("sku"))
+                  .toList());
+      items = lines.stream().map(line -> item(line, named, page.currencyOfOrder())).toList();
+    }
+    return items == null ? List.of() : items;
+  }
+
+  private static Item item(JsonObject line, Map<String, Product> products, String currency) {
+    String sku = line.getString("sku", null);
+    String name =
+        Optional.ofNullable(sku)
+            .map(products::get)
+            .map(Product::name)
+            .orElse(line.getString("name", sku));
+    long price = line.getJsonNumber("unitPriceMinor").longValueExact();
+    int quantity = line.getInt("quantity");
+    return new Item(
+        name,
+        sku,
+        quantity,
+        Amounts.written(price, currency),
+        Amounts.written(price * quantity, currency));
+  }
+
+  public List<Sum> getSums() {
+    return page.getOrder() == null ? List.of() : sums(page.getOrder());
+  }
+
+  /** Of an order as the API shows it. Sums that say nothing are left out. */
+  static List<Sum> sums(JsonObject order) {
+    String currency = order.getString("currency");
+    ToLongFunction<String> minor = field -> order.getJsonNumber(field).longValueExact();
+    List<Sum> sums = new ArrayList<>();
+    long subtotal = minor.applyAsLong("totalMinor");
+    for (JsonObject adjustment : order.getJsonArray("adjustments").getValuesAs(JsonObject.class)) {
+      long amount = adjustment.getJsonNumber("amountMinor").longValueExact();
+      subtotal -= amount;
+      sums.add(new Sum(adjustment.getString("label"), Amounts.written(amount, currency), false));
+    }
+    if (!sums.isEmpty()) {
+      sums.add(0, new Sum("Subtotal", Amounts.written(subtotal, currency), false));
+    }
+    long paid = minor.applyAsLong("paidMinor");
+    long refunded = minor.applyAsLong("refundedMinor");
+    long disputed = minor.applyAsLong("disputedMinor");
+    sums.add(new Sum("Total", Amounts.written(minor.applyAsLong("totalMinor"), currency), true));
+    sums.add(new Sum("Paid", Amounts.written(paid, currency), false));
+    if (refunded > 0) {
+      sums.add(new Sum("Refunded", Amounts.written(-refunded, currency), false));
+    }
+    if (disputed > 0) {
+      sums.add(new Sum("Disputed", Amounts.written(-disputed, currency), false));
+    }
+    sums.add(
+        refunded + disputed > 0
+            ? new Sum("Net", Amounts.written(paid - refunded - disputed, currency), true)
+            : new Sum("Due", Amounts.written(minor.applyAsLong("dueMinor"), currency), true));
+    return sums;
+  }
+
+  public List<Field> getMetadata() {
+    JsonObject metadata = metadata();
+    return metadata.keySet().stream().map(key -> new Field(key, metadata.getString(key))).toList();
+  }
+
+  /** The first searchable key that the order has, with its value; null for none. */
+  public Field getSearchable() {
+    return index
+        .firstKeyIn(metadata())
+        .map(key -> new Field(key, metadata().getString(key)))
+        .orElse(null);
+  }
+
+  /** The newest other orders of its tenant with that value. */
+  public List<OrderList.Row> getRelated() {
+    Field same = getSearchable();
+    if (related == null && same != null) {
+      String id = page.getOrder().getString("id");
+      related =
+          orders.withMetadata(page.getTenant(), same.key(), same.value(), MOST_RELATED + 1).stream()
+              .filter(order -> !order.id().equals(id))
+              .limit(MOST_RELATED)
+              .toList();
+    }
+    return related == null ? List.of() : related;
+  }
+
+  private JsonObject metadata() {
+    return page.getOrder() == null
+        ? JsonValue.EMPTY_JSON_OBJECT
+        : page.getOrder().getJsonObject("metadata");
+  }
+}

@@ -1,0 +1,61 @@
+package org.justonce.inquiry;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
+import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
+
+/**
+ * Finds the ranges of the index {@code customer_order_total} that hold an amount. Each range is
+ * sorted by time, so a page of it costs the same however many orders have that amount.
+ *
+ * <p>Transaction: mandatory.
+ */
+record OrderTotals(Database database) {
+
+  /** The orders of one tenant with one total. */
+  record Range(long totalMinor, String currency, String tenant) {}
+
+  /** Those with orders, for an amount as people write it, in whichever currency. */
+  List<Range> ranges(BigDecimal total, TenantScope tenants) {
+    List<Range> ranges = new ArrayList<>();
+    Selection.codesByDecimals()
+        .forEach(
+            (decimals, codes) ->
+                Selection.minorUnits(total, decimals)
+                    .ifPresent(
+                        minor ->
+                            distinct("currency", minor, null)
+                                .filter(codes::contains)
+                                .forEach(
+                                    currency -> ranges.addAll(ranges(minor, currency, tenants)))));
+    return ranges;
+  }
+
+  private List<Range> ranges(long minor, String currency, TenantScope tenants) {
+    return (tenants.isAll() ? distinct("tenant", minor, currency) : tenants.only().stream())
+        .map(tenant -> new Range(minor, currency, tenant))
+        .toList();
+  }
+
+  /** One look into the index for each value of the column. */
+  private Stream<String> distinct(String column, long minor, String currency) {
+    UnaryOperator<String> next =
+        last ->
+            new ListQuery("SELECT " + column + " FROM customer_order")
+                    .and("total_minor = ?", minor)
+                    .and("currency = ?", currency)
+                    .orderBy(column)
+                    .after(last)
+                    .rows(database, row -> row.getString(1), 1)
+                    .stream()
+                    .findFirst()
+                    .orElse(null);
+    return Stream.iterate(next.apply(null), Objects::nonNull, next);
+  }
+}

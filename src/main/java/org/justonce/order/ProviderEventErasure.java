@@ -1,0 +1,202 @@
+package org.justonce.order;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonStructure;
+import jakarta.json.JsonValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StrictJson;
+
+/**
+ * Removes personal data from the stored copies of what providers have sent about an order. Nobody
+ * knows in which fields a provider puts such data, so only the fields about the money are kept.
+ *
+ * <p>Transaction: the caller's, which has locked the order.
+ */
+final class ProviderEventErasure {
+
+  /** The objects in which those fields stand, in our events and in Stripe's. */
+  private static final Set<String> CONTAINERS = Set.of("data", "event", "object", "metadata");
+
+  private static final Pattern KEPT =
+      Pattern.compile(
+          "type|id|object|timestamp|created|status|currency|amount(Minor|_total|_received|_refunded)?"
+              + "|provider|(provider|refund|dispute)Ref|(order|payment|refund)Id|payment_intent|charge");
+
+  private static final List<String> REFERENCES =
+      List.of(
+          "providerRef", "paymentId", "refundRef", "disputeRef", "id", "payment_intent", "charge");
+
+  private static final List<String> ORDER_REFERENCES =
+      List.of("orderId", "orderReference", "reference", "client_reference_id");
+
+  /** The sources of events that name their provider themselves. */
+  private static final Set<String> QUEUES = Set.of("queue", "payment-results");
+
+  /** What names the order o by its reference counts only if no other tenant has that reference. */
+  private static final String HAS_REFERENCE_ALONE =
+      "NOT EXISTS (SELECT 1 FROM order_reference r WHERE r.reference = o.reference AND r.tenant <> o.tenant)";
+
+  private static final String PAYMENTS =
+      """
+      SELECT p.id FROM payment p WHERE p.order_id = ?
+      UNION SELECT p.id FROM payment p WHERE p.claimed_order_id = ?
+      UNION SELECT e.id FROM payment p, payment e WHERE p.order_id = ? AND e.settled_as = p.id
+      UNION SELECT p.id FROM customer_order o, payment p
+        WHERE o.id = ? AND p.claimed_order_id = o.reference AND p.order_id IS NULL AND\s"""
+          + HAS_REFERENCE_ALONE;
+
+  private static final String OTHER_REFERENCES =
+      """
+      SELECT provider, provider_payment_id FROM payment_attempt WHERE order_id = ?
+      UNION SELECT provider, provider_payment_id FROM payment_request WHERE order_id = ?
+      UNION SELECT provider, back_ref FROM money_back WHERE order_id = ?
+      UNION SELECT CAST(NULL AS VARCHAR(32)), o.reference FROM customer_order o WHERE o.id = ? AND\s"""
+          + HAS_REFERENCE_ALONE;
+
+  private final Database database;
+
+  ProviderEventErasure(Database database) {
+    this.database = database;
+  }
+
+  /** What a provider calls a payment, page, refund or dispute. The order's own has no provider. */
+  private record Reference(String provider, String text) {}
+
+  private record StoredPayment(Reference reference, String event, boolean isOnlyEvidence) {}
+
+  /** The source is a provider, or a consumer of messages. */
+  private record Copy(String id, String source, String body) {}
+
+  /**
+   * Leaves the event of an unreadable payment that is not resolved: nothing else says what money it
+   * is about.
+   */
+  void erase(String orderId) {
+    List<Reference> references =
+        new ArrayList<>(
+            read(
+                OTHER_REFERENCES,
+                row -> new Reference(row.getString(1), row.getString(2)),
+                Collections.nCopies(4, orderId)));
+    for (String id : read(PAYMENTS, row -> row.getString(1), Collections.nCopies(4, orderId))) {
+      StoredPayment payment = payment(id);
+      references.add(payment.reference());
+      if (payment.event() != null && !payment.isOnlyEvidence()) {
+        database.execute(
+            "UPDATE payment SET raw_event = ? WHERE id = ?", redacted(payment.event()), id);
+      }
+    }
+    references.removeIf(reference -> reference.text() == null);
+    eraseIn("provider_event", "provider", orderId, references);
+    eraseIn("closed_message", "consumer", orderId, references);
+  }
+
+  private StoredPayment payment(String id) {
+    return read(
+            "SELECT provider, provider_ref, raw_event, status FROM payment WHERE id = ?",
+            row -> {
+              Reference reference = new Reference(row.getString(1), row.getString(2));
+              return new StoredPayment(
+                  reference,
+                  row.getString(3),
+                  reference.text() == null && row.getString(4).equals("UNAPPLIED"));
+            },
+            List.of(id))
+        .get(0);
+  }
+
+  private void eraseIn(String table, String source, String orderId, List<Reference> references) {
+    String sql =
+        "SELECT id, %s, body FROM %s WHERE LOWER(body) LIKE ?%s"
+            .formatted(source, table, " OR body LIKE ? ESCAPE '!'".repeat(references.size()));
+    List<String> patterns =
+        Stream.concat(
+                Stream.of(orderId),
+                references.stream().map(one -> JSON.createValue(one.text()).toString()))
+            .map(text -> "%" + text.replaceAll("[!%_]", "!$0") + "%")
+            .toList();
+    for (Copy copy :
+        read(
+            sql, row -> new Copy(row.getString(1), row.getString(2), row.getString(3)), patterns)) {
+      if (isOf(copy, orderId, references)) {
+        database.execute(
+            "UPDATE " + table + " SET body = ? WHERE id = ?", redacted(copy.body()), copy.id());
+      }
+    }
+  }
+
+  /** Anybody can choose a payment's reference, so it counts only in the fields that hold one. */
+  private boolean isOf(Copy copy, String orderId, List<Reference> references) {
+    if (copy.body().toLowerCase(Locale.ROOT).contains(orderId)) {
+      return true;
+    }
+    JsonObject event = parsed(copy.body());
+    JsonObject data = inner(event.containsKey("event") ? inner(event, "event") : event, "data");
+    JsonObject subject = data.containsKey("object") ? inner(data, "object") : data;
+    String provider =
+        QUEUES.contains(copy.source())
+            ? subject.getString("provider", "")
+            : copy.source().replaceFirst("^webhook:", "");
+    String named =
+        Identifiers.inSmallLetters(
+            subject.getString("orderId", inner(subject, "metadata").getString("orderId", "")));
+    Stream<Reference> found =
+        Stream.concat(
+            REFERENCES.stream()
+                .map(field -> new Reference(provider, subject.getString(field, null))),
+            ORDER_REFERENCES.stream()
+                .map(field -> new Reference(null, subject.getString(field, null))));
+    return found.anyMatch(references::contains)
+        && read(
+                "SELECT id FROM customer_order WHERE id = ?",
+                row -> true,
+                List.of(Identifiers.isWellFormed(named) ? named : ""))
+            .isEmpty();
+  }
+
+  private static JsonObject inner(JsonObject object, String field) {
+    return object.get(field) instanceof JsonObject inner ? inner : JsonValue.EMPTY_JSON_OBJECT;
+  }
+
+  private <T> List<T> read(String sql, SqlQuery.RowReader<T> reader, List<String> values) {
+    return database.read(new SqlQuery<>(sql + database.withoutWaiting(), reader), values.toArray());
+  }
+
+  /** Of a text that is no JSON object, nothing is kept. */
+  private static String redacted(String body) {
+    return kept(parsed(body)).add("erased", true).build().toString();
+  }
+
+  private static JsonObject parsed(String body) {
+    try {
+      return StrictJson.object(body);
+    } catch (StrictJson.Malformed e) {
+      return JsonValue.EMPTY_JSON_OBJECT;
+    }
+  }
+
+  private static JsonObjectBuilder kept(JsonObject object) {
+    JsonObjectBuilder kept = JSON.createObjectBuilder();
+    object.forEach(
+        (name, value) -> {
+          if (value instanceof JsonObject inner && CONTAINERS.contains(name)) {
+            kept.add(name, kept(inner));
+          } else if (!(value instanceof JsonStructure) && KEPT.matcher(name).matches()) {
+            kept.add(name, value);
+          }
+        });
+    return kept;
+  }
+}

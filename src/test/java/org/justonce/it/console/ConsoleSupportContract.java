@@ -1,0 +1,276 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBedExtension;
+
+/** A support agent of one tenant finds and names orders as customers do, on each database. */
+@ExtendWith(TestBedExtension.class)
+abstract class ConsoleSupportContract {
+
+  private final String tenant = UUID.randomUUID().toString();
+  private final String email = "ann." + tenant + "@example.org";
+  private final Site site;
+  private final Api shop;
+  private final ConsolePages agent;
+  private final ConsolePages operator;
+
+  ConsoleSupportContract(Site site) {
+    this.site = site;
+    String shopKey = UUID.randomUUID().toString();
+    String agentKey = UUID.randomUUID().toString();
+    ApiKeys.add(site.rows(), shopKey, tenant, "orders,payments");
+    ApiKeys.add(site.rows(), agentKey, tenant, "support");
+    shop = site.as(shopKey);
+    agent = ConsolePages.of(site, agentKey);
+    operator = ConsolePages.of(site, Api.OPERATOR);
+  }
+
+  private Call placing(Api of, String reference, String currency, long totalMinor) {
+    return of.post(
+        Api.ORDERS,
+        """
+        {"currency":"%s","reference":"%s","metadata":{"email":"%s"},
+         "lines":[{"name":"Tea","quantity":1,"unitPriceMinor":%d}]}"""
+            .formatted(currency, reference, email, totalMinor));
+  }
+
+  private Settlement paid(String reference, long totalMinor) {
+    String order = placing(shop, reference, "EUR", totalMinor).send().orderId();
+    Settlement payment = Settlement.of(order).withAmount(totalMinor);
+    assertThat(shop.pay(payment).send().status()).isEqualTo(201);
+    return payment;
+  }
+
+  private void report(Settlement payment, String what, String field, long amountMinor) {
+    String event =
+        payment
+            .withAmount(amountMinor)
+            .asCallback()
+            .replace("settled", what)
+            .replace("\"orderId\"", "\"%s\":\"%s\",\"orderId\"".formatted(field, what + tenant));
+    assertThat(site.webhooks().deliver(what + tenant, event).send().status()).isEqualTo(200);
+  }
+
+  private String search(ConsolePages by, String text) {
+    return by.read("search.xhtml?q=" + ConsolePages.encode(text));
+  }
+
+  @Test
+  void anAddressFindsTheOrdersOfTheOwnTenantUntilItIsErased() {
+    String first = placing(shop, "W-1", "EUR", 100).send().orderId();
+    String second = placing(shop, "W-2", "EUR", 200).send().orderId();
+    placing(site.globex(), "G-" + tenant, "EUR", 300).send();
+
+    for (String pasted :
+        List.of(
+            email,
+            "Ann Example <" + email.toUpperCase(Locale.ROOT) + ">",
+            "mailto:" + email,
+            email + ",")) {
+      assertThat(search(agent, pasted))
+          .as(pasted)
+          .containsSubsequence("W-2 €2.00 Awaiting payment", "W-1 €1.00")
+          .doesNotContain("G-");
+    }
+    assertThat(search(operator, email)).contains("W-1", "G-" + tenant);
+    assertThat(operator.read("order.xhtml?id=" + first))
+        .contains(email, "W-2 €2.00")
+        .doesNotContain("G-");
+    assertThat(agent.open("search.xhtml?q=w-2").header("Location").orElseThrow()).endsWith(second);
+
+    agent.submit("order.xhtml?id=" + first, "erasure", "do", Map.of("erasure:reason", "requested"));
+
+    assertThat(agent.read("orders.xhtml?metadata=" + email)).contains("W-2").doesNotContain("W-1");
+    assertThat(agent.read("order.xhtml?id=" + first)).doesNotContain(email);
+  }
+
+  @Test
+  void anAmountFindsOrdersOfAnyAgeInEachCurrencyThatHasIt() {
+    long major = Enquiries.rareAmount();
+    String old = placing(shop, "W-old", "EUR", major * 100).send().orderId();
+    site.rows()
+        .run("UPDATE customer_order SET created_at = '2020-01-01 00:00:00' WHERE id = ?", old);
+    placing(shop, "W-yen", "JPY", major).send();
+    placing(shop, "W-cents", "EUR", major).send();
+    placing(site.globex(), "G-" + tenant, "EUR", major * 100).send();
+    placing(shop, "W-new", "EUR", major * 100).send();
+
+    assertThat(search(agent, String.format(Locale.GERMAN, "%,d,00 €", major)))
+        .containsSubsequence("W-new", "W-yen", "W-old")
+        .doesNotContain("W-cents", "G-");
+    assertThat(operator.read("orders.xhtml?sort=OLDEST&total=" + major))
+        .containsSubsequence("W-old", "W-yen", "G-", "W-new");
+    assertThat(search(agent, BigDecimal.valueOf(major, 2).toPlainString()))
+        .as("listed, not opened")
+        .contains("W-cents");
+    new Enquiries(site).money("short-" + tenant, old, major * 100 - 1);
+    assertThat(search(agent, BigDecimal.valueOf(major * 100 - 1, 2).toPlainString()))
+        .contains("short-" + tenant);
+    assertThat(agent.read("orders.xhtml?tenant=globex&total=" + major))
+        .contains("No orders found.");
+  }
+
+  @Test
+  void aReferenceThatSeveralTenantsHaveFiltersNoEvents() {
+    placing(shop, tenant, "EUR", 100).send();
+    assertThat(operator.read("outbox.xhtml?stream=" + tenant)).contains("order.placed");
+
+    placing(site.globex(), tenant, "EUR", 100).send();
+
+    assertThat(operator.read("outbox.xhtml?stream=" + tenant))
+        .contains("Orders of several tenants have this reference.");
+  }
+
+  @Test
+  void anUnpaidOrderSaysWhatItsProviderHasReported() {
+    String order = placing(shop, "W-1", "EUR", 100).send().orderId();
+    assertThat(agent.read("order.xhtml?id=" + order))
+        .contains(
+            "€1.00 is due, and no payment for it has arrived. No payment was started through Justonce.");
+
+    site.webhooks()
+        .deliver(
+            tenant,
+            Settlement.of(order)
+                .asCallback()
+                .replace("settled", "failed")
+                .replace("\"orderId\"", "\"reason\":\"insufficient_funds\",\"orderId\""))
+        .send();
+
+    assertThat(agent.read("order.xhtml?id=" + order))
+        .contains("Last report of the provider: Payment failed (insufficient funds).");
+  }
+
+  @Test
+  void eachListAndFileNamesAnOrderByItsReferenceAndIsFiltered() {
+    Settlement refunded = paid("W-refunded", 500);
+    Settlement disputed = paid("W-disputed", 700);
+    agent.submit(
+        "order.xhtml?id=" + refunded.orderId(),
+        "refund",
+        "do",
+        Map.of("refund:refundAmount", "1", "refund:refundReason", "late"));
+    report(refunded, "refunded", "refundRef", 50);
+    report(disputed, "disputed", "disputeRef", 700);
+    site.rows()
+        .run(
+            """
+            INSERT INTO approval (id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at, status)
+            VALUES (?, 'REFUND', ?, ?, ?, 400, 'EUR', '{}', 'late', 'ann', 'ann', CURRENT_TIMESTAMP, 'REJECTED')""",
+            tenant,
+            refunded.orderId(),
+            refunded.orderId(),
+            tenant);
+    String own = "tenant=" + tenant;
+
+    Map.of(
+            "orders.xhtml?status=REFUNDED&" + own, refunded,
+            "orders.xhtml?status=DISPUTED&" + own, disputed,
+            "payments.xhtml?order=" + refunded.orderId(), refunded,
+            "refunds.xhtml?" + own, refunded,
+            "approvals.xhtml?status=ANY&" + own, refunded,
+            "disputes.xhtml?status=ANY&" + own, disputed,
+            "audit.xhtml?target=" + refunded.orderId(), refunded)
+        .forEach(
+            (page, payment) -> {
+              boolean isRefunded = payment.equals(refunded);
+              String reference = isRefunded ? "W-refunded" : "W-disputed";
+              assertThat(operator.read(page + "&hours=24"))
+                  .as(page)
+                  .contains(reference)
+                  .doesNotContain(payment.orderId(), isRefunded ? "W-disputed" : "W-refunded");
+              assertThat(operator.open(page + "&format=csv").text())
+                  .as(page)
+                  .contains(payment.orderId(), reference);
+              assertThat(operator.read(page + "&to=2020-01-01")).as(page).doesNotContain(reference);
+            });
+    for (String list : List.of("refunds", "approvals", "disputes")) {
+      assertThat(
+              operator.read(
+                  list + ".xhtml?tenant=nobody" + (list.equals("refunds") ? "" : "&status=ANY")))
+          .contains(" found.");
+    }
+    assertThat(agent.open("money.xhtml?movements=true&format=csv").text())
+        .contains(refunded.orderId() + ",EUR,5.00,W-refunded");
+    assertThat(agent.read("approvals.xhtml")).contains("No requests found.");
+  }
+
+  @Test
+  void theOverviewHasTheTenantsMoneyAndNoFiguresOfOthers() {
+    awaitADayThatLasts();
+    report(paid("W-1", 120_000), "refunded", "refundRef", 2_550);
+    report(paid("W-2", 700), "disputed", "disputeRef", 700);
+
+    assertThat(agent.read("index.xhtml"))
+        .contains("Received €1,207.00 Refunds €25.50 Disputes €7.00 Net €1,174.50")
+        .doesNotContain("Duplicates");
+  }
+
+  @Test
+  void theOverviewCountsEachDuplicateInTheLayerThatStoppedIt() {
+    awaitADayThatLasts();
+    Call placing = placing(shop, "W-1", "EUR", 100).key("placing");
+    Settlement payment = Settlement.of(placing.send().orderId());
+    Call webhook = site.webhooks().deliver(tenant, payment.asCallback());
+    webhook.send();
+    Supplier<Call> refunding =
+        () ->
+            shop.post(
+                Api.ORDERS + "/" + payment.orderId() + "/refunds",
+                "{\"amountMinor\":1,\"reference\":\"R\"}");
+    refunding.get().send();
+    long api = stopped("API");
+    long domain = stopped("Domain");
+    long message = stopped("Message");
+
+    placing.send();
+    webhook.send();
+    shop.pay(payment).send();
+    placing(shop, "W-1", "EUR", 100).send();
+    refunding.get().send();
+
+    await()
+        .until(
+            () ->
+                stopped("API") > api
+                    && stopped("Domain") >= domain + 3
+                    && stopped("Message") > message);
+    assertThat(agent.read("order.xhtml?id=" + payment.orderId()))
+        .contains(
+            "Duplicate payment ignored Message layer", "Duplicate payment ignored Domain layer");
+  }
+
+  private long stopped(String layer) {
+    Matcher count =
+        Pattern.compile(layer + " layer ([0-9,]+)").matcher(operator.read("index.xhtml"));
+    assertThat(count.find()).isTrue();
+    return Long.parseLong(count.group(1).replace(",", ""));
+  }
+
+  private static void awaitADayThatLasts() {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(LocalTime.of(23, 58)));
+  }
+}

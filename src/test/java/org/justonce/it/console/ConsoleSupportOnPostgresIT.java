@@ -1,0 +1,12 @@
+package org.justonce.it.console;
+
+import org.junit.jupiter.api.Tag;
+import org.justonce.it.rig.TestBed;
+
+@Tag("proof")
+class ConsoleSupportOnPostgresIT extends ConsoleSupportContract {
+
+  ConsoleSupportOnPostgresIT(TestBed bed) {
+    super(bed.onPostgres());
+  }
+}

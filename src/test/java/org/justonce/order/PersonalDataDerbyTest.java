@@ -1,0 +1,6 @@
+package org.justonce.order;
+
+import org.justonce.platform.OnDerby;
+
+@OnDerby
+class PersonalDataDerbyTest extends PersonalDataContract {}
