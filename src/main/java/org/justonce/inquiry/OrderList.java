@@ -51,6 +51,11 @@ public class OrderList {
     REFUNDED,
     DISPUTED;
 
+    /** Whether few orders have it, so that the index of totals would lead to many others. */
+    public boolean isRare() {
+      return this != PAID;
+    }
+
     /** Without parameters, so that any plan can use the partial indexes. */
     private String condition() {
       return switch (this) {
@@ -103,8 +108,8 @@ public class OrderList {
    * @throws ProblemException 400 {@code invalid-parameter} for a cursor that is none
    */
   public List<Row> page(Filter filter, Paging page) {
-    if (filter.total() == null) {
-      return matching(filter).read(database, page, OrderList::row);
+    if (filter.total() == null || (filter.state() != null && filter.state().isRare())) {
+      return matching(filter).andAmount(filter.total()).read(database, page, OrderList::row);
     }
     database.limitStatements();
     TenantScope own = CurrentCaller.scope();

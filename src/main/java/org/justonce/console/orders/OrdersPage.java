@@ -44,7 +44,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
             || providerRef != null
             || metadata != null
             || status == OrderList.State.INVENTORY_RESERVED;
-    boolean isRareAmongTotals = total != null && status != null && status != OrderList.State.PAID;
+    boolean isRareAmongTotals = total != null && status != null && status.isRare();
     Span span = Asked.span("created", !areFew && (isRareAmongTotals || !Asked.sort().isByTime()));
     return orders.page(
         new OrderList.Filter(

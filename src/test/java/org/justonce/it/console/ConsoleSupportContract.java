@@ -127,6 +127,9 @@ abstract class ConsoleSupportContract {
     new Enquiries(site).money("short-" + tenant, old, major * 100 - 1);
     assertThat(search(agent, BigDecimal.valueOf(major * 100 - 1, 2).toPlainString()))
         .contains("short-" + tenant);
+    assertThat(agent.read("orders.xhtml?status=INVENTORY_RESERVED&total=" + major))
+        .contains("W-old", "W-yen")
+        .doesNotContain("W-cents");
     assertThat(agent.read("orders.xhtml?tenant=globex&total=" + major))
         .contains("No orders found.");
   }
