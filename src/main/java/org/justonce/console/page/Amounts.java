@@ -46,11 +46,6 @@ public class Amounts {
     return written(json.get(member), json.getString("currency", null));
   }
 
-  /** As {@link #of}, but a dash for 0. */
-  public String any(JsonObject json, String member) {
-    return json.get(member).toString().equals("0") ? NONE : of(json, member);
-  }
-
   public static String written(Object minor, String currency) {
     BigDecimal amount = decimal(minor, currency);
     if (amount == null) {

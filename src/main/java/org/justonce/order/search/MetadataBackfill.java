@@ -61,13 +61,14 @@ public class MetadataBackfill {
   /** Notes that all orders up to this time are indexed by the key. */
   public void noteComplete(String key, Instant until) {
     Timestamp time = Timestamp.from(until);
-    database.insertIfAbsent(
-        "INSERT INTO indexed_metadata_key (metadata_key, complete_until) VALUES (?, ?)", key, time);
-    database.execute(
-        "UPDATE indexed_metadata_key SET complete_until = ? WHERE metadata_key = ? AND complete_until < ?",
-        time,
-        key,
-        time);
+    String update =
+        "UPDATE indexed_metadata_key SET complete_until = ? WHERE metadata_key = ? AND complete_until < ?";
+    if (database.execute(update, time, key, time) == 0) {
+      database.insertIfAbsent(
+          "INSERT INTO indexed_metadata_key (metadata_key, complete_until) VALUES (?, ?)",
+          key,
+          time);
+    }
   }
 
   /**

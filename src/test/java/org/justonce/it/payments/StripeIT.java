@@ -152,6 +152,19 @@ class StripeIT {
   }
 
   @Test
+  void thePaymentIsDescribedByTheOrdersReference() {
+    String reference = "W-" + UUID.randomUUID();
+    String body =
+        """
+        {"currency":"EUR","reference":"%s","lines":[{"name":"Tea","quantity":1,"unitPriceMinor":100}]}""";
+
+    open(shop.post(Api.ORDERS, body.formatted(reference)).send().orderId());
+
+    assertThat(stripe.api.lastForm())
+        .containsEntry("payment_intent_data[description]", "Order " + reference);
+  }
+
+  @Test
   void anOrderIsPaidOnceThoughItsEventComesInSeveralVersions() {
     String order = shop.newOrder();
     String session = open(order);
