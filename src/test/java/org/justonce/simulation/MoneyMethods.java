@@ -24,6 +24,7 @@ final class MoneyMethods {
           "PaymentQueries",
           "ProviderTenants",
           "Stakes",
+          "DualControl.preview",
           "OrderService.lockDue",
           "OrderStore.find",
           "OrderStore.overdue",

@@ -16,6 +16,7 @@ import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.Guarded;
 import org.justonce.admin.approval.TestedGate;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.TimeSlice;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
@@ -266,7 +267,9 @@ final class Operators {
   void decideARequest() {
     ApiClient who = world.oneOf(List.of(ANN, FINANCE.get(3), FINANCE.get(3)));
     world
-        .any(gate.store().page(TenantScope.ALL, Approval.Status.WAITING, null, 100))
+        .any(
+            gate.store()
+                .page(TenantScope.ALL, Approval.Status.WAITING, TimeSlice.oldestFirst(null), 100))
         .ifPresent(request -> decideOn(who, request));
   }
 
