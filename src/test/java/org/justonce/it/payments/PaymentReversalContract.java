@@ -305,7 +305,7 @@ abstract class PaymentReversalContract {
     Api operator = site.as(Api.OPERATOR);
     Answer refusal = operator.resolve(payment, Api.applyTo(other)).send();
     assertThat(refusal.summary()).isEqualTo("409 payment-state-conflict");
-    assertThat(refusal.text()).contains("20 were given back or are disputed");
+    assertThat(refusal.text()).contains("20 EUR were refunded or are disputed");
     String accepted = Api.applyTo(other).replaceFirst("\\{", "{\"acceptDifference\":true,");
     assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
     assertThat(shop.get(Api.ORDERS + "/" + other + "/history").send().text())
