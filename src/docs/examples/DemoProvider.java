@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
@@ -21,6 +22,7 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * A payment provider to play with: one payment or refund for each Idempotency-Key, also when restarted. Whoever
  * opens a payment's link has paid it, and the shop is called back; with {@code ?silent} after the link it is not.
+ * With {@code "capture":"manual"} the money is only held, until the shop captures or cancels the payment.
  */
 public class DemoProvider {
 
@@ -40,6 +42,11 @@ public class DemoProvider {
 
   /** How payments have ended: paid or cancelled. */
   private static final Map<String, String> ENDS = new ConcurrentHashMap<>();
+
+  /** Until when held money can be captured. */
+  private static final Map<String, Instant> HOLDS = new ConcurrentHashMap<>();
+
+  private static final Map<String, String> CAPTURES = new ConcurrentHashMap<>();
 
   private static final Map<String, String> REFUNDS = new ConcurrentHashMap<>();
 
@@ -78,7 +85,7 @@ public class DemoProvider {
     answer(exchange, 201, REFUNDS.get(refund));
   }
 
-  /** The optional calls: a payment, its cancellation and its refunds. */
+  /** The optional calls: a payment, its capture, its cancellation and its refunds. */
   private static void lookUp(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath();
     String payment = path.split("/", -1)[2];
@@ -86,17 +93,53 @@ public class DemoProvider {
     if (path.endsWith("/refunds")) {
       var own = REFUNDS.values().stream().filter(refund -> refund.contains(reference)).toList();
       answer(exchange, 200, "{\"items\":[" + String.join(",", own) + "]}");
+    } else if (path.endsWith("/capture")) {
+      capture(exchange, payment);
+    } else if (path.endsWith("/cancel") && CAPTURES.containsKey(payment)) {
+      answer(exchange, 409, "this payment was captured\n");
     } else if (ORDERS.containsKey(payment)) {
       if (path.endsWith("/cancel")) {
         ENDS.putIfAbsent(payment, "cancelled");
       }
-      String status = ENDS.getOrDefault(payment, "open");
-      String order = ORDERS.get(payment).strip().substring(1);
-      answer(exchange, 200, "{\"status\":\"" + status + "\"," + reference + "," + order);
+      String money = CAPTURES.getOrDefault(payment, ORDERS.get(payment));
+      answer(exchange, 200, "{\"status\":\"" + status(payment) + "\"," + fields(payment, money));
     } else {
       // opened before a restart: its link no longer works
       answer(exchange, 200, "{\"status\":\"expired\"}");
     }
+  }
+
+  /** Once for each payment: a repeat gets the first result. The rest of the hold is released. */
+  private static void capture(HttpExchange exchange, String payment) throws IOException {
+    String request = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    if (status(payment).equals("authorized") && amount(request) <= amount(ORDERS.get(payment))) {
+      System.out.println(payment + " is captured: " + request);
+      CAPTURES.put(payment, request);
+      ENDS.put(payment, "paid");
+    }
+    if (CAPTURES.containsKey(payment)) {
+      answer(exchange, 200, "{\"status\":\"done\"," + fields(payment, CAPTURES.get(payment)));
+    } else {
+      answer(exchange, ORDERS.containsKey(payment) ? 409 : 404, "this amount is not held\n");
+    }
+  }
+
+  private static String status(String payment) {
+    Instant deadline = HOLDS.get(payment);
+    if (deadline == null || ENDS.containsKey(payment)) {
+      return ENDS.getOrDefault(payment, "open");
+    }
+    return Instant.now().isBefore(deadline) ? "authorized" : "expired";
+  }
+
+  /** The reference, the deadline of a hold, and the fields of a request with its closing brace. */
+  private static String fields(String payment, String request) {
+    String deadline = HOLDS.containsKey(payment) ? "\"captureBefore\":\"" + HOLDS.get(payment) + "\"," : "";
+    return "\"providerRef\":\"" + payment + "\"," + deadline + request.strip().substring(1);
+  }
+
+  private static long amount(String request) {
+    return Long.parseLong(request.replaceAll("(?s).*\"amountMinor\"\\s*:\\s*(\\d+).*", "$1"));
   }
 
   /** The same event with the same id each time, as providers do until they get an answer. */
@@ -107,21 +150,27 @@ public class DemoProvider {
       answer(exchange, 404, "no such payment since this provider was started\n");
       return;
     }
-    if (ENDS.computeIfAbsent(payment, open -> "paid").equals("cancelled")) {
-      answer(exchange, 410, "this payment was cancelled\n");
+    if (status(payment).matches("cancelled|expired")) {
+      answer(exchange, 410, "this payment was " + status(payment) + "\n");
       return;
     }
+    boolean isManual = order.matches("(?s).*\"capture\"\\s*:\\s*\"manual\".*");
+    if (isManual) {
+      HOLDS.putIfAbsent(payment, Instant.now().plus(Duration.ofDays(7)));
+    } else {
+      ENDS.put(payment, "paid");
+    }
+    String result = isManual ? "held" : "paid";
     if ("silent".equals(exchange.getRequestURI().getQuery())) {
-      answer(exchange, 200, "paid, and the shop was not told\n");
+      answer(exchange, 200, result + ", and the shop was not told\n");
       return;
     }
     String event =
         """
-        {"type":"payment.settled","timestamp":"2026-01-01T00:00:00Z",\
-        "data":{"providerRef":"%s",%s}"""
-            .formatted(payment, order.strip().substring(1));
+        {"type":"payment.%s","timestamp":"2026-01-01T00:00:00Z","data":{%s}"""
+            .formatted(isManual ? "authorized" : "settled", fields(payment, order));
     String told = callBack("evt-" + payment, event);
-    System.out.println(payment + " is paid, the shop says " + told);
+    System.out.println(payment + " is " + result + ", the shop says " + told);
     answer(exchange, 200, told + "\n");
   }
 

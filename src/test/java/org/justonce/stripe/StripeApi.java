@@ -1,11 +1,11 @@
 package org.justonce.stripe;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.justonce.stripe.StripeForms.below;
+import static org.justonce.stripe.StripeForms.form;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,11 +16,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Stripe's API on a {@link StripeLedger}, at its worst. Paths in the comments are pages of
@@ -87,7 +85,7 @@ public final class StripeApi {
     account = connected;
   }
 
-  /** Of the next request that creates a session or a refund. */
+  /** Of the next request that creates a session, a capture or a refund. */
   public synchronized void failNext(Fault fault) {
     next.add(fault);
   }
@@ -107,7 +105,8 @@ public final class StripeApi {
     while (!late.isEmpty() && late.element().at() <= ledger.now()) {
       Response unused = late.remove().work().get();
     }
-    keys.values().removeIf(kept -> kept.at() + DAY <= ledger.now());
+    long now = ledger.now();
+    keys.values().removeIf(kept -> kept.at() + DAY <= now);
     ledger.expireOverdue();
   }
 
@@ -122,7 +121,7 @@ public final class StripeApi {
     if (!Objects.equals(account, header.apply("Stripe-Account"))) {
       return error(404, "resource_missing");
     }
-    boolean creates = method.equals("POST") && !path.endsWith("/expire");
+    boolean creates = method.equals("POST") && !path.matches(".*/(expire|cancel)");
     Fault fault = creates && !next.isEmpty() ? next.remove() : faults.apply(method + " " + path);
     if (fault == Fault.RATE_LIMITED || fault == Fault.FORBIDDEN) {
       return fault == Fault.FORBIDDEN
@@ -153,7 +152,7 @@ public final class StripeApi {
                 switch (path) {
                   case SESSIONS -> open(form);
                   case "/v1/refunds" -> refund(form, fault == Fault.SLOW ? "pending" : "succeeded");
-                  default -> expire(path.split("/", -1)[4]);
+                  default -> act(path.split("/", -1), form);
                 });
     if (key != null && response.status() / 100 != 4) {
       keys.put(key, new Kept(path + form, response, ledger.now()));
@@ -208,11 +207,33 @@ public final class StripeApi {
                 end,
                 "metadata",
                 below(form, "metadata[")),
-            Json.createObjectBuilder(below(form, "payment_intent_data[metadata][")).build()));
+            Json.createObjectBuilder(below(form, "payment_intent_data[metadata][")).build(),
+            "manual".equals(form.get("payment_intent_data[capture_method]"))));
   }
 
-  private Response expire(String session) {
-    return ledger.isOpen(session) ? ok(ledger.expire(session)) : error(400, "session_not_open");
+  /** Expires a session, or cancels or captures an intent. /api/payment_intents */
+  private Response act(String[] path, Map<String, String> form) {
+    String id = path[path.length - 2];
+    if (path[2].equals("checkout")) {
+      return ledger.isOpen(id) ? ok(ledger.expire(id)) : error(400, "session_not_open");
+    }
+    if (ledger.get(id) == null) {
+      return error(404, "resource_missing");
+    }
+    if (!ledger.holds.isHeld(id)) {
+      return error(400, "payment_intent_unexpected_state");
+    }
+    if (path[4].equals("cancel")) {
+      String reason = form.get("cancellation_reason");
+      return ok(
+          ledger.holds.cancel(
+              id, reason == null ? Map.of() : Map.of("cancellation_reason", reason)));
+    }
+    int held = ledger.get(id).getInt("amount_capturable");
+    int amount = Integer.parseInt(form.getOrDefault("amount_to_capture", String.valueOf(held)));
+    return amount < 50 || amount > held
+        ? error(400, amount < 50 ? "amount_too_small" : "amount_too_large")
+        : ok(ledger.holds.capture(id, amount));
   }
 
   private Response refund(Map<String, String> form, String status) {
@@ -220,6 +241,9 @@ public final class StripeApi {
     int amount = Integer.parseInt(form.get("amount"));
     if (ledger.get(intent) == null) {
       return error(404, "resource_missing");
+    }
+    if (ledger.holds.isHeld(intent)) {
+      return ok(ledger.holds.refund(intent, below(form, "metadata[")));
     }
     return amount > ledger.refundable(intent)
         ? error(400, "amount_too_large")
@@ -276,25 +300,5 @@ public final class StripeApi {
         "{\"error\":{\"type\":\"invalid_request_error\",\"code\":\"%s\",\"message\":\"%s\"}}"
             .formatted(code, code.replace('_', ' ')),
         false);
-  }
-
-  private static Map<String, String> form(String text) {
-    Map<String, String> form = new TreeMap<>();
-    for (String pair : text.split("&", -1)) {
-      String[] both = pair.split("=", 2);
-      form.merge(
-          URLDecoder.decode(both[0], UTF_8),
-          both.length == 1 ? "" : URLDecoder.decode(both[1], UTF_8),
-          (one, other) -> one + "," + other);
-    }
-    return form;
-  }
-
-  private static Map<String, String> below(Map<String, String> form, String prefix) {
-    return form.keySet().stream()
-        .filter(name -> name.startsWith(prefix))
-        .collect(
-            Collectors.toMap(
-                name -> name.substring(prefix.length(), name.length() - 1), form::get));
   }
 }

@@ -4,9 +4,7 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -18,13 +16,15 @@ import java.util.stream.IntStream;
  */
 public final class StripeLedger {
 
+  public final StripeHolds holds;
+
   private final Supplier<Instant> clock;
-  private final Map<String, JsonObject> objects = new LinkedHashMap<>();
+  private final StripeObjects objects = new StripeObjects(this::now);
   private final Map<String, JsonObject> metadataOfIntents = new HashMap<>();
-  private final List<JsonObject> unsent = new ArrayList<>();
 
   public StripeLedger(Supplier<Instant> clock) {
     this.clock = clock;
+    holds = new StripeHolds(this, objects);
   }
 
   long now() {
@@ -37,13 +37,13 @@ public final class StripeLedger {
   }
 
   /** All objects of a kind, the oldest first. */
-  public synchronized List<JsonObject> all(String kind) {
-    return objects.values().stream().filter(one -> one.getString("object").equals(kind)).toList();
+  public List<JsonObject> all(String kind) {
+    return all(kind, "object", kind);
   }
 
   /** Those of a kind with this value in a field. */
-  public List<JsonObject> all(String kind, String field, String value) {
-    return all(kind).stream().filter(one -> value.equals(one.getString(field, null))).toList();
+  public synchronized List<JsonObject> all(String kind, String field, String value) {
+    return objects.all(kind, field, value);
   }
 
   public List<JsonObject> refunds(String intent) {
@@ -52,16 +52,18 @@ public final class StripeLedger {
 
   /** The events since the last call, to be delivered, or not. /webhooks */
   public synchronized List<JsonObject> takeWebhooks() {
-    List<JsonObject> taken = List.copyOf(unsent);
-    unsent.clear();
-    return taken;
+    return objects.takeUnsent();
   }
 
   /** /api/checkout/sessions/create */
-  synchronized JsonObject open(Map<String, Object> fields, JsonObject metadataOfIntent) {
-    String id = add("cs_test", "checkout.session", fields);
+  synchronized JsonObject open(
+      Map<String, Object> fields, JsonObject metadataOfIntent, boolean isManual) {
+    String id = objects.add("cs_test", "checkout.session", fields);
     metadataOfIntents.put(id, metadataOfIntent);
-    return change(
+    if (isManual) {
+      holds.markManual(id);
+    }
+    return objects.change(
         id,
         Map.of(
             "status",
@@ -79,24 +81,33 @@ public final class StripeLedger {
   }
 
   synchronized void expireOverdue() {
+    long now = now();
     all("checkout.session", "status", "open").stream()
-        .filter(one -> one.getJsonNumber("expires_at").longValue() <= now())
+        .filter(one -> one.getJsonNumber("expires_at").longValue() <= now)
         .forEach(one -> expire(one.getString("id")));
+    holds.lapseOverdue();
   }
 
   synchronized JsonObject expire(String session) {
-    return change(session, Map.of("status", "expired"), "checkout.session.expired");
+    return objects.change(session, Map.of("status", "expired"), "checkout.session.expired");
   }
 
-  /** The customer pays by card; returns the intent. /api/checkout/sessions */
+  /** The customer pays by card, which a manual session only holds; returns the intent. */
   public synchronized String pay(String session) {
-    String intent = complete(session, "paid");
-    succeed(intent);
+    String intent = complete(session, holds.isManual(session) ? "unpaid" : "paid");
+    if (holds.isManual(session)) {
+      holds.hold(intent);
+    } else {
+      succeed(intent);
+    }
     return intent;
   }
 
   /** The customer gives a mandate: the session is complete and unpaid. /api/checkout/sessions */
   public synchronized String debit(String session) {
+    if (holds.isManual(session)) {
+      throw new IllegalStateException(session + " offers no debit, since a debit cannot be held");
+    }
     return complete(session, "unpaid");
   }
 
@@ -109,7 +120,7 @@ public final class StripeLedger {
             get(id).getInt("amount_total"),
             get(id).getString("currency"),
             metadataOfIntents.get(id));
-    change(
+    objects.change(
         id,
         Map.of("status", "complete", "payment_status", paymentStatus, "payment_intent", intent),
         "checkout.session.completed");
@@ -118,14 +129,20 @@ public final class StripeLedger {
 
   /** A debit that fails leaves its session as it is. /api/checkout/sessions */
   public synchronized void endDebit(String intent, boolean succeeds) {
-    String session = all("checkout.session", "payment_intent", intent).get(0).getString("id");
+    String session = sessionOf(intent);
     if (succeeds) {
       succeed(intent);
-      change(session, Map.of("payment_status", "paid"), "checkout.session.async_payment_succeeded");
+      objects.change(
+          session, Map.of("payment_status", "paid"), "checkout.session.async_payment_succeeded");
     } else {
-      change(intent, Map.of("status", "requires_payment_method"), "payment_intent.payment_failed");
-      change(session, Map.of(), "checkout.session.async_payment_failed");
+      objects.change(
+          intent, Map.of("status", "requires_payment_method"), "payment_intent.payment_failed");
+      objects.change(session, Map.of(), "checkout.session.async_payment_failed");
     }
+  }
+
+  String sessionOf(String intent) {
+    return all("checkout.session", "payment_intent", intent).get(0).getString("id");
   }
 
   /** Another application on the account takes money; returns the intent. */
@@ -136,15 +153,19 @@ public final class StripeLedger {
   }
 
   private String intent(int amount, String currency, JsonObject metadata) {
-    return add(
+    return objects.add(
         "pi",
         "payment_intent",
-        Map.of(
-            "amount", amount, "currency", currency, "metadata", metadata, "status", "processing"));
+        Map.ofEntries(
+            Map.entry("amount", amount),
+            Map.entry("currency", currency),
+            Map.entry("metadata", metadata),
+            Map.entry("capture_method", "automatic_async"),
+            Map.entry("status", "processing")));
   }
 
   private void succeed(String intent) {
-    change(
+    objects.change(
         intent,
         Map.of("status", "succeeded", "amount_received", get(intent).get("amount")),
         "payment_intent.succeeded");
@@ -168,6 +189,7 @@ public final class StripeLedger {
   public int refunded(String intent, String status) {
     return refunds(intent).stream()
         .filter(one -> one.getString("status").equals(status))
+        .filter(one -> !holds.isRelease(one.getString("id")))
         .mapToInt(one -> one.getInt("amount"))
         .sum();
   }
@@ -175,29 +197,29 @@ public final class StripeLedger {
   /** By the API, or without metadata in the dashboard; returns the id. /refunds */
   public synchronized String refund(
       String intent, int amount, String status, Map<String, String> metadata) {
-    String id =
-        add(
-            "re",
-            "refund",
-            Map.of(
-                "amount",
-                amount,
-                "currency",
-                get(intent).get("currency"),
-                "payment_intent",
-                intent,
-                "metadata",
-                metadata));
-    change(id, Map.of("status", status), "refund.created");
+    String id = addRefund(intent, amount, status, metadata);
+    objects.change(id, Map.of("balance_transaction", "txn_" + id), "refund.created");
     return id;
+  }
+
+  String addRefund(String intent, int amount, String status, Map<String, String> metadata) {
+    return objects.add(
+        "re",
+        "refund",
+        Map.ofEntries(
+            Map.entry("amount", amount),
+            Map.entry("currency", get(intent).get("currency")),
+            Map.entry("payment_intent", intent),
+            Map.entry("metadata", metadata),
+            Map.entry("status", status)));
   }
 
   /** A refund can fail also after it has succeeded. /refunds#failed-refunds */
   public synchronized void endRefund(String id, boolean succeeds) {
     if (succeeds) {
-      change(id, Map.of("status", "succeeded"), "refund.updated", "charge.refund.updated");
+      objects.change(id, Map.of("status", "succeeded"), "refund.updated", "charge.refund.updated");
     } else {
-      change(
+      objects.change(
           id,
           Map.of("status", "failed", "failure_reason", "expired_or_canceled_card"),
           "refund.updated",
@@ -208,12 +230,12 @@ public final class StripeLedger {
   /** The bank takes the whole payment, whatever was refunded. /disputes/how-disputes-work */
   public synchronized String dispute(String intent) {
     String id =
-        add(
+        objects.add(
             "dp",
             "dispute",
             Map.of(
                 "amount",
-                get(intent).get("amount"),
+                get(intent).getInt("amount_received", get(intent).getInt("amount")),
                 "currency",
                 get(intent).get("currency"),
                 "payment_intent",
@@ -222,33 +244,33 @@ public final class StripeLedger {
                 "fraudulent",
                 "evidence_details",
                 Map.of("due_by", now() + Duration.ofDays(7).toSeconds())));
-    change(
+    objects.change(
         id,
         Map.of("status", "needs_response", "balance_transactions", List.of()),
         "charge.dispute.created");
-    change(id, moved(id, 0), "charge.dispute.funds_withdrawn");
+    objects.change(id, moved(id, 0), "charge.dispute.funds_withdrawn");
     return id;
   }
 
   /** Money can return after the verdict, in part, and after a loss. /api/disputes/object */
   public synchronized void decide(String dispute, int reinstated) {
-    change(
+    objects.change(
         dispute,
         Map.of("status", reinstated == get(dispute).getInt("amount") ? "won" : "lost"),
         "charge.dispute.closed");
     if (reinstated > 0) {
-      change(dispute, moved(dispute, reinstated), "charge.dispute.funds_reinstated");
+      objects.change(dispute, moved(dispute, reinstated), "charge.dispute.funds_reinstated");
     }
   }
 
   /** It is resolved without a chargeback, and its money may be withdrawn. /api/disputes/object */
   public synchronized void prevent(String dispute, boolean withdraws) {
-    change(
+    objects.change(
         dispute,
         Map.of("status", "prevented", "balance_transactions", List.of()),
         "charge.dispute.closed");
     if (withdraws) {
-      change(dispute, moved(dispute, 0), "charge.dispute.funds_withdrawn");
+      objects.change(dispute, moved(dispute, 0), "charge.dispute.funds_withdrawn");
     }
   }
 
@@ -269,29 +291,5 @@ public final class StripeLedger {
         .flatMap(one -> one.getJsonArray("balance_transactions").stream())
         .mapToInt(moved -> -moved.asJsonObject().getInt("amount"))
         .sum();
-  }
-
-  private String add(String prefix, String kind, Map<String, Object> fields) {
-    String id = prefix + "_" + (objects.size() + 1);
-    objects.put(
-        id,
-        Json.createObjectBuilder(fields)
-            .add("id", id)
-            .add("object", kind)
-            .add("created", now())
-            .add("livemode", false)
-            .build());
-    return id;
-  }
-
-  /** An event holds its object as it was, and one change can have several. /webhooks */
-  private JsonObject change(String id, Map<String, Object> fields, String... events) {
-    JsonObject changed =
-        Json.createObjectBuilder(get(id)).addAll(Json.createObjectBuilder(fields)).build();
-    objects.put(id, changed);
-    for (String type : events) {
-      unsent.add(get(add("evt", "event", Map.of("type", type, "data", Map.of("object", changed)))));
-    }
-    return changed;
   }
 }

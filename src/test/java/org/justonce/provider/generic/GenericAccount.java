@@ -22,7 +22,8 @@ import org.justonce.stripe.StripeApi.Response;
 
 /**
  * A stand-in for a provider of the generic protocol as {@code providers.md} describes it, at its
- * worst: it forgets keys after a day, and refunds more than was paid.
+ * worst: it forgets keys after a day, refunds more than was paid, and captures again under a new
+ * key.
  */
 public final class GenericAccount {
 
@@ -36,9 +37,7 @@ public final class GenericAccount {
   /** A webhook. */
   public record Event(String id, JsonObject body) {}
 
-  private record Page(String order, long amount, String status) {}
-
-  private record Kept(Response response, Instant until) {}
+  private record Kept(Supplier<Response> response, Instant until) {}
 
   public final List<Paid> payments = new ArrayList<>();
   public final Map<String, Refund> refunds = new LinkedHashMap<>();
@@ -52,10 +51,16 @@ public final class GenericAccount {
   /** What every lookup of a page or of a payment's refunds gets, by its id. */
   public final Map<String, Response> odd = new HashMap<>();
 
-  /** The amounts that it does not refund. */
+  /** The amounts that it does not refund or capture. */
   public final Set<Integer> rejected = new HashSet<>();
 
-  private final Map<String, Page> pages = new HashMap<>();
+  /** The key of every capture request, in order. */
+  public final List<String> captureKeys = new ArrayList<>();
+
+  /** Whether captured money gets another reference than its hold had, as at PayPal. */
+  public boolean renamesMoney;
+
+  private final GenericPages pages;
   private final Map<String, Kept> keys = new HashMap<>();
   private final String name;
   private Supplier<Fault> faults = () -> Fault.NONE;
@@ -63,6 +68,7 @@ public final class GenericAccount {
 
   public GenericAccount(String name) {
     this.name = name;
+    pages = new GenericPages(this, name);
   }
 
   public void behave(Supplier<Fault> chosen) {
@@ -77,14 +83,19 @@ public final class GenericAccount {
   }
 
   public Response serve(String method, String path, String key, String body) {
+    catchUp();
     calls.add(method + " " + path);
+    if (path.endsWith("/capture")) {
+      captureKeys.add(key);
+    }
     Fault fault = faults.get();
     return switch (fault) {
       case RATE_LIMITED -> new Response(429, "", false);
       case FORBIDDEN -> new Response(403, "", false);
       case FAILED_BEFORE, FINISHED_LATE -> new Response(503, "", false);
       default -> {
-        Response done = key == null ? lookUp(path.split("/", -1)) : once(path, key, body, fault);
+        boolean isKeyed = method.equals("POST") && !path.endsWith("/cancel");
+        Response done = isKeyed ? once(path, key, body, fault) : lookUp(path.split("/", -1));
         yield fault == Fault.LOST || fault == Fault.FAILED_AFTER
             ? new Response(0, "", false)
             : done;
@@ -93,24 +104,27 @@ public final class GenericAccount {
   }
 
   private Response once(String path, String key, String body, Fault fault) {
+    if (key == null) {
+      return new Response(400, "", false);
+    }
     Instant now = StoredInstant.now();
     keys.values().removeIf(kept -> kept.until().isBefore(now));
     try (JsonReader reader = Json.createReader(new StringReader(body))) {
       JsonObject request = reader.readObject();
       return keys.computeIfAbsent(
-              key,
-              unknown ->
-                  new Kept(
-                      path.equals("/payments") ? open(request) : refund(request, fault),
-                      now.plus(Duration.ofDays(1))))
-          .response();
+              key, unknown -> new Kept(act(path, request, fault), now.plus(Duration.ofDays(1))))
+          .response()
+          .get();
     }
   }
 
-  private Response open(JsonObject request) {
-    String id = name + "-page-" + pages.size();
-    pages.put(id, new Page(request.getString("orderId"), request.getInt("amountMinor"), "open"));
-    return ok(Json.createObjectBuilder(Map.of("id", id, "url", "https://pay.example/" + id)));
+  private Supplier<Response> act(String path, JsonObject request, Fault fault) {
+    if (path.endsWith("/capture")) {
+      return pages.capture(
+          path.split("/", -1)[2], request.getInt("amountMinor"), fault == Fault.SLOW);
+    }
+    Response response = path.equals("/payments") ? pages.open(request) : refund(request, fault);
+    return () -> response;
   }
 
   private Response refund(JsonObject request, Fault fault) {
@@ -137,11 +151,10 @@ public final class GenericAccount {
       return odd.get(id);
     }
     if (path.length == 3) {
-      Page page = pages.get(id);
-      return ok(money(refOf(id), page.amount()).add("status", page.status()));
+      return pages.lookUp(id);
     }
     if (path[3].equals("cancel")) {
-      return new Response(end(id, "cancelled") ? 200 : 409, "", false);
+      return new Response(pages.cancel(id) ? 200 : 409, "", false);
     }
     JsonArrayBuilder items = Json.createArrayBuilder();
     refunds.values().stream()
@@ -150,25 +163,40 @@ public final class GenericAccount {
     return ok(Json.createObjectBuilder().add("items", items));
   }
 
-  private static Response ok(JsonObjectBuilder body) {
+  static Response ok(JsonObjectBuilder body) {
     return new Response(200, body.build().toString(), false);
   }
 
   public boolean isOpen(String page) {
-    return pages.get(page).status().equals("open");
+    return pages.isOpen(page);
   }
 
-  private boolean end(String id, String status) {
-    boolean wasOpen = isOpen(id);
-    if (wasOpen) {
-      pages.put(id, new Page(pages.get(id).order(), pages.get(id).amount(), status));
-    }
-    return wasOpen;
+  public String orderOf(String page) {
+    return pages.orderOf(page);
   }
 
-  /** The money has another id than its page. */
-  private static String refOf(String page) {
-    return page.replace("-page-", "-money-");
+  /** Those whose money is held, or whose capture is pending. */
+  public List<String> heldPages() {
+    return pages.held();
+  }
+
+  /** In the provider's dashboard; returns the reference of the money. */
+  public String captureByStaff(String page, long amount) {
+    return pages.captureByStaff(page, amount);
+  }
+
+  public void cancelByStaff(String page) {
+    pages.cancelByStaff(page);
+  }
+
+  /** They all succeed, also after their holds would have lapsed. */
+  public void endPendingCaptures() {
+    pages.endPendingCaptures();
+  }
+
+  /** Holds lapse after 7 days. */
+  public void catchUp() {
+    pages.catchUp();
   }
 
   /** The customer pays on an open page, which the webhook names; returns the reference. */
@@ -176,13 +204,9 @@ public final class GenericAccount {
     return pay(page, true);
   }
 
+  /** A manual page only holds the money, and the webhooks of a hold always name their page. */
   public String pay(String page, boolean namesPage) {
-    if (!end(page, "paid")) {
-      throw new IllegalStateException(page + " cannot be paid");
-    }
-    return report(
-        new Paid(refOf(page), pages.get(page).order(), pages.get(page).amount()),
-        namesPage ? Map.of("paymentId", page) : Map.of());
+    return pages.pay(page, namesPage);
   }
 
   /** Money arrives without a page, as by bank transfer; returns the reference. */
@@ -190,7 +214,7 @@ public final class GenericAccount {
     return report(money, Map.of());
   }
 
-  private String report(Paid money, Map<String, String> more) {
+  String report(Paid money, Map<String, String> more) {
     payments.add(money);
     tell(
         "payment.settled",
@@ -228,12 +252,12 @@ public final class GenericAccount {
     return refund.refundId() == null ? json : json.add("refundId", refund.refundId());
   }
 
-  private static JsonObjectBuilder money(String ref, long amount) {
+  static JsonObjectBuilder money(String ref, long amount) {
     return Json.createObjectBuilder(
         Map.of("providerRef", ref, "amountMinor", amount, "currency", "EUR"));
   }
 
-  private void tell(String type, JsonObjectBuilder data) {
+  void tell(String type, JsonObjectBuilder data) {
     events.add(
         new Event(
             "evt-" + events.size(),

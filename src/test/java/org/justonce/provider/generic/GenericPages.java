@@ -1,0 +1,203 @@
+package org.justonce.provider.generic;
+
+import static org.justonce.provider.generic.GenericAccount.money;
+import static org.justonce.provider.generic.GenericAccount.ok;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.justonce.platform.StoredInstant;
+import org.justonce.provider.generic.GenericAccount.Paid;
+import org.justonce.stripe.StripeApi.Response;
+
+/** The payment pages of a {@link GenericAccount}, and the money that they hold. */
+final class GenericPages {
+
+  private static final class Page {
+    final String id;
+    final Paid asked;
+    final boolean isManual;
+    final List<Paid> captures = new ArrayList<>();
+    String status = "open";
+    boolean isNamed;
+    Instant captureBefore;
+
+    Page(String id, JsonObject request) {
+      this.id = id;
+      // the money has another id than its page
+      String ref = id.replace("-page-", "-money-");
+      asked = new Paid(ref, request.getString("orderId"), request.getInt("amountMinor"));
+      isManual = request.getString("capture", "").equals("manual");
+    }
+
+    boolean isHeld() {
+      return status.equals("authorized");
+    }
+
+    /** At its worst, the rest of a partial capture is not released. */
+    long capturable() {
+      return isHeld() || !captures.isEmpty()
+          ? asked.amount() - captures.stream().mapToLong(Paid::amount).sum()
+          : 0;
+    }
+  }
+
+  private final Map<String, Page> pages = new LinkedHashMap<>();
+  private final Map<Paid, Page> pending = new LinkedHashMap<>();
+  private final GenericAccount account;
+  private final String name;
+
+  GenericPages(GenericAccount account, String name) {
+    this.account = account;
+    this.name = name;
+  }
+
+  Response open(JsonObject request) {
+    String id = name + "-page-" + pages.size();
+    pages.put(id, new Page(id, request));
+    return ok(Json.createObjectBuilder(Map.of("id", id, "url", "https://pay.example/" + id)));
+  }
+
+  Response lookUp(String id) {
+    Page page = pages.get(id);
+    Paid shown = page.status.equals("paid") && page.isManual ? page.captures.get(0) : page.asked;
+    JsonObjectBuilder json = money(shown.ref(), shown.amount()).add("status", page.status);
+    return ok(page.isHeld() ? json.add("captureBefore", page.captureBefore.toString()) : json);
+  }
+
+  boolean isOpen(String id) {
+    return pages.get(id).status.equals("open");
+  }
+
+  String orderOf(String id) {
+    return pages.get(id).asked.order();
+  }
+
+  List<String> held() {
+    catchUp();
+    return pages.values().stream()
+        .filter(page -> page.isHeld() || page.status.equals("processing"))
+        .map(page -> page.id)
+        .toList();
+  }
+
+  String pay(String id, boolean namesPage) {
+    if (!isOpen(id)) {
+      throw new IllegalStateException(id + " cannot be paid");
+    }
+    Page page = pages.get(id);
+    page.isNamed = namesPage;
+    if (page.isManual) {
+      page.status = "authorized";
+      page.captureBefore = StoredInstant.now().plus(Duration.ofDays(7));
+      account.tell("payment.authorized", hold(page));
+    } else {
+      settle(page.asked, page);
+    }
+    return page.asked.ref();
+  }
+
+  /** False if it is neither open nor held. */
+  boolean cancel(String id) {
+    Page page = pages.get(id);
+    if (page.isHeld()) {
+      release(page, "cancelled");
+    } else if (isOpen(id)) {
+      page.status = "cancelled";
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /** Gives the current result each time that it is asked. */
+  Supplier<Response> capture(String id, int amount, boolean isSlow) {
+    Page page = pages.get(id);
+    if (page == null || amount <= 0 || amount > page.capturable()) {
+      return () -> new Response(page == null ? 404 : 409, "", false);
+    }
+    if (account.rejected.contains(amount)) {
+      return () -> ok(Json.createObjectBuilder().add("status", "failed"));
+    }
+    Paid taken = take(page, amount);
+    if (isSlow) {
+      pending.put(taken, page);
+    } else {
+      settle(taken, page);
+    }
+    return () ->
+        ok(
+            pending.containsKey(taken)
+                ? Json.createObjectBuilder().add("status", "pending")
+                : money(taken.ref(), amount).add("status", "done"));
+  }
+
+  String captureByStaff(String id, long amount) {
+    Page page = requireHeld(id);
+    if (amount <= 0 || amount > page.capturable()) {
+      throw new IllegalArgumentException(amount + " cannot be captured of " + id);
+    }
+    return settle(take(page, amount), page);
+  }
+
+  void cancelByStaff(String id) {
+    release(requireHeld(id), "cancelled");
+  }
+
+  void endPendingCaptures() {
+    pending.forEach(this::settle);
+    pending.clear();
+  }
+
+  void catchUp() {
+    Instant now = StoredInstant.now();
+    pages.values().stream()
+        .filter(page -> page.isHeld() && !page.captureBefore.isAfter(now))
+        .forEach(page -> release(page, "expired"));
+  }
+
+  private Page requireHeld(String id) {
+    catchUp();
+    if (!pages.get(id).isHeld()) {
+      throw new IllegalStateException(id + " is not held");
+    }
+    return pages.get(id);
+  }
+
+  /** A further capture always has a reference of its own. */
+  private Paid take(Page page, long amount) {
+    boolean isRenamed = account.renamesMoney || !page.captures.isEmpty();
+    String ref = page.asked.ref() + (isRenamed ? "-capture-" + page.captures.size() : "");
+    Paid taken = new Paid(ref, page.asked.order(), amount);
+    page.captures.add(taken);
+    page.isNamed |= isRenamed;
+    page.status = page.isHeld() ? "processing" : page.status;
+    return taken;
+  }
+
+  private String settle(Paid money, Page page) {
+    if (page.captures.isEmpty() || page.captures.get(0).equals(money)) {
+      page.status = "paid";
+    }
+    return account.report(money, page.isNamed ? Map.of("paymentId", page.id) : Map.of());
+  }
+
+  private void release(Page page, String reason) {
+    page.status = reason;
+    account.tell("payment.authorization-ended", hold(page).add("reason", reason));
+  }
+
+  private static JsonObjectBuilder hold(Page page) {
+    return money(page.asked.ref(), page.asked.amount())
+        .add("orderId", page.asked.order())
+        .add("paymentId", page.id)
+        .add("captureBefore", page.captureBefore.toString());
+  }
+}

@@ -1,0 +1,34 @@
+package org.justonce.stripe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Reads the form-encoded parameters of a request to {@link StripeApi}. */
+final class StripeForms {
+
+  private StripeForms() {}
+
+  static Map<String, String> form(String text) {
+    Map<String, String> form = new TreeMap<>();
+    for (String pair : text.split("&", -1)) {
+      String[] both = pair.split("=", 2);
+      form.merge(
+          URLDecoder.decode(both[0], UTF_8),
+          both.length == 1 ? "" : URLDecoder.decode(both[1], UTF_8),
+          (one, other) -> one + "," + other);
+    }
+    return form;
+  }
+
+  static Map<String, String> below(Map<String, String> form, String prefix) {
+    return form.keySet().stream()
+        .filter(name -> name.startsWith(prefix))
+        .collect(
+            Collectors.toMap(
+                name -> name.substring(prefix.length(), name.length() - 1), form::get));
+  }
+}

@@ -1,0 +1,193 @@
+package org.justonce.stripe;
+
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The card payments of a {@link StripeLedger} that are authorised first and captured later.
+ * /payments/place-a-hold-on-a-payment-method
+ */
+public final class StripeHolds {
+
+  private static final long LIFETIME = Duration.ofDays(7).toSeconds();
+
+  private final StripeLedger ledger;
+  private final StripeObjects objects;
+  private final Set<String> manualSessions = new HashSet<>();
+  private final Set<String> releases = new HashSet<>();
+  private volatile boolean makesRefundObjects;
+  private volatile boolean turnsSessionsPaid;
+
+  StripeHolds(StripeLedger ledger, StripeObjects objects) {
+    this.ledger = ledger;
+    this.objects = objects;
+  }
+
+  /**
+   * Behaves as before 2025-03-31.basil. Released money is then a Refund object, and a lapse has the
+   * {@code cancellation_reason} {@code automatic} instead of {@code expired}.
+   * /changelog/basil/2025-03-31/remove-refund-from-partial-capture-and-payment-cancellation-flow
+   */
+  public void makeRefundObjects(boolean makes) {
+    makesRefundObjects = makes;
+  }
+
+  /** Whether a capture turns its session {@code paid}, which is not documented. Off at first. */
+  public void turnSessionsPaid(boolean turns) {
+    turnsSessionsPaid = turns;
+  }
+
+  public boolean isManual(String session) {
+    synchronized (ledger) {
+      return manualSessions.contains(session);
+    }
+  }
+
+  public boolean isHeld(String intent) {
+    synchronized (ledger) {
+      lapseOverdue();
+      return objects.get(intent).getString("status").equals("requires_capture");
+    }
+  }
+
+  /** Whether a Refund object stands for money that was released, and so was never received. */
+  public boolean isRelease(String refund) {
+    synchronized (ledger) {
+      return releases.contains(refund);
+    }
+  }
+
+  /** Takes this much and releases the rest; returns the intent. /api/payment_intents/capture */
+  public JsonObject capture(String intent, int amount) {
+    synchronized (ledger) {
+      int rest = held(intent) - amount;
+      if (amount <= 0 || rest < 0) {
+        throw new IllegalArgumentException(amount + " cannot be captured of " + intent);
+      }
+      objects.change(
+          chargeOf(intent), Map.of("captured", true, "amount_captured", amount), "charge.captured");
+      if (rest > 0 && makesRefundObjects) {
+        // no documented field tells it from a refund in the dashboard
+        release(intent, rest, Map.of("balance_transaction", "txn_" + intent));
+      }
+      if (turnsSessionsPaid) {
+        objects.change(ledger.sessionOf(intent), Map.of("payment_status", "paid"));
+      }
+      return objects.change(
+          intent,
+          Map.of("status", "succeeded", "amount_capturable", 0, "amount_received", amount),
+          "payment_intent.succeeded");
+    }
+  }
+
+  /** Releases the hold; returns the intent. /api/payment_intents/cancel */
+  public JsonObject cancel(String intent) {
+    return cancel(intent, Map.of());
+  }
+
+  JsonObject cancel(String intent, Map<String, Object> reason) {
+    synchronized (ledger) {
+      int amount = held(intent);
+      if (makesRefundObjects) {
+        release(intent, amount, Map.of());
+      }
+      return end(intent, reason);
+    }
+  }
+
+  /** A refund of any amount releases the whole hold; returns the Refund object. */
+  JsonObject refund(String intent, Map<String, String> metadata) {
+    synchronized (ledger) {
+      String refund = release(intent, held(intent), Map.of("metadata", metadata));
+      end(intent, Map.of());
+      return objects.get(refund);
+    }
+  }
+
+  void markManual(String session) {
+    manualSessions.add(session);
+  }
+
+  /** The charge succeeds although no money moves. /api/charges/object */
+  void hold(String intent) {
+    JsonObject held = objects.get(intent);
+    int amount = held.getInt("amount");
+    Map<String, Object> card = Map.of("capture_before", deadline(held));
+    String charge =
+        objects.add(
+            "ch",
+            "charge",
+            Map.ofEntries(
+                Map.entry("amount", amount),
+                Map.entry("amount_captured", 0),
+                Map.entry("amount_refunded", 0),
+                Map.entry("captured", false),
+                Map.entry("refunded", false),
+                Map.entry("currency", held.get("currency")),
+                Map.entry("metadata", held.get("metadata")),
+                Map.entry("payment_intent", intent),
+                Map.entry("payment_method_details", Map.of("type", "card", "card", card))));
+    objects.change(charge, Map.of("status", "succeeded", "paid", true), "charge.succeeded");
+    objects.change(
+        intent,
+        Map.ofEntries(
+            Map.entry("status", "requires_capture"),
+            Map.entry("capture_method", "manual"),
+            Map.entry("amount_capturable", amount),
+            Map.entry("amount_received", 0),
+            Map.entry("latest_charge", charge)),
+        "payment_intent.amount_capturable_updated");
+  }
+
+  void lapseOverdue() {
+    long now = ledger.now();
+    objects.all("payment_intent", "status", "requires_capture").stream()
+        .filter(one -> deadline(one) <= now)
+        .forEach(one -> lapse(one.getString("id"), one.getInt("amount")));
+  }
+
+  private void lapse(String intent, int amount) {
+    if (makesRefundObjects) {
+      release(intent, amount, Map.of("reason", "expired_uncaptured_charge"));
+    }
+    objects.change(chargeOf(intent), Map.of(), "charge.expired");
+    end(intent, Map.of("cancellation_reason", makesRefundObjects ? "automatic" : "expired"));
+  }
+
+  private JsonObject end(String intent, Map<String, Object> reason) {
+    objects.change(intent, reason);
+    return objects.change(
+        intent,
+        Map.of("status", "canceled", "amount_capturable", 0, "canceled_at", ledger.now()),
+        "payment_intent.canceled");
+  }
+
+  /** Its events come before the intent's, which would explain them. */
+  private String release(String intent, int amount, Map<String, Object> fields) {
+    String refund = ledger.addRefund(intent, amount, "succeeded", Map.of());
+    releases.add(refund);
+    objects.change(refund, fields, "refund.created", "refund.updated", "charge.refund.updated");
+    boolean isAll = amount == objects.get(intent).getInt("amount");
+    objects.change(
+        chargeOf(intent), Map.of("amount_refunded", amount, "refunded", isAll), "charge.refunded");
+    return refund;
+  }
+
+  private int held(String intent) {
+    if (!isHeld(intent)) {
+      throw new IllegalStateException(intent + " is not held");
+    }
+    return objects.get(intent).getInt("amount_capturable");
+  }
+
+  private String chargeOf(String intent) {
+    return objects.get(intent).getString("latest_charge");
+  }
+
+  private static long deadline(JsonObject intent) {
+    return intent.getJsonNumber("created").longValue() + LIFETIME;
+  }
+}

@@ -1,0 +1,85 @@
+package org.justonce.stripe;
+
+import jakarta.json.Json;
+import jakarta.json.JsonBuilderFactory;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/** The objects of a {@link StripeLedger}, indexed by each string field. Its lock guards them. */
+final class StripeObjects {
+
+  /** The static methods of {@link Json} search the class path on each call. */
+  private static final JsonBuilderFactory JSON = Json.createBuilderFactory(Map.of());
+
+  private record Match(String kind, String field, String value) {}
+
+  private final LongSupplier now;
+  private final Map<String, JsonObject> objects = new HashMap<>();
+  private final Map<Match, Map<Integer, JsonObject>> index = new HashMap<>();
+  private final List<JsonObject> unsent = new ArrayList<>();
+
+  StripeObjects(LongSupplier now) {
+    this.now = now;
+  }
+
+  JsonObject get(String id) {
+    return objects.get(id);
+  }
+
+  List<JsonObject> all(String kind, String field, String value) {
+    return List.copyOf(index.getOrDefault(new Match(kind, field, value), Map.of()).values());
+  }
+
+  List<JsonObject> takeUnsent() {
+    List<JsonObject> taken = List.copyOf(unsent);
+    unsent.clear();
+    return taken;
+  }
+
+  String add(String prefix, String kind, Map<String, Object> fields) {
+    String id = prefix + "_" + (objects.size() + 1);
+    put(
+        id,
+        JSON.createObjectBuilder(fields)
+            .add("id", id)
+            .add("object", kind)
+            .add("created", now.getAsLong())
+            .add("livemode", false)
+            .build());
+    return id;
+  }
+
+  /** An event holds its object as it was, and one change can have several. /webhooks */
+  JsonObject change(String id, Map<String, Object> fields, String... events) {
+    JsonObject changed =
+        JSON.createObjectBuilder(get(id)).addAll(JSON.createObjectBuilder(fields)).build();
+    put(id, changed);
+    for (String type : events) {
+      unsent.add(get(add("evt", "event", Map.of("type", type, "data", Map.of("object", changed)))));
+    }
+    return changed;
+  }
+
+  private void put(String id, JsonObject object) {
+    Integer number = Integer.valueOf(id.substring(id.lastIndexOf('_') + 1));
+    JsonObject before = objects.put(id, object);
+    if (before != null) {
+      matches(before).forEach(match -> index.get(match).remove(number));
+    }
+    for (Match match : matches(object)) {
+      index.computeIfAbsent(match, first -> new TreeMap<>()).put(number, object);
+    }
+  }
+
+  private static List<Match> matches(JsonObject object) {
+    return object.keySet().stream()
+        .filter(field -> object.getString(field, null) != null)
+        .map(field -> new Match(object.getString("object"), field, object.getString(field)))
+        .toList();
+  }
+}
