@@ -183,6 +183,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A request has waited for a second person for four hours. See Approvals in the console."
+      - alert: JustonceAuthorizationLapses
+        expr: max(justonce_authorizations_lapsing) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A hold on a customer's card lapses within a day. Capture it or cancel its order; the console's overview lists them."
       - alert: JustoncePurgeStands
         expr: sum by (instance, table) (increase(justonce_purge_seconds_count[3h])) == 0
         for: 10m

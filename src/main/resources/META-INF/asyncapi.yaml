@@ -14,11 +14,15 @@ channels:
       PaymentChanged: {$ref: "#/components/messages/PaymentChanged"}
       RefundChanged: {$ref: "#/components/messages/RefundChanged"}
       DisputeChanged: {$ref: "#/components/messages/DisputeChanged"}
+      AuthorizationChanged: {$ref: "#/components/messages/AuthorizationChanged"}
   orders:
     address: "${orders}"
     description: A queue. A partner may have an address of its own that leads here.
     messages:
       PlaceOrder: {$ref: "#/components/messages/PlaceOrder"}
+      CaptureOrder: {$ref: "#/components/messages/CaptureOrder"}
+      ExtendOrder: {$ref: "#/components/messages/ExtendOrder"}
+      CancelOrder: {$ref: "#/components/messages/CancelOrder"}
   stockMovements:
     address: "${stock-movements}"
     description: A queue.
@@ -44,6 +48,10 @@ channels:
       OrderDisputed: {$ref: "#/components/messages/OrderDisputed"}
       OrderDisputeWon: {$ref: "#/components/messages/OrderDisputeWon"}
       OrderDisputeLost: {$ref: "#/components/messages/OrderDisputeLost"}
+      OrderAuthorized: {$ref: "#/components/messages/OrderAuthorized"}
+      OrderAuthorizationEnded: {$ref: "#/components/messages/OrderAuthorizationEnded"}
+      OrderCaptureFailed: {$ref: "#/components/messages/OrderCaptureFailed"}
+      OrderOverdue: {$ref: "#/components/messages/OrderOverdue"}
 operations:
   receivePaymentResult:
     action: receive
@@ -51,7 +59,7 @@ operations:
     channel: {$ref: "#/channels/paymentResults"}
   receiveOrder:
     action: receive
-    summary: Place an order
+    summary: Place, capture, extend or cancel an order
     channel: {$ref: "#/channels/orders"}
     reply:
       address: {location: "$message.header#/JMSReplyTo"}
@@ -103,6 +111,52 @@ components:
         properties:
           type: {enum: [payment.inquiry, payment.disputed, payment.dispute-won, payment.dispute-lost]}
           data: {$ref: "#/components/schemas/ReportedDispute"}
+    AuthorizationChanged:
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/ProviderEvent"}]
+        properties:
+          type: {enum: [payment.authorized, payment.authorization-ended]}
+          data: {$ref: "#/components/schemas/ReportedHold"}
+    CaptureOrder:
+      summary: As POST /orders/{id}/capture
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload:
+        type: object
+        additionalProperties: false
+        required: [type, tenant, orderId]
+        properties:
+          type: {enum: [capture]}
+          tenant: {$ref: "#/components/schemas/Name"}
+          orderId: {type: string}
+          amountMinor: {type: integer, format: int64, minimum: 1, description: all by default}
+      correlationId: {location: "$message.header#/JMSCorrelationID"}
+    ExtendOrder:
+      summary: As POST /orders/{id}/extension
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload:
+        type: object
+        additionalProperties: false
+        required: [type, tenant, orderId]
+        properties:
+          type: {enum: [extension]}
+          tenant: {$ref: "#/components/schemas/Name"}
+          orderId: {type: string}
+          dueAt: {$ref: "#/components/schemas/Time"}
+          expiresAt: {$ref: "#/components/schemas/Time"}
+      correlationId: {location: "$message.header#/JMSCorrelationID"}
+    CancelOrder:
+      summary: As POST /orders/{id}/cancellation
+      headers: {$ref: "#/components/schemas/RequestHeaders"}
+      payload:
+        type: object
+        additionalProperties: false
+        required: [type, tenant, orderId]
+        properties:
+          type: {enum: [cancellation]}
+          tenant: {$ref: "#/components/schemas/Name"}
+          orderId: {type: string}
+      correlationId: {location: "$message.header#/JMSCorrelationID"}
     PlaceOrder:
       summary: The body of POST /orders, with tenant and reference
       headers: {$ref: "#/components/schemas/RequestHeaders"}
@@ -114,7 +168,7 @@ components:
       payload: {$ref: "#/components/schemas/MoveStock"}
       correlationId: {location: "$message.header#/JMSCorrelationID"}
     OrderReply:
-      summary: Status 201, or 200 if the reference was placed before
+      summary: Status 201 for a new order, 202 for a new capture, else 200
       headers: {$ref: "#/components/schemas/ReplyHeaders"}
       payload: {$ref: "#/components/schemas/OrderReply"}
       correlationId: {location: "$message.header#/JMSCorrelationID"}
@@ -191,6 +245,34 @@ components:
         properties:
           type: {enum: [order.dispute-lost]}
           data: {$ref: "#/components/schemas/DisputeData"}
+    OrderAuthorized:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.authorized]}
+          data: {$ref: "#/components/schemas/AuthorizationData"}
+    OrderAuthorizationEnded:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.authorization-ended]}
+          data: {$ref: "#/components/schemas/AuthorizationData"}
+    OrderCaptureFailed:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.capture-failed]}
+          data: {$ref: "#/components/schemas/FailedCaptureData"}
+    OrderOverdue:
+      headers: {$ref: "#/components/schemas/EventHeaders"}
+      payload:
+        allOf: [{$ref: "#/components/schemas/Event"}]
+        properties:
+          type: {enum: [order.overdue]}
+          data: {$ref: "#/components/schemas/OverdueData"}
   schemas:
     Amount: {type: integer, format: int64, minimum: 0}
     Currency: {type: string, pattern: "^[A-Z]{3}$"}
@@ -246,6 +328,12 @@ components:
     SettledPayment:
       allOf: [{$ref: "#/components/schemas/ReportedMoney"}]
       required: [orderId]
+    ReportedHold:
+      allOf: [{$ref: "#/components/schemas/SettledPayment"}]
+      properties:
+        paymentId: {$ref: "#/components/schemas/Reference"}
+        captureBefore: {$ref: "#/components/schemas/Time"}
+        reason: {type: string, description: cancelled for a hold that has not lapsed}
     ReportedRefund:
       allOf: [{$ref: "#/components/schemas/ReportedMoney"}]
       required: [refundRef]
@@ -297,6 +385,8 @@ components:
         metadata: {$ref: "#/components/schemas/Metadata"}
         expiresAt: {$ref: "#/components/schemas/Time"}
         partialPayments: {type: boolean}
+        capture: {type: string, enum: [automatic, manual]}
+        dueAt: {$ref: "#/components/schemas/Time"}
     MoveStock:
       type: object
       additionalProperties: false
@@ -313,7 +403,7 @@ components:
       properties:
         id: {type: string, format: uuid}
         status: {$ref: "#/components/schemas/OrderStatus"}
-        reference: {$ref: "#/components/schemas/Name"}
+        reference: {type: [string, "null"], description: null only for an order that was placed by HTTP without one}
         currency: {$ref: "#/components/schemas/Currency"}
         totalMinor: {$ref: "#/components/schemas/Amount"}
         lines:
@@ -401,3 +491,32 @@ components:
       allOf: [{$ref: "#/components/schemas/ReturnedMoneyData"}]
       properties:
         disputeRef: {$ref: "#/components/schemas/Reference"}
+    AuthorizationData:
+      allOf: [{$ref: "#/components/schemas/OrderData"}]
+      required: [authorization]
+      properties:
+        authorization:
+          type: object
+          required: [status, amountMinor, provider, providerRef]
+          properties:
+            status: {type: string, enum: [HELD, CAPTURING, CAPTURED, RELEASING, RELEASED, LAPSED]}
+            amountMinor: {$ref: "#/components/schemas/Amount"}
+            captureBefore: {type: [string, "null"], format: date-time}
+            provider: {$ref: "#/components/schemas/Provider"}
+            providerRef: {$ref: "#/components/schemas/Reference"}
+            captureMinor: {type: [integer, "null"], format: int64}
+            reason: {type: [string, "null"]}
+    FailedCaptureData:
+      allOf: [{$ref: "#/components/schemas/AuthorizationData"}]
+      required: [attempt, amountMinor, reason]
+      properties:
+        attempt: {type: integer, minimum: 1, description: counts the failed captures of this hold}
+        amountMinor: {$ref: "#/components/schemas/Amount"}
+        reason: {$ref: "#/components/schemas/Name"}
+    OverdueData:
+      allOf: [{$ref: "#/components/schemas/OrderData"}]
+      required: [dueAt, paidMinor, dueMinor]
+      properties:
+        dueAt: {$ref: "#/components/schemas/Time"}
+        paidMinor: {$ref: "#/components/schemas/Amount"}
+        dueMinor: {$ref: "#/components/schemas/Amount"}

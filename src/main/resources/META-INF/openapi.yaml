@@ -106,6 +106,7 @@ paths:
         - $ref: "#/components/parameters/shopReference"
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
+        - $ref: "#/components/parameters/overdue"
       responses:
         "200":
           description: A page of orders.
@@ -238,11 +239,72 @@ paths:
       operationId: cancelOrder
       tags: [orders]
       summary: Cancel an order
-      description: Returns the reserved stock. Role `orders`.
+      description: Returns the reserved stock, and has a hold released. Role `orders`.
       x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict]
       responses:
         "200":
           description: The order is cancelled, or already was.
+          headers:
+            ETag:
+              schema: {type: string}
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Order"
+  /api/v1/orders/{id}/extension:
+    parameters:
+      - $ref: "#/components/parameters/orderId"
+    post:
+      operationId: extendOrder
+      tags: [orders]
+      summary: Move the due date or the expiry of an unpaid order
+      description: >-
+        Placing an order again with other dates does not move them. Role `orders`.
+      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ExtendOrder"
+      responses:
+        "200":
+          description: The order has these dates, or already had.
+          headers:
+            ETag:
+              schema: {type: string}
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Order"
+  /api/v1/orders/{id}/capture:
+    parameters:
+      - $ref: "#/components/parameters/orderId"
+    post:
+      operationId: captureOrder
+      tags: [orders]
+      summary: Capture the money that is held for an order
+      description: >-
+        An order is captured once, with all of its hold or less. It is paid when the provider confirms. Role `payments` or `payments-in`.
+      x-problems: [malformed-request, validation-failed, order-not-found, capture-conflict, capture-too-high]
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CaptureOrder"
+      responses:
+        "202":
+          description: The capture is recorded, and is sent next.
+          headers:
+            ETag:
+              schema: {type: string}
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Order"
+        "200":
+          description: The order already has a capture of this amount. Nothing was changed.
           headers:
             ETag:
               schema: {type: string}
@@ -952,6 +1014,7 @@ paths:
           schema: {type: string, format: date-time}
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
+        - $ref: "#/components/parameters/overdue"
       responses:
         "200":
           description: A page of orders.
@@ -1102,6 +1165,70 @@ paths:
                 $ref: "#/components/schemas/RefundOfAnyTenant"
         "202":
           description: The amount needs a second person. No money has moved.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
+  /api/v1/admin/orders/{id}/cancellation:
+    parameters:
+      - $ref: "#/components/parameters/orderId"
+    post:
+      operationId: cancelOrderOfAnyTenant
+      tags: [admin orders]
+      summary: Cancel an unpaid order of any tenant
+      description: >-
+        As `cancelOrder`, but also while its capture is under way. Role `support` or above.
+      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Reason"
+      responses:
+        "200":
+          description: The order is cancelled, or already was.
+          headers:
+            ETag:
+              schema: {type: string}
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderOfAnyTenant"
+        "202":
+          description: The amount needs a second person. Nothing was changed.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
+  /api/v1/admin/orders/{id}/capture:
+    parameters:
+      - $ref: "#/components/parameters/orderId"
+    post:
+      operationId: captureOrderOfAnyTenant
+      tags: [admin orders]
+      summary: Capture the money that is held for an order of any tenant
+      description: >-
+        As `captureOrder`. Role `support` or above.
+      x-problems: [malformed-request, validation-failed, order-not-found, capture-conflict, capture-too-high]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CaptureOrderOfAnyTenant"
+      responses:
+        "200":
+          description: The capture is recorded, or already was.
+          headers:
+            ETag:
+              schema: {type: string}
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderOfAnyTenant"
+        "202":
+          description: The amount needs a second person. Nothing was changed.
           content:
             application/json:
               schema:
@@ -2142,6 +2269,11 @@ components:
       in: query
       description: the shop's own number of the order
       schema: {type: string}
+    overdue:
+      name: overdue
+      in: query
+      description: "`true` lists only unpaid orders whose `dueAt` has passed"
+      schema: {type: boolean}
     limit:
       name: limit
       in: query
@@ -2480,7 +2612,7 @@ components:
         id: {type: string, format: uuid}
         status:
           $ref: "#/components/schemas/ApprovalStatus"
-        kind: {type: string, enum: [REFUND, MANUAL_PAYMENT, REFUND_OF_UNAPPLIED_PAYMENT, APPLY_PAYMENT, MARK_PAYMENT_REFUNDED, DISMISS_PAYMENT, MARK_REFUND_DONE, MARK_REFUND_FAILED]}
+        kind: {type: string, enum: [REFUND, MANUAL_PAYMENT, REFUND_OF_UNAPPLIED_PAYMENT, APPLY_PAYMENT, MARK_PAYMENT_REFUNDED, DISMISS_PAYMENT, MARK_REFUND_DONE, MARK_REFUND_FAILED, SPLIT_PAYMENT, CANCEL_ORDER, CAPTURE]}
         subjectId: {type: string, description: "the order, payment or refund that the request was sent to"}
         orderId: {type: [string, "null"]}
         tenant: {type: [string, "null"]}
@@ -2518,7 +2650,7 @@ components:
             ORDER_MARKED_PAID, RECORD_EXPIRED, API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED, ENDPOINT_ENABLED, ENDPOINT_DISABLED, EVENTS_RESENT,
             LOGGED_IN, LOGIN_FAILED, LOGGED_OUT, ORDER_REFUNDED, REFUND_RESOLVED, PAYMENT_ATTEMPT_ENDED, PROVIDER_ASKED, PROVIDER_CHECKED, METADATA_ERASED,
             APPROVAL_REQUESTED, APPROVAL_GRANTED, APPROVAL_REJECTED, PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED, PRODUCTS_IMPORTED,
-            RECOVERY_CHECKED]
+            RECOVERY_CHECKED, ORDER_CANCELLED, PAYMENT_CAPTURED, PAYMENT_SPLIT]
         target: {type: [string, "null"], description: "what was changed, for example a payment's id"}
         reason: {type: [string, "null"]}
         amountMinor: {type: [integer, "null"], format: int64, description: "of an action about money; of a request for approval, what is at stake"}
@@ -2841,6 +2973,42 @@ components:
           description: what changes the total and is no product, such as postage or a voucher. If the total is 0, the order is paid at once
         expiresAt: {type: string, format: date-time, description: until when it waits for its payment}
         partialPayments: {type: boolean, default: false, description: whether payments of any amount add up}
+        capture: {type: string, enum: [automatic, manual], description: "`manual` only holds the money, until `captureOrder`; not with `partialPayments`"}
+        dueAt: {type: string, format: date-time, description: "only without stock: the order stays payable after this time, and expires only by a given `expiresAt`"}
+    ExtendOrder:
+      type: object
+      description: has one date or both
+      additionalProperties: false
+      properties:
+        dueAt: {type: string, format: date-time, description: only for an order that has one}
+        expiresAt: {type: string, format: date-time}
+    CaptureOrder:
+      type: object
+      description: without an amount, all is captured
+      additionalProperties: false
+      properties:
+        amountMinor:
+          $ref: "#/components/schemas/Money"
+    CaptureOrderOfAnyTenant:
+      type: object
+      description: without an amount, all is captured
+      additionalProperties: false
+      required: [reason]
+      properties:
+        amountMinor:
+          $ref: "#/components/schemas/Money"
+        reason: {type: string, minLength: 1, maxLength: 1024}
+    PaymentAuthorization:
+      type: object
+      properties:
+        status: {type: string, enum: [HELD, CAPTURING, CAPTURED, RELEASING, RELEASED, LAPSED]}
+        amountMinor:
+          $ref: "#/components/schemas/Money"
+        captureBefore: {type: [string, "null"], format: date-time, description: when the hold lapses; null if the provider has not said}
+        provider: {type: string}
+        providerRef: {type: string}
+        captureMinor: {type: [integer, "null"], format: int64, description: "what is being captured, or was"}
+        reason: {type: [string, "null"], description: "a code: why the last capture failed, or why the hold is released or has ended"}
     PayOrder:
       type: object
       additionalProperties: false
@@ -2873,7 +3041,7 @@ components:
             - type: "null"
             - $ref: "#/components/schemas/Payment"
         createdAt: {type: string, format: date-time}
-        expiresAt: {type: string, format: date-time}
+        expiresAt: {type: string, format: date-time, description: "`9999-01-01T00:00:00Z` for an invoice that never expires"}
         reference: {type: [string, "null"], description: the shop's own number of the order}
         metadata:
           $ref: "#/components/schemas/Metadata"
@@ -2892,6 +3060,13 @@ components:
           items:
             $ref: "#/components/schemas/Payment"
         paymentProcessing: {type: boolean, description: "the customer has paid by a slow method, and the order waits for the money"}
+        capture: {type: string, description: "`manual`; missing otherwise, as is `authorization`"}
+        authorization:
+          oneOf:
+            - type: "null"
+            - $ref: "#/components/schemas/PaymentAuthorization"
+        dueAt: {type: string, format: date-time, description: "missing unless it was given, as is `overdue`"}
+        overdue: {type: boolean, description: whether it is unpaid after `dueAt`}
     Payment:
       type: object
       properties:
@@ -2934,6 +3109,13 @@ components:
             - payment-processing
             - refund-pending
             - returned
+            - authorized
+            - capture-requested
+            - capture-failed
+            - release-requested
+            - authorization-ended
+            - overdue
+            - extended
         at: {type: string, format: date-time}
         door:
           $ref: "#/components/schemas/Door"
@@ -2947,7 +3129,7 @@ components:
         reason: {type: string, description: "a code, often that of a problem"}
         provider: {type: string}
         providerRef: {type: string, description: "the payment's, or that of the refund or dispute"}
-        amountMinor: {type: integer, format: int64, description: "below 0 if an operator accepted less than was due"}
+        amountMinor: {type: integer, format: int64, description: "below 0 if less than was due was accepted or captured"}
         currency:
           $ref: "#/components/schemas/Currency"
         deliveryId: {type: string, description: the id of the message that carried it}
@@ -2971,6 +3153,7 @@ components:
         currency:
           $ref: "#/components/schemas/Currency"
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log and the order's history}
+        acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
     OrderMarkedPaid:
       type: object
       properties:
@@ -3004,7 +3187,7 @@ components:
             - $ref: "#/components/schemas/Currency"
         reason:
           type: [string, "null"]
-          description: why it could not be applied when it arrived; a problem code, `unreadable-data`, or `order-cancelled` or `order-expired` for a part that was released
+          description: why it could not be applied when it arrived; a problem code, `unreadable-data`, `split`, `split-remainder`, or `order-cancelled` or `order-expired` for a part that was released
         claimedOrderId:
           type: [string, "null"]
           description: the order that the sender named
@@ -3018,6 +3201,7 @@ components:
           oneOf:
             - type: "null"
             - $ref: "#/components/schemas/Resolution"
+        splitFrom: {type: string, format: uuid, description: "the payment that was split; missing unless this is one of its shares"}
     DeadLetter:
       type: object
       properties:
@@ -3051,10 +3235,10 @@ components:
         textLength: {type: integer, description: length of the whole text in characters}
     ResolutionAction:
       type: string
-      enum: [apply, refund, dismiss]
+      enum: [apply, refund, dismiss, split]
       description: >-
         `apply` pays an order with it. `refund` records that the money was sent back; send it back at the provider. `dismiss` closes a payment
-        that has no money of its own; it must have unreadable data, or a `bookedRef`.
+        that has no money of its own; it must have unreadable data, or a `bookedRef`. `split` applies its `shares` to several orders.
     ResolvePayment:
       type: object
       additionalProperties: false
@@ -3078,6 +3262,22 @@ components:
           $ref: "#/components/schemas/Money"
         currency:
           $ref: "#/components/schemas/Currency"
+        shares:
+          type: array
+          minItems: 1
+          maxItems: 100
+          description: required with `split`, not allowed otherwise; each order once, and together at most the payment
+          items:
+            $ref: "#/components/schemas/PaymentShare"
+    PaymentShare:
+      type: object
+      additionalProperties: false
+      required: [orderId, amountMinor]
+      properties:
+        orderId: {type: string, minLength: 1, maxLength: 255}
+        amountMinor:
+          $ref: "#/components/schemas/Money"
+        acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
     PaymentEvent:
       type: object
       required: [type]
@@ -3086,7 +3286,8 @@ components:
           type: string
           description: >-
             `payment.settled`, `payment.failed`, `payment.expired`, `payment.cancelled`, `payment.refunded`, `payment.refund-failed`, `payment.disputed`,
-            `payment.dispute-won`, `payment.dispute-lost`, `payment.processing`, `payment.refund-pending` or `payment.inquiry`; others are kept for an operator
+            `payment.dispute-won`, `payment.dispute-lost`, `payment.processing`, `payment.refund-pending`, `payment.inquiry`, `payment.authorized` or
+            `payment.authorization-ended`; others are kept for an operator
         timestamp: {type: string, format: date-time}
         data:
           $ref: "#/components/schemas/PaymentEventData"
@@ -3385,11 +3586,12 @@ components:
       properties:
         orderId: {type: string, minLength: 1, maxLength: 255}
         providerRef: {type: string, minLength: 1, maxLength: 255, description: the payment's}
-        paymentId: {type: string, description: "with `payment.settled`: the `id` of the page on which it was paid, which then needs no lookup"}
+        paymentId: {type: string, description: "the `id` of the page on which it was paid, which then needs no lookup; a hold is captured by it"}
+        captureBefore: {type: string, format: date-time, description: "with `payment.authorized`: when the hold lapses"}
         refundRef: {type: string, minLength: 1, maxLength: 255, description: required with `payment.refunded` and `payment.refund-failed`}
         refundId: {type: string, format: uuid, description: "our id of the refund, if the provider was asked for it"}
         disputeRef: {type: string, minLength: 1, maxLength: 255, description: required if the payment is disputed}
-        reason: {type: string, description: "a code of up to 64 ASCII characters: why a payment or refund failed, or a payment is disputed"}
+        reason: {type: string, description: "a code of up to 64 ASCII characters: why a payment or refund failed, or a payment is disputed; `cancelled` for a hold that has not lapsed"}
         dueBy: {type: string, format: date-time, description: when the evidence for a dispute is due}
         amountMinor:
           $ref: "#/components/schemas/Money"

@@ -4,8 +4,12 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
 
-/** The command to settle an order by a payment of which an operator knows. */
-public record MarkOrderPaid(PaymentFact fact, Decision decision) {
+/**
+ * The command to settle an order by a payment of which an operator knows.
+ *
+ * @param acceptDifference whether another amount than what is due pays the order
+ */
+public record MarkOrderPaid(PaymentFact fact, boolean acceptDifference, Decision decision) {
 
   /**
    * Reads the command.
@@ -17,8 +21,9 @@ public record MarkOrderPaid(PaymentFact fact, Decision decision) {
     PaymentFact fact = PaymentFact.read(document, orderId);
     Reason reason = new Reason(document.text("reason"));
     document.check(reason);
+    boolean acceptDifference = document.optionalTruth("acceptDifference");
     document.refuseUnknownMembers();
     document.throwIfInvalid();
-    return new MarkOrderPaid(fact, new Decision(operator, reason.reason()));
+    return new MarkOrderPaid(fact, acceptDifference, new Decision(operator, reason.reason()));
   }
 }

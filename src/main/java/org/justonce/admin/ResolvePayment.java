@@ -3,11 +3,13 @@ package org.justonce.admin;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
+import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
@@ -19,12 +21,14 @@ import org.justonce.platform.StoredText;
  * @param found what an operator has found out about a payment without readable data; null when the
  *     request says nothing of it
  * @param acceptDifference whether another amount than what is due pays the order
+ * @param shares into which it is split; empty for other actions
  */
 public record ResolvePayment(
     ResolutionAction action,
     String orderId,
     FoundData found,
     boolean acceptDifference,
+    List<PaymentShare> shares,
     Decision decision) {
 
   private static final String ACTIONS =
@@ -65,6 +69,10 @@ public record ResolvePayment(
       acceptDifference = document.optionalTruth("acceptDifference");
       found = FoundData.MEMBERS.stream().anyMatch(document::has) ? FoundData.read(document) : null;
     }
+    List<PaymentShare> shares =
+        action.equals(Optional.of(ResolutionAction.SPLIT))
+            ? PaymentShare.readAll(document)
+            : List.of();
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return new ResolvePayment(
@@ -72,6 +80,12 @@ public record ResolvePayment(
         orderId,
         found,
         acceptDifference,
+        shares,
         new Decision(operator, head.note()));
+  }
+
+  /** The orders that are to get money. */
+  public List<String> orderIds() {
+    return orderId == null ? shares.stream().map(PaymentShare::orderId).toList() : List.of(orderId);
   }
 }

@@ -109,12 +109,14 @@ public class AuditPage extends ListPage<AuditList.Row> {
       case PROVIDER_CHECKED -> Address.of("provider", "id", target);
       case REFUND_RESOLVED -> Address.of("refund", "id", target);
       case ORDER_MARKED_PAID,
+          ORDER_CANCELLED,
+          PAYMENT_CAPTURED,
           ORDER_REFUNDED,
           PAYMENT_ATTEMPT_ENDED,
           PROVIDER_ASKED,
           METADATA_ERASED ->
           Address.of("order", "id", target);
-      case PAYMENT_APPLIED, PAYMENT_REFUNDED, PAYMENT_DISMISSED ->
+      case PAYMENT_APPLIED, PAYMENT_REFUNDED, PAYMENT_DISMISSED, PAYMENT_SPLIT ->
           Address.of("payment", "id", target);
       case DEAD_LETTER_REDRIVEN -> Address.of("search", "q", target);
       case DEAD_LETTERS_REDRIVEN -> "dead-letters.xhtml";

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
+import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.console.page.Concern;
 import org.justonce.inquiry.DisputeList;
@@ -39,6 +40,7 @@ class BusinessConcerns {
     return Stream.of(
             approvals(),
             overdrawn(),
+            lapsing(),
             concern(
                 payments.page(unapplied, OLDEST).stream().map(PaymentList.Row::at),
                 "unapplied payment",
@@ -91,6 +93,17 @@ class BusinessConcerns {
         "overrefunded order",
         "Refunds and disputes exceed the payments. Finance compares them with the provider's dashboard.",
         "orders.xhtml?overdrawn=true");
+  }
+
+  Concern lapsing() {
+    OrderList.Filter filter =
+        new OrderList.Filter(
+            TenantScope.ALL, OrderList.State.LAPSING, null, null, null, null, Span.ALWAYS);
+    return concern(
+        orders.page(filter, OLDEST).stream().map(OrderList.Row::at),
+        "lapsing authorization",
+        "The money is released within a day. Capture it, or cancel the order.",
+        "orders.xhtml?status=LAPSING");
   }
 
   private static Concern concern(

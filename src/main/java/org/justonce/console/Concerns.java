@@ -73,7 +73,7 @@ class Concerns {
           .forEach(found::add);
       Stream.of(
               ofMoney(),
-              Stream.of(business.approvals(), business.overdrawn()),
+              Stream.of(business.approvals(), business.overdrawn(), business.lapsing()),
               ofProviders(),
               ofLanes(),
               ofTheRest())
@@ -225,14 +225,14 @@ class Concerns {
             Concern.some(lane.stuck(), "stuck item") + " at " + provider,
             lane.stuck(),
             lane.stuckSince(),
-            "Lookups or refunds keep failing, and are retried. The provider's page says why.",
+            "Lookups, captures or refunds keep failing, and are retried. The provider's page says why.",
             page,
             false),
         new Concern(
             Concern.some(late, "delayed item") + " at " + provider,
             late,
             StoredInstant.now().minus(lane.oldestWait()),
-            "Lookups and refunds wait, because the provider is slow or limits our requests.",
+            "Lookups, captures and refunds wait, because the provider is slow or limits our requests.",
             page,
             false));
   }

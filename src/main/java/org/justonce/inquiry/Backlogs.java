@@ -28,7 +28,15 @@ public class Backlogs {
   private static final String WITHOUT_EFFECT =
       " AND reason NOT IN ('webhook-missed', 'refund-doubled')";
 
-  @Inject private Database database;
+  private Database database;
+
+  /** For the container. */
+  Backlogs() {}
+
+  @Inject
+  public Backlogs(Database database) {
+    this.database = database;
+  }
 
   /** Payments of ours that no order has taken. */
   public Backlog unappliedPayments() {
@@ -38,6 +46,21 @@ public class Backlogs {
   /** Requests that wait for a second person. */
   public Backlog approvals() {
     return count("requested_at", "approval WHERE status = 'WAITING'");
+  }
+
+  /** Holds that are not captured, and lapse within a day. */
+  public Backlog lapsingAuthorizations() {
+    return count("recorded_at", lapsing(database));
+  }
+
+  /**
+   * SQL for their rows {@code h}. One without a deadline is taken to last a week, as most cards do.
+   */
+  static String lapsing(Database database) {
+    return """
+        payment_authorization h WHERE h.due_at IS NOT NULL AND h.status IN ('HELD', 'CAPTURING')
+        AND (h.capture_before <= %s OR h.capture_before IS NULL AND h.recorded_at <= %s)"""
+        .formatted(database.nowPlus(Duration.ofDays(1)), database.nowPlus(Duration.ofDays(-6)));
   }
 
   /** Disputes that are not decided. */

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.OrderStatus;
@@ -32,7 +33,7 @@ public class OrderList {
   private static final String SELECT =
       """
       SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
-        refunded_minor, disputed_minor, partial_payments FROM customer_order""";
+        refunded_minor, disputed_minor, partial_payments, authorization_status, due_at FROM customer_order""";
 
   private static final Duration RECENT = Duration.ofDays(30);
 
@@ -49,18 +50,29 @@ public class OrderList {
     CANCELLED,
     EXPIRED,
     REFUNDED,
-    DISPUTED;
+    DISPUTED,
+    OVERDUE,
+    HELD,
+    LAPSING;
 
     /** Whether few orders have it, so that the index of totals would lead to many others. */
     public boolean isRare() {
       return this != PAID;
     }
 
+    /** Whether only unpaid orders have it, of which there are never many. */
+    public boolean isUnpaid() {
+      return this == INVENTORY_RESERVED || this == OVERDUE || this == HELD || this == LAPSING;
+    }
+
     /** Without parameters, so that any plan can use the partial indexes. */
-    private String condition() {
+    private String condition(Database database) {
       return switch (this) {
         case REFUNDED -> "refunded_minor > 0";
         case DISPUTED -> "disputed_minor > 0";
+        case OVERDUE -> "status = 'INVENTORY_RESERVED' AND due_at <= CURRENT_TIMESTAMP";
+        case HELD -> "authorization_status IN ('HELD', 'CAPTURING')";
+        case LAPSING -> "id IN (SELECT h.order_id FROM " + Backlogs.lapsing(database) + ")";
         default -> "status = '" + name() + "'";
       };
     }
@@ -71,6 +83,7 @@ public class OrderList {
    *
    * @param reference the shop's number; null for none
    * @param amountMinor its total
+   * @param marks what stands beside the status of an unpaid one
    */
   public record Row(
       String id,
@@ -83,7 +96,8 @@ public class OrderList {
       long paidMinor,
       long refundedMinor,
       long disputedMinor,
-      boolean takesParts)
+      boolean takesParts,
+      List<String> marks)
       implements Sort.Row {}
 
   /**
@@ -161,7 +175,7 @@ public class OrderList {
   private Selection matching(Filter filter) {
     return all()
         .and("tenant = ?", filter.tenant().only())
-        .and(filter.state() == null ? null : filter.state().condition())
+        .and(filter.state() == null ? null : filter.state().condition(database))
         .andText(
             "id IN (SELECT r.order_id FROM order_reference r WHERE r.reference IN (?))",
             filter.reference())
@@ -229,6 +243,16 @@ public class OrderList {
             row.getObject("paid_minor", Long.class), status == OrderStatus.PAID ? total : 0),
         row.getLong("refunded_minor"),
         row.getLong("disputed_minor"),
-        row.getInt("partial_payments") == 1);
+        row.getInt("partial_payments") == 1,
+        status == OrderStatus.INVENTORY_RESERVED ? marks(row) : List.of());
+  }
+
+  private static List<String> marks(ResultSet row) throws SQLException {
+    Instant dueAt = StoredInstant.of(row.getTimestamp("due_at"));
+    return Stream.of(
+            row.getString("authorization_status"),
+            dueAt != null && !dueAt.isAfter(StoredInstant.now()) ? State.OVERDUE.name() : null)
+        .filter(Objects::nonNull)
+        .toList();
   }
 }

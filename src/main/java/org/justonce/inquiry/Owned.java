@@ -7,15 +7,15 @@ import org.justonce.order.report.Movements;
 
 /**
  * The tables whose rows belong to a tenant, by their order. Money that names no order belongs to
- * none.
+ * the tenant that its provider serves alone, else to none.
  */
 public enum Owned {
   CUSTOMER_ORDER("tenant = ?"),
   APPROVAL("tenant = ?"),
-  PAYMENT(byOrder("COALESCE(payment.order_id, payment.claimed_order_id)")),
+  PAYMENT(Movements.tenantOfPayment("payment") + " = ?"),
   PAYMENT_ATTEMPT(byOrder("payment_attempt.order_id")),
-  REFUND(byOrderOrPayment("refund")),
-  MONEY_BACK(byOrderOrPayment("money_back"));
+  REFUND(Movements.tenantOf("refund") + " = ?"),
+  MONEY_BACK(Movements.tenantOf("money_back") + " = ?");
 
   private final String condition;
 
@@ -23,12 +23,8 @@ public enum Owned {
     this.condition = condition;
   }
 
-  private static String byOrder(String id) {
+  static String byOrder(String id) {
     return "EXISTS (SELECT 1 FROM customer_order own WHERE own.id = " + id + " AND own.tenant = ?)";
-  }
-
-  private static String byOrderOrPayment(String table) {
-    return byOrder(Movements.orderOf(table));
   }
 
   /** SQL with one question mark, for the tenant. */

@@ -8,11 +8,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.Payment;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
+import org.justonce.security.CurrentCaller;
 
 /** The payments of all providers as rows of a list. */
 @ApplicationScoped
@@ -70,24 +74,28 @@ public class PaymentList {
    * @throws ProblemException 400 {@code invalid-parameter} for a cursor that is none
    */
   public List<Row> page(Filter filter, Paging page) {
-    return all()
-        .and("status = ?", filter.status())
-        .and("reason = ?", filter.isOfOthers() ? Payment.OTHER_APPLICATION : null)
-        .and(filter.status() == Payment.Status.UNAPPLIED && !filter.isOfOthers() ? WAITING : null)
-        .and("provider = ?", filter.provider())
-        .andText("provider_ref IN (?)", filter.providerRef())
-        .and(
-            """
+    return visible(
+        page,
+        all ->
+            all.and("status = ?", filter.status())
+                .and("reason = ?", filter.isOfOthers() ? Payment.OTHER_APPLICATION : null)
+                .and(
+                    filter.status() == Payment.Status.UNAPPLIED && !filter.isOfOthers()
+                        ? WAITING
+                        : null)
+                .and("provider = ?", filter.provider())
+                .andText("provider_ref IN (?)", filter.providerRef())
+                .and(
+                    """
             id IN (SELECT p.id FROM payment p WHERE p.order_id = ?
               UNION SELECT p.id FROM payment p WHERE p.claimed_order_id = ?
               UNION SELECT p.id FROM order_reference r, payment p
                 WHERE r.reference = ? AND p.order_id = r.order_id
               UNION SELECT p.id FROM order_reference r, payment p
                 WHERE r.reference = ? AND p.claimed_order_id = r.order_id)""",
-            Identifiers.inSmallLetters(Nfc.of(filter.order())))
-        .andAmount(filter.amount())
-        .within(filter.span())
-        .read(database, page, PaymentList::row);
+                    Identifiers.inSmallLetters(Nfc.of(filter.order())))
+                .andAmount(filter.amount())
+                .within(filter.span()));
   }
 
   /**
@@ -97,18 +105,32 @@ public class PaymentList {
    * @param limit at least 1
    */
   public List<Row> unapplied(long amountMinor, String currency, Span span, int limit) {
-    return all()
-        .and(WAITING)
-        .and("reason = ?", "order-not-found")
-        .and("currency = ?", currency)
-        .and("amount_minor = ?", amountMinor)
-        .within(span)
-        .read(database, new Paging(Sort.NEWEST, null, limit), PaymentList::row);
+    return visible(
+        new Paging(Sort.NEWEST, null, limit),
+        all ->
+            all.and(WAITING)
+                .and("reason = ?", "order-not-found")
+                .and("currency = ?", currency)
+                .and("amount_minor = ?", amountMinor)
+                .within(span));
   }
 
-  private static Selection all() {
-    return new Selection(SELECT, "recorded_at", "COALESCE(amount_minor, -1)")
-        .visible(Owned.PAYMENT);
+  /** Two queries for a tenant: for one with OR, PostgreSQL cannot begin at its orders. */
+  private List<Row> visible(Paging page, UnaryOperator<Selection> filter) {
+    TenantScope tenant = CurrentCaller.scope();
+    return Stream.of(
+            Owned.byOrder("COALESCE(payment.order_id, payment.claimed_order_id)"),
+            "tenant = ? AND order_id IS NULL")
+        .limit(tenant.isAll() ? 1 : 2)
+        .map(
+            ofTenant ->
+                new Selection(SELECT, "recorded_at", "COALESCE(amount_minor, -1)")
+                    .and(ofTenant, tenant.only()))
+        .flatMap(all -> filter.apply(all).read(database, page, PaymentList::row).stream())
+        .distinct()
+        .sorted(page.sort().comparator())
+        .limit(page.limit())
+        .toList();
   }
 
   private static Row row(ResultSet row) throws SQLException {

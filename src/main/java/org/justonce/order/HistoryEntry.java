@@ -27,7 +27,7 @@ public class HistoryEntry {
     PAYMENT_ATTEMPT,
     /** An operator decided about an unapplied payment that claims it, or applied one to it. */
     RESOLUTION,
-    /** Its client gave it up. */
+    /** Its client or an operator gave it up. */
     CANCELLED,
     /** Its time was over. */
     EXPIRED

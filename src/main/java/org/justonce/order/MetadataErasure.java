@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
+import org.justonce.order.erasure.ProviderEventErasure;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;

@@ -20,7 +20,6 @@ import java.io.StringReader;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,13 +27,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.justonce.order.authorization.PaymentAuthorization;
 import org.justonce.order.value.Adjustment;
+import org.justonce.order.value.AuthorizationStatus;
+import org.justonce.order.value.Deadlines;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PlaceOrder;
-import org.justonce.order.value.ProviderWait;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.SqlChange;
 
@@ -77,17 +79,18 @@ public class Order {
   @Column(name = "created_at")
   private Instant createdAt;
 
-  @Column(name = "expires_at")
-  private Instant expiresAt;
+  @Embedded private Deadlines deadlines;
 
-  /** Null when no provider has to be heard. */
-  @Column(name = "provider_wait")
+  @Column(name = "manual_capture")
+  private int manualCapture;
+
+  /** Null for none, as its JSON. */
+  @Column(name = "authorization_status")
   @Enumerated(EnumType.STRING)
-  private ProviderWait providerWait;
+  private AuthorizationStatus authorizationStatus;
 
-  /** Null until it is found overdue during that wait. */
-  @Column(name = "held_until")
-  private Instant heldUntil;
+  @Column(name = "authorization_json")
+  private String authorization;
 
   private String reference;
 
@@ -129,7 +132,8 @@ public class Order {
         details.adjustments().isEmpty() ? null : Adjustment.json(details.adjustments()).toString();
     this.status = OrderStatus.INVENTORY_RESERVED;
     this.createdAt = createdAt;
-    this.expiresAt = expiresAt;
+    this.deadlines = new Deadlines(expiresAt, details.dueAt());
+    this.manualCapture = details.manualCapture() ? 1 : 0;
   }
 
   /** A copy of its row, without its lines, for reading only. */
@@ -141,9 +145,13 @@ public class Order {
     lastSequence = row.getInt("last_sequence");
     version = row.getInt("version");
     createdAt = row.getTimestamp("created_at").toInstant();
-    expiresAt = row.getTimestamp("expires_at").toInstant();
-    providerWait =
-        Optional.ofNullable(row.getString("provider_wait")).map(ProviderWait::valueOf).orElse(null);
+    deadlines = new Deadlines(row);
+    manualCapture = row.getInt("manual_capture");
+    authorization = row.getString("authorization_json");
+    authorizationStatus =
+        Optional.ofNullable(row.getString("authorization_status"))
+            .map(AuthorizationStatus::valueOf)
+            .orElse(null);
     reference = row.getString("reference");
     metadata = row.getString("metadata");
     adjustments = row.getString("adjustments");
@@ -152,27 +160,32 @@ public class Order {
   /** The statements that insert a new order with its lines, as JPA would. */
   List<SqlChange> inserts() {
     version = 1;
+    Timestamp dueAt = deadlines.dueAt().map(Timestamp::from).orElse(null);
     List<SqlChange> inserts = new ArrayList<>();
     inserts.add(
         SqlChange.of(
             """
             INSERT INTO customer_order
               (id, tenant, status, last_sequence, version, created_at, expires_at, reference,
-               metadata, adjustments, currency, total_minor, partial_payments)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
+               metadata, adjustments, currency, total_minor, partial_payments, manual_capture,
+               due_at, overdue_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
             id,
             tenant,
             status.name(),
             lastSequence,
             version,
             Timestamp.from(createdAt),
-            Timestamp.from(expiresAt),
+            Timestamp.from(expiresAt()),
             reference,
             metadata,
             adjustments,
             currency(),
             totalMinor(),
-            balance.takesParts() ? 1 : 0));
+            balance.takesParts() ? 1 : 0,
+            manualCapture,
+            dueAt,
+            dueAt));
     lines.forEach(line -> inserts.add(line.insert(id)));
     return inserts;
   }
@@ -188,6 +201,7 @@ public class Order {
         && own.equals(wanted)
         && (ERASED.equals(metadata) || metadata().equals(command.details().metadata()))
         && adjustments().equals(command.details().adjustments())
+        && isManualCapture() == command.details().manualCapture()
         && balance.takesParts() == command.details().partialPayments();
   }
 
@@ -197,32 +211,56 @@ public class Order {
   }
 
   /** Whether it waits for a payment though its time is over. */
+  boolean isPastExpiry(Instant now) {
+    return isWaiting() && !expiresAt().isAfter(now) && !isPaymentProcessing() && !isHeld();
+  }
+
+  /** Whether it is an invoice that is unpaid after its due date. */
   boolean isOverdue(Instant now) {
-    return status == OrderStatus.INVENTORY_RESERVED
-        && !expiresAt.isAfter(now)
-        && !isPaymentProcessing();
+    return isWaiting() && deadlines.dueAt().filter(due -> !due.isAfter(now)).isPresent();
   }
 
   boolean isPaymentProcessing() {
-    return status == OrderStatus.INVENTORY_RESERVED && providerWait == ProviderWait.PROCESSING;
+    return isWaiting() && deadlines.awaitsProcessing() && !isHeld();
   }
 
-  /** Takes what it waits for at providers; null for nothing. */
-  void awaitProvider(ProviderWait wait) {
-    if (status == OrderStatus.INVENTORY_RESERVED && wait != providerWait) {
-      providerWait = wait;
-      heldUntil = null;
-    }
+  boolean isWaiting() {
+    return status == OrderStatus.INVENTORY_RESERVED;
   }
 
-  /** Puts the expiry off, once for each wait; returns whether this call did. */
-  boolean holdForProvider(Instant now, Duration longestReservation) {
-    if (providerWait == null || heldUntil != null) {
-      return false;
-    }
-    Instant from = lines.stream().anyMatch(OrderLine::holdsStock) ? createdAt : expiresAt;
-    heldUntil = providerWait.end(now, from.plus(longestReservation));
-    return true;
+  boolean holdsStock() {
+    return lines.stream().anyMatch(OrderLine::holdsStock);
+  }
+
+  boolean isManualCapture() {
+    return manualCapture == 1;
+  }
+
+  /** Whether it waits, and a provider holds money that it can still get. */
+  boolean isHeld() {
+    return isWaiting() && authorizationStatus != null && authorizationStatus.securesOrder();
+  }
+
+  boolean isCapturing() {
+    return isHeld() && authorizationStatus == AuthorizationStatus.CAPTURING;
+  }
+
+  /** Makes it the order's authorization, or takes its change. */
+  void show(PaymentAuthorization hold) {
+    authorizationStatus = hold.status();
+    authorization = hold.json().toString();
+    deadlines.suspend(isHeld());
+  }
+
+  boolean shows(PaymentAuthorization hold) {
+    return authorization() instanceof JsonObject shown
+        && Stream.of("provider", "providerRef")
+            .allMatch(field -> shown.get(field).equals(hold.json().get(field)));
+  }
+
+  /** JSON's null for none. */
+  JsonValue authorization() {
+    return authorization == null ? JsonValue.NULL : stored(authorization);
   }
 
   /**
@@ -233,7 +271,7 @@ public class Order {
   boolean settleIfFree() {
     boolean isFree = totalMinor() == 0 && status == OrderStatus.INVENTORY_RESERVED;
     if (isFree) {
-      status = OrderStatus.PAID;
+      end(OrderStatus.PAID);
     }
     return isFree;
   }
@@ -273,7 +311,7 @@ public class Order {
   void markPaid(PaymentFact fact) {
     requireNoRefusal(refusalToPay(fact));
     if (balance.take(fact)) {
-      status = OrderStatus.PAID;
+      end(OrderStatus.PAID);
     }
   }
 
@@ -287,7 +325,7 @@ public class Order {
       throw new IllegalStateException("it cannot be accepted");
     }
     balance.accept(fact);
-    status = OrderStatus.PAID;
+    end(OrderStatus.PAID);
   }
 
   /** Whether it waits, and the payment is in its currency but not what is due. */
@@ -328,7 +366,7 @@ public class Order {
     requireNoRefusal(refusalToCancel());
     boolean wasWaiting = status == OrderStatus.INVENTORY_RESERVED;
     balance.giveUp();
-    status = OrderStatus.CANCELLED;
+    end(OrderStatus.CANCELLED);
     return wasWaiting;
   }
 
@@ -340,7 +378,12 @@ public class Order {
   void expire() {
     requireNoRefusal(refusalUnlessWaiting());
     balance.giveUp();
-    status = OrderStatus.EXPIRED;
+    end(OrderStatus.EXPIRED);
+  }
+
+  private void end(OrderStatus end) {
+    status = end;
+    deadlines.cancelOverdueNotice();
   }
 
   private static void requireNoRefusal(Optional<Refusal> refusal) {
@@ -393,7 +436,11 @@ public class Order {
   }
 
   Instant expiresAt() {
-    return expiresAt;
+    return deadlines.expiresAt();
+  }
+
+  Deadlines deadlines() {
+    return deadlines;
   }
 
   /** The shop's own number of it; null for none. */

@@ -125,9 +125,12 @@ class OrderHistory {
         .isEmpty();
   }
 
-  void cancelled(String orderId, Instant now) {
+  void cancelled(String orderId, Arrival arrival, Instant now) {
     entityManager.persist(
-        new HistoryEntry(orderId, Identifiers.next(), now, HistoryEntry.Type.CANCELLED, Door.API));
+        new HistoryEntry(
+                orderId, Identifiers.next(), now, HistoryEntry.Type.CANCELLED, arrival.door())
+            .withActor(arrival.actor())
+            .withNote(arrival.note()));
   }
 
   void expired(String orderId, Instant now) {

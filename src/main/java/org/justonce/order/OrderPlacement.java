@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.justonce.application.Configured;
 import org.justonce.application.TenantScope;
@@ -15,6 +16,7 @@ import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
 import org.justonce.order.reference.OrderReference;
 import org.justonce.order.reference.OrderReferenceStore;
+import org.justonce.order.value.Deadlines;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.Refusal;
@@ -192,12 +194,12 @@ class OrderPlacement {
                 "is sold in " + product.currency() + ", not in " + command.currency()));
       }
     }
-    Instant wished = command.details().expiresAt();
-    Instant now = StoredInstant.now();
-    Instant latest = now.plus(holdsStock(products) ? longestReservation : paymentTerm);
-    if (wished != null && (!wished.isAfter(now) || wished.isAfter(latest))) {
-      errors.add(
-          new FieldError("expiresAt", "range", "must be in the future, and not after " + latest));
+    Instant dueAt = command.details().dueAt();
+    if (dueAt != null && holdsStock(products)) {
+      errors.add(new FieldError("dueAt", "form", "is only for an order that reserves no stock"));
+    } else {
+      Instant latest = latestExpiry(dueAt != null, holdsStock(products), StoredInstant.now());
+      errors.addAll(Deadlines.errors(dueAt, command.details().expiresAt(), latest));
     }
     return errors;
   }
@@ -208,7 +210,10 @@ class OrderPlacement {
       lines.add(new OrderLine(lines.size() + 1, line, product(line, products)));
     }
     Instant now = StoredInstant.now();
-    Instant wished = command.details().expiresAt();
+    Instant usual =
+        command.details().dueAt() == null
+            ? now.plus(holdsStock(products) ? reservation : paymentTerm)
+            : Deadlines.NEVER;
     return new Order(
         Identifiers.next(),
         tenant,
@@ -216,7 +221,15 @@ class OrderPlacement {
         lines,
         command.details(),
         now,
-        wished == null ? now.plus(holdsStock(products) ? reservation : paymentTerm) : wished);
+        Objects.requireNonNullElse(command.details().expiresAt(), usual));
+  }
+
+  /** The longest reservation counts from the placement, and the payment term from now. */
+  Instant latestExpiry(boolean isInvoice, boolean holdsStock, Instant placedAt) {
+    if (isInvoice) {
+      return Deadlines.NEVER;
+    }
+    return holdsStock ? placedAt.plus(longestReservation) : StoredInstant.now().plus(paymentTerm);
   }
 
   Duration longestReservation() {

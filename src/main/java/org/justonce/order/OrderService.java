@@ -16,7 +16,9 @@ import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DueResult;
 import org.justonce.order.value.DuplicateRequest;
 import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.ProviderWait;
 import org.justonce.order.value.Refusal;
@@ -42,7 +44,7 @@ public class OrderService {
   private Inventory inventory;
   private Reservations reservations;
   private PaymentLedger payments;
-  private PaymentReversalLedger reversals;
+  private OrderEnding ending;
   private OrderHistory history;
   private MetadataIndex index;
   private Database database;
@@ -59,7 +61,7 @@ public class OrderService {
       Inventory inventory,
       Reservations reservations,
       PaymentLedger payments,
-      PaymentReversalLedger reversals,
+      OrderEnding ending,
       OrderHistory history,
       MetadataIndex index,
       Database database,
@@ -70,7 +72,7 @@ public class OrderService {
     this.inventory = inventory;
     this.reservations = reservations;
     this.payments = payments;
-    this.reversals = reversals;
+    this.ending = ending;
     this.history = history;
     this.index = index;
     this.database = database;
@@ -139,13 +141,19 @@ public class OrderService {
    *     unapplied
    */
   public PaymentResult markPaid(TenantScope tenant, PaymentFact fact, Arrival arrival) {
+    return markPaid(tenant, fact, arrival, false);
+  }
+
+  /** As {@link #markPaid}; if the difference is accepted, any amount pays the whole order. */
+  public PaymentResult markPaid(
+      TenantScope tenant, PaymentFact fact, Arrival arrival, boolean acceptsDifference) {
     Optional<Order> order = orders.lock(tenant, fact.orderId());
     Instant now = StoredInstant.now();
     PaymentResult result =
         order
-            .map(found -> settlement.settle(found, fact, arrival, now))
+            .map(found -> settlement.settle(found, fact, arrival, acceptsDifference, now))
             .orElseGet(() -> settlement.refuse(fact, arrival, now));
-    outcomes.fire(PaymentOutcome.of(result, arrival.door()));
+    outcomes.fire(result.outcome(arrival.door()));
     return result;
   }
 
@@ -229,13 +237,21 @@ public class OrderService {
       return new DueResult.Refused(Refusal.orderNotFound(orderId));
     }
     Order order = found.get();
+    if (order.isHeld()) {
+      return new DueResult.Refused(
+          new Refusal(OrderProblem.ORDER_STATE_CONFLICT, "A payment of the order is authorized."));
+    }
     return order
         .refusalUnlessWaiting()
         .<DueResult>map(DueResult.Refused::new)
         .orElseGet(
             () ->
                 new DueResult.Due(
-                    order.dueMinor(), order.currency(), order.reference(), order.expiresAt()));
+                    order.dueMinor(),
+                    order.currency(),
+                    order.reference(),
+                    order.expiresAt(),
+                    order.isManualCapture()));
   }
 
   /**
@@ -244,37 +260,27 @@ public class OrderService {
    * @param wait null for nothing
    */
   public void awaitProvider(String orderId, ProviderWait wait) {
-    orders.lock(TenantScope.ALL, orderId).ifPresent(order -> order.awaitProvider(wait));
+    orders
+        .lock(TenantScope.ALL, orderId)
+        .filter(Order::isWaiting)
+        .ifPresent(order -> order.deadlines().awaitProvider(wait));
     orders.flush();
   }
 
   /**
-   * Cancels an order and puts its pieces back, once, however often it is called.
+   * Cancels an order, puts its pieces back and has its authorization released, once, however often
+   * it is called.
    *
    * <p>A payment that holds the order's row wins; the cancellation is then refused.
    *
    * <p>Transaction: required.
    */
-  public CancelResult cancel(String tenant, String orderId) {
+  public ChangeResult cancel(TenantScope tenant, String orderId, Arrival arrival) {
     reservations.lockBeforeOrder(orderId);
-    Optional<Order> found = orders.lock(TenantScope.of(tenant), orderId);
-    if (found.isEmpty()) {
-      return new CancelResult.Refused(Refusal.orderNotFound(orderId));
-    }
-    Order order = found.get();
-    Optional<Refusal> refusal = order.refusalToCancel();
-    if (refusal.isPresent()) {
-      return new CancelResult.Refused(refusal.get());
-    }
-    Instant now = StoredInstant.now();
-    reversals.release(order, "order-cancelled", Arrival.byApi(), now);
-    if (order.cancel()) {
-      reservations.release(order);
-      orders.tell(order, "order.cancelled", now);
-      history.cancelled(order.id(), now);
-      orders.flush();
-    }
-    return new CancelResult.Cancelled(OrderView.of(order, List.of()));
+    return orders
+        .lock(tenant, orderId)
+        .map(order -> ending.cancel(order, arrival))
+        .orElseGet(() -> new ChangeResult.Refused(Refusal.orderNotFound(orderId)));
   }
 
   /**
@@ -291,21 +297,16 @@ public class OrderService {
   public boolean expire(String orderId) {
     database.connect();
     reservations.lockBeforeOrder(orderId);
-    Optional<Order> overdue = orders.lockOverdue(orderId);
-    if (overdue.isPresent()
-        && overdue.get().holdForProvider(StoredInstant.now(), placement.longestReservation())) {
-      return false;
-    }
-    overdue.ifPresent(
-        order -> {
-          Instant now = StoredInstant.now();
-          reversals.release(order, "order-expired", Arrival.byNobody(), now);
-          order.expire();
-          reservations.release(order);
-          orders.tell(order, "order.expired", now);
-          history.expired(order.id(), now);
-          orders.flush();
-        });
-    return overdue.isPresent();
+    Optional<Order> expiring = orders.lockOverdue(orderId).filter(order -> !isPutOff(order));
+    expiring.ifPresent(ending::expire);
+    return expiring.isPresent();
+  }
+
+  private boolean isPutOff(Order order) {
+    Instant from = order.holdsStock() ? order.createdAt() : order.expiresAt();
+    return order.isHeld()
+        || order
+            .deadlines()
+            .holdForProvider(StoredInstant.now(), from.plus(placement.longestReservation()));
   }
 }

@@ -7,16 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
+import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ProviderTenants;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
 /**
- * What a payment fact does to its order. All methods join the transaction of {@link
- * OrderService#markPaid}, which has locked the order.
+ * What a payment fact does to its order. All methods join the caller's transaction, which has
+ * locked the order.
  */
 @NodeSingleton
 class OrderSettlement {
@@ -25,6 +27,7 @@ class OrderSettlement {
   private final PaymentLedger payments;
   private final PaymentReversalLedger reversals;
   private final OrderHistory history;
+  private final AuthorizationLedger authorizations;
   private final ProviderTenants accounts;
 
   @Inject
@@ -33,7 +36,9 @@ class OrderSettlement {
       PaymentLedger payments,
       PaymentReversalLedger reversals,
       OrderHistory history,
+      AuthorizationLedger authorizations,
       ProviderTenants accounts) {
+    this.authorizations = authorizations;
     this.orders = orders;
     this.payments = payments;
     this.reversals = reversals;
@@ -42,13 +47,18 @@ class OrderSettlement {
   }
 
   /** The insert of the payment decides whether the fact is new; only otherwise is it looked for. */
-  PaymentResult settle(Order order, PaymentFact fact, Arrival arrival, Instant now) {
+  PaymentResult settle(
+      Order order, PaymentFact fact, Arrival arrival, boolean acceptsDifference, Instant now) {
+    boolean isCapture = authorizations.takePayment(order, fact, arrival.door());
+    boolean isAccepted = (isCapture || acceptsDifference) && order.canAccept(fact);
     Optional<Refusal> refusal =
-        accounts.refusal(fact.provider(), order.tenant()).or(() -> order.refusalToPay(fact));
+        accounts
+            .refusal(fact.provider(), order.tenant())
+            .or(() -> isAccepted ? Optional.empty() : order.refusalToPay(fact));
     Optional<PaymentLedger.Recorded> recorded =
         refusal.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
     if (recorded.isPresent()) {
-      return apply(order, fact, recorded.get(), arrival, now);
+      return apply(order, fact, recorded.get(), isAccepted, arrival, now);
     }
 
     PaymentResult result =
@@ -92,6 +102,7 @@ class OrderSettlement {
       Order order,
       PaymentFact fact,
       PaymentLedger.Recorded recorded,
+      boolean isAccepted,
       Arrival arrival,
       Instant now) {
     Payment payment = recorded.payment();
@@ -99,15 +110,43 @@ class OrderSettlement {
     if (recorded.hasMoneyBack()) {
       reversals.countWith(order, payment);
     }
-    List<SqlChange> changes = new ArrayList<>(orders.settling(order, fact, now));
+    List<SqlChange> changes = new ArrayList<>(settling(order, fact, isAccepted, arrival, now));
     if (recorded.hasMoneyBack()) {
       reversals.join(order, payment, now);
     }
-    orders.flush();
     changes.add(history.applying(order.id(), fact, arrival, now));
+    authorizations.follow(order);
+    orders.flush();
     orders.write(changes);
     return new PaymentResult.Applied(
         arrival.door().showsOrder() ? Optional.of(view(order, payment)) : Optional.empty());
+  }
+
+  /**
+   * Gives the order a payment that it does not refuse, or whose difference is accepted.
+   *
+   * @return the statements that tell if it is paid by that, for the caller to run
+   */
+  List<SqlChange> settling(
+      Order order, PaymentFact fact, boolean isAccepted, Arrival arrival, Instant now) {
+    if (isAccepted) {
+      long difference = fact.amountMinor() - order.dueMinor();
+      history.noted(
+          order.id(),
+          new MoneyNote(
+              "difference-accepted",
+              fact.provider(),
+              fact.providerRef(),
+              difference,
+              order.currency(),
+              null,
+              arrival),
+          now);
+      order.acceptAsPaid(fact);
+    } else {
+      order.markPaid(fact);
+    }
+    return order.isWaiting() ? List.of() : orders.telling(order, "order.paid", now);
   }
 
   /**

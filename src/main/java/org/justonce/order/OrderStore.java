@@ -14,10 +14,9 @@ import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
+import org.justonce.order.id.EventIds;
 import org.justonce.order.value.EventAudience;
 import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.Overdue;
-import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
@@ -97,8 +96,8 @@ public class OrderStore {
         .createQuery(
             """
             SELECT o FROM Order o WHERE o.id = :id AND o.status = :waiting
-            AND o.expiresAt <= CURRENT_TIMESTAMP
-            AND (o.heldUntil IS NULL OR o.heldUntil <= CURRENT_TIMESTAMP)""",
+            AND o.deadlines.expiresAt <= CURRENT_TIMESTAMP
+            AND (o.deadlines.heldUntil IS NULL OR o.deadlines.heldUntil <= CURRENT_TIMESTAMP)""",
             Order.class)
         .setParameter("id", orderId)
         .setParameter("waiting", OrderStatus.INVENTORY_RESERVED)
@@ -174,9 +173,23 @@ public class OrderStore {
    */
   void tellMoneyBack(Order order, PaymentReversalFact fact, int round, Instant occurredAt) {
     String type = "order." + fact.change().code();
-    String id = EventIds.of(order.id(), type, fact, round);
+    tellOnce(
+        EventIds.of(order.id(), type, fact, round),
+        order,
+        type,
+        occurredAt,
+        money(order).addAll(fact.json()));
+  }
+
+  /** As {@link #tell}, of what can happen several times, with more data. */
+  void tellAbout(Order order, String type, String subject, JsonObjectBuilder more, Instant now) {
+    tellOnce(
+        EventIds.derived(order.id(), type, subject), order, type, now, data(order).addAll(more));
+  }
+
+  private void tellOnce(String id, Order order, String type, Instant at, JsonObjectBuilder data) {
     if (!isInOutbox(id) && !audience.keeps(database, order.id(), id)) {
-      write(telling(id, order, type, occurredAt, money(order).addAll(fact.json())));
+      write(telling(id, order, type, at, data));
     }
   }
 
@@ -219,26 +232,6 @@ public class OrderStore {
     return data;
   }
 
-  /**
-   * Gives the order, which the caller has locked, a payment that it does not refuse, and tells if
-   * it is paid by that.
-   */
-  void settle(Order order, PaymentFact fact, Instant now) {
-    write(settling(order, fact, now));
-  }
-
-  /** As {@link #settle}; the caller runs the statements that tell of it. */
-  List<SqlChange> settling(Order order, PaymentFact fact, Instant now) {
-    order.markPaid(fact);
-    return order.status() == OrderStatus.PAID ? telling(order, "order.paid", now) : List.of();
-  }
-
-  /** Settles the order, which the caller has locked and which waits, by whatever amount. */
-  void settleAnyway(Order order, PaymentFact fact, Instant now) {
-    order.acceptAsPaid(fact);
-    tell(order, "order.paid", now);
-  }
-
   /** Writes what has been changed, so that the database's refusal comes now. */
   void flush() {
     entityManager.flush();
@@ -246,33 +239,19 @@ public class OrderStore {
 
   /** Whether its time is over, and no recovery of the database holds it. */
   boolean isAboutToExpire(Order order, Instant now) {
-    return order.isOverdue(now)
+    return order.isPastExpiry(now)
         && order.createdAt().isAfter(new Recoveries(database).holdOrdersUpTo());
   }
 
-  /**
-   * Some orders that wait for a payment and whose time is over, those that wait longest first.
-   * Those that may have lost their payment in a recovery of the database are left out.
-   *
-   * @param after the last of those seen before; null for the first
-   */
-  public List<Overdue> overdue(Overdue after, int limit) {
-    var query =
-        entityManager
-            .createQuery(
-                """
-                SELECT NEW org.justonce.order.value.Overdue(o.id, o.expiresAt) FROM Order o
-                WHERE o.status = :waiting AND o.expiresAt <= CURRENT_TIMESTAMP
-                AND (o.heldUntil IS NULL OR o.heldUntil <= CURRENT_TIMESTAMP)
-                AND o.createdAt > :held
-                AND (o.expiresAt > :at OR (o.expiresAt = :at AND o.id > :id))
-                ORDER BY o.expiresAt, o.id""",
-                Overdue.class)
-            .setParameter("waiting", OrderStatus.INVENTORY_RESERVED)
-            .setParameter("held", new Recoveries(database).holdOrdersUpTo())
-            .setParameter("at", after == null ? Instant.EPOCH : after.expiresAt())
-            .setParameter("id", after == null ? "" : after.orderId())
-            .setMaxResults(limit);
-    return query.getResultList();
+  /** As {@link #lockOverdue}, if the order's due date has passed and nobody was told yet. */
+  Optional<Order> lockPastDue(String orderId) {
+    return entityManager
+        .createQuery(
+            "SELECT o FROM Order o WHERE o.id = :id AND o.deadlines.overdueAt <= CURRENT_TIMESTAMP",
+            Order.class)
+        .setParameter("id", orderId)
+        .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+        .getResultStream()
+        .findFirst();
   }
 }

@@ -10,6 +10,7 @@ import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.Adjustment;
 import org.justonce.order.value.OrderStatus;
+import org.justonce.platform.StoredInstant;
 
 /**
  * An order as the API shows it.
@@ -65,6 +66,16 @@ public record OrderView(
             .add("disputedMinor", order.balance().disputedMinor())
             .add("payments", payments)
             .add("paymentProcessing", order.isPaymentProcessing());
+    if (order.isManualCapture()) {
+      json.add("capture", "manual").add("authorization", order.authorization());
+    }
+    order
+        .deadlines()
+        .dueAt()
+        .ifPresent(
+            due ->
+                json.add("dueAt", due.toString())
+                    .add("overdue", order.isOverdue(StoredInstant.now())));
     return new OrderView(
         order.id(),
         order.tenant(),

@@ -41,12 +41,15 @@ public class Payment {
     UNAPPLIED,
     /** It was sent back. */
     REFUNDED,
-    /** An operator has found that no money of its own is behind it. */
+    /** An operator has found that no money of its own is behind it, or has split it. */
     DISMISSED
   }
 
   /** The reason of an unapplied payment that belongs to somebody else on the same account. */
   public static final String OTHER_APPLICATION = "other-application";
+
+  /** The reason of the share that a split has left over. */
+  static final String REMAINDER = "split-remainder";
 
   @Id private String id;
 
@@ -58,6 +61,13 @@ public class Payment {
   /** Null unless it came under the reference of another payment; its own is then made up. */
   @Column(name = "shared_ref")
   private String sharedRef;
+
+  /** Null unless it was split or is a share of a split: the id of the payment that was split. */
+  @Column(name = "split_id")
+  private String splitId;
+
+  /** Null unless it was unapplied when it came, from a provider of one tenant. */
+  private String tenant;
 
   @Enumerated(EnumType.STRING)
   private Status status;
@@ -149,6 +159,30 @@ public class Payment {
     return sharedRef != null;
   }
 
+  /** Whether its money stands in its shares. */
+  boolean isSplit() {
+    return id.equals(splitId);
+  }
+
+  /** The id of the payment of whose split it is a share; null for none. */
+  String splitFrom() {
+    return isSplit() ? null : splitId;
+  }
+
+  /** Whether a split has left it over, and no order has it. */
+  boolean isRemainder() {
+    return REMAINDER.equals(reason) && orderId == null && !isSplit();
+  }
+
+  /** The money that stands in this row, in minor units. */
+  long ownMinor() {
+    return isSplit() ? 0 : amountMinor;
+  }
+
+  String tenant() {
+    return tenant;
+  }
+
   /** Whether it pays this order, or waits in its name; false for null. */
   boolean isFor(String order) {
     return order != null
@@ -186,7 +220,7 @@ public class Payment {
     if (status != Status.UNAPPLIED) {
       return Optional.of(conflict("The payment is " + status + "."));
     }
-    if (action == ResolutionAction.DISMISS && isReadable() && !isShare()) {
+    if (action == ResolutionAction.DISMISS && isReadable() && (!isShare() || splitId != null)) {
       return Optional.of(conflict("The payment's data is readable, so it cannot be dismissed."));
     }
     return Optional.empty();
@@ -202,11 +236,14 @@ public class Payment {
       return Optional.empty();
     }
     return Optional.of(
-        switch (status) {
-          case REFUNDED -> ResolutionAction.REFUND;
-          case DISMISSED -> settledAs == null ? ResolutionAction.DISMISS : ResolutionAction.APPLY;
-          default -> ResolutionAction.APPLY;
-        });
+        isSplit()
+            ? ResolutionAction.SPLIT
+            : switch (status) {
+              case REFUNDED -> ResolutionAction.REFUND;
+              case DISMISSED ->
+                  settledAs == null ? ResolutionAction.DISMISS : ResolutionAction.APPLY;
+              default -> ResolutionAction.APPLY;
+            });
   }
 
   /** Whether an operator has done this with it. */
@@ -249,7 +286,7 @@ public class Payment {
   }
 
   /**
-   * Ends it without an order: refunded or dismissed.
+   * Ends it without an order: refunded, dismissed or split.
    *
    * @throws IllegalStateException when {@link #refusalTo} would refuse
    */
@@ -257,10 +294,11 @@ public class Payment {
     Status end =
         switch (action) {
           case REFUND -> Status.REFUNDED;
-          case DISMISS -> Status.DISMISSED;
+          case DISMISS, SPLIT -> Status.DISMISSED;
           case APPLY -> throw new IllegalStateException("it needs an order");
         };
     resolve(action, end, decision, now);
+    splitId = action == ResolutionAction.SPLIT ? id : splitId;
   }
 
   /**

@@ -15,8 +15,8 @@ final class PaymentInserts {
       """
       INSERT INTO payment
         (id, provider, provider_ref, status, order_id, claimed_order_id, amount_minor, currency,
-         reason, door, raw_event, recorded_at)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+         reason, door, raw_event, recorded_at, tenant)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
   private PaymentInserts() {}
 
@@ -35,11 +35,13 @@ final class PaymentInserts {
         null,
         door.name(),
         null,
-        Timestamp.from(now));
+        Timestamp.from(now),
+        null);
   }
 
-  /** Of a fact that no order takes. */
-  static SqlChange unapplied(PaymentFact fact, String reason, Arrival arrival, Instant now) {
+  /** Of a fact that no order takes; the tenant is null when its provider does not tell it. */
+  static SqlChange unapplied(
+      PaymentFact fact, String reason, Arrival arrival, Instant now, String tenant) {
     return SqlChange.of(
         INSERT,
         Identifiers.next(),
@@ -53,12 +55,13 @@ final class PaymentInserts {
         reason,
         arrival.door().name(),
         arrival.rawEvent(),
-        Timestamp.from(now));
+        Timestamp.from(now),
+        tenant);
   }
 
   /** Of an event without readable data; {@code claimedOrderId} is null when it names no order. */
   static SqlChange unreadable(
-      String provider, String claimedOrderId, Arrival arrival, Instant now) {
+      String provider, String claimedOrderId, Arrival arrival, Instant now, String tenant) {
     return SqlChange.of(
         INSERT,
         Identifiers.next(),
@@ -72,6 +75,7 @@ final class PaymentInserts {
         PaymentLedger.UNREADABLE_DATA,
         arrival.door().name(),
         arrival.rawEvent(),
-        Timestamp.from(now));
+        Timestamp.from(now),
+        tenant);
   }
 }

@@ -7,6 +7,7 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Inserted;
@@ -40,12 +42,14 @@ public class PaymentLedger {
   private EntityManager entityManager;
 
   @Inject private Database database;
+  @Inject private ProviderTenants accounts;
 
   /** For the container. */
   PaymentLedger() {}
 
   /** On the given entity manager. */
-  PaymentLedger(EntityManager entityManager) {
+  PaymentLedger(EntityManager entityManager, ProviderTenants accounts) {
+    this.accounts = accounts;
     this.entityManager = entityManager;
     this.database = new Database(entityManager);
   }
@@ -106,14 +110,24 @@ public class PaymentLedger {
    */
   public List<Payment> page(
       TenantScope tenant, Payment.Status status, ListCursor after, int limit) {
-    return new ListQuery("SELECT p FROM Payment p")
-        .and(
+    // two queries: for one with OR, PostgreSQL reads all orders of the tenant first
+    return Stream.of(
             "EXISTS (SELECT o FROM Order o WHERE o.tenant = ? AND o.id = COALESCE(p.orderId, p.claimedOrderId))",
-            tenant.only())
-        .and("p.status = ?", status)
-        .orderBy("p.recordedAt", "p.id")
-        .after(after, ListCursor::keys)
-        .entities(entityManager, Payment.class, limit);
+            "p.tenant = ? AND p.orderId IS NULL")
+        .limit(tenant.isAll() ? 1 : 2)
+        .flatMap(
+            ofTenant ->
+                new ListQuery("SELECT p FROM Payment p")
+                        .and(ofTenant, tenant.only())
+                        .and("p.status = ?", status)
+                        .orderBy("p.recordedAt", "p.id")
+                        .after(after, ListCursor::keys)
+                        .entities(entityManager, Payment.class, limit)
+                        .stream())
+        .distinct()
+        .sorted(Comparator.comparing(Payment::recordedAt).thenComparing(Payment::id))
+        .limit(limit)
+        .toList();
   }
 
   /** The payments that have settled the order or claim it, oldest first. */
@@ -259,9 +273,22 @@ public class PaymentLedger {
   }
 
   boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, String reason) {
-    SqlChange insert = PaymentInserts.unapplied(fact, reason, arrival, now);
+    String tenant =
+        reason.equals(Payment.OTHER_APPLICATION)
+            ? null
+            : accounts.sole(fact.provider()).orElse(null);
+    SqlChange insert = PaymentInserts.unapplied(fact, reason, arrival, now, tenant);
     return !isKnownInAnotherForm(fact)
         && database.insertIfAbsent(insert.sql(), insert.values().toArray());
+  }
+
+  /** The shares into which an operator has split a payment, and what was left over. */
+  public List<Payment> splitInto(Payment payment) {
+    return payment.isSplit()
+        ? shared().sharesOf(payment.provider(), payment.reportedRef()).stream()
+            .filter(share -> payment.id().equals(share.splitFrom()))
+            .toList()
+        : List.of();
   }
 
   SharedReferences shared() {
@@ -280,7 +307,9 @@ public class PaymentLedger {
    * @param claimedOrderId null when it names no order
    */
   void recordUnreadable(String provider, String claimedOrderId, Arrival arrival, Instant now) {
-    SqlChange insert = PaymentInserts.unreadable(provider, claimedOrderId, arrival, now);
+    SqlChange insert =
+        PaymentInserts.unreadable(
+            provider, claimedOrderId, arrival, now, accounts.sole(provider).orElse(null));
     database.execute(insert.sql(), insert.values().toArray());
   }
 }

@@ -12,9 +12,9 @@ import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.FoundData;
-import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ProviderTenants;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Database;
@@ -37,6 +37,8 @@ public class PaymentResolutionService {
 
   private OrderStore orders;
   private OrderService settlement;
+  private OrderSettlement rules;
+  private AuthorizationLedger authorizations;
   private PaymentLedger payments;
   private PaymentReversalLedger reversals;
   private Refundables refundables;
@@ -51,6 +53,8 @@ public class PaymentResolutionService {
   PaymentResolutionService(
       OrderStore orders,
       OrderService settlement,
+      OrderSettlement rules,
+      AuthorizationLedger authorizations,
       PaymentLedger payments,
       PaymentReversalLedger reversals,
       Refundables refundables,
@@ -59,6 +63,8 @@ public class PaymentResolutionService {
       ProviderTenants accounts) {
     this.orders = orders;
     this.settlement = settlement;
+    this.rules = rules;
+    this.authorizations = authorizations;
     this.payments = payments;
     this.reversals = reversals;
     this.refundables = refundables;
@@ -135,7 +141,7 @@ public class PaymentResolutionService {
         payment.isResolvedAs(fact),
         ResolutionAction.APPLY,
         () -> {
-          long missing = reversals.missing(payment);
+          long missing = refundables.missing(payment);
           if (missing > 0 && !acceptDifference) {
             return Optional.of(
                 Refusal.moneyIsGone(payment.amountMinor(), payment.currency(), missing));
@@ -153,14 +159,17 @@ public class PaymentResolutionService {
           }
           attach(payment, order, decision, now);
           reversals.countWith(order, payment);
-          if (isAccepted) {
-            settleAnyway(order, fact, decision, now);
-          } else {
-            orders.settle(order, fact, now);
-            noteApplied(order, fact, decision, now);
-          }
+          orders.write(rules.settling(order, fact, isAccepted, Arrival.byOperator(decision), now));
+          history.attempted(
+              order.id(),
+              fact,
+              Arrival.byOperator(decision.operator()),
+              AttemptOutcome.APPLIED,
+              null,
+              now);
           reversals.join(order, payment, now);
           history.resolved(order, payment, decision, now);
+          authorizations.follow(order);
           return Optional.empty();
         });
   }
@@ -179,33 +188,6 @@ public class PaymentResolutionService {
     payment.settleAs(payments.find(named).orElseThrow(), decision, now);
   }
 
-  private void noteApplied(Order order, PaymentFact fact, Decision decision, Instant now) {
-    history.attempted(
-        order.id(),
-        fact,
-        Arrival.byOperator(decision.operator()),
-        AttemptOutcome.APPLIED,
-        null,
-        now);
-  }
-
-  /** Settles the order though another amount is due; the difference stands in its history. */
-  private void settleAnyway(Order order, PaymentFact fact, Decision decision, Instant now) {
-    history.noted(
-        order.id(),
-        new MoneyNote(
-            "difference-accepted",
-            fact.provider(),
-            fact.providerRef(),
-            fact.amountMinor() - order.dueMinor(),
-            order.currency(),
-            null,
-            Arrival.byOperator(decision)),
-        now);
-    orders.settleAnyway(order, fact, now);
-    noteApplied(order, fact, decision, now);
-  }
-
   private ResolutionResult applyAs(
       FoundData found, Order order, Payment payment, boolean acceptDifference, Decision decision) {
     PaymentFact fact = payment.factFor(order, found);
@@ -215,20 +197,13 @@ public class PaymentResolutionService {
         ResolutionAction.APPLY,
         () -> {
           Instant now = StoredInstant.now();
-          boolean isAccepted =
+          Arrival arrival =
               acceptDifference
-                  && order.canAccept(fact)
-                  && payments.recordApplied(fact, Door.OPERATOR, now);
-          if (isAccepted) {
-            reversals.countWith(order, payments.find(fact).orElseThrow());
-            settleAnyway(order, fact, decision, now);
-            reversals.join(order, payments.find(fact).orElseThrow(), now);
-          } else {
-            PaymentResult result =
-                settlement.markPaid(TenantScope.ALL, fact, Arrival.byOperator(decision.operator()));
-            if (result instanceof PaymentResult.Refused refused) {
-              return Optional.of(refused.refusal());
-            }
+                  ? Arrival.byOperator(decision)
+                  : Arrival.byOperator(decision.operator());
+          if (settlement.markPaid(TenantScope.ALL, fact, arrival, acceptDifference)
+              instanceof PaymentResult.Refused refused) {
+            return Optional.of(refused.refusal());
           }
           payment.settleAs(payments.find(fact).orElseThrow(), decision, now);
           history.resolved(order, payment, decision, now);

@@ -2,6 +2,8 @@ package org.justonce.order;
 
 import java.util.Optional;
 import java.util.function.Function;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.Refusal;
 
 /** How a payment fact ended. */
@@ -12,6 +14,14 @@ public sealed interface PaymentResult {
       Function<? super Applied, ? extends T> applied,
       Function<? super AlreadyPaid, ? extends T> alreadyPaid,
       Function<? super Refused, ? extends T> refused);
+
+  /** As the metrics count it. */
+  default PaymentOutcome outcome(Door door) {
+    return map(
+        applied -> PaymentOutcome.APPLIED,
+        paid -> PaymentOutcome.ALREADY_PAID,
+        refused -> door.keepsRefused() ? PaymentOutcome.UNAPPLIED : PaymentOutcome.CONFLICT);
+  }
 
   /**
    * The fact settled the order, now.

@@ -15,6 +15,7 @@ import org.justonce.application.json.Nfc;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Database;

@@ -102,7 +102,8 @@ public class PaymentReversalService {
 
   /**
    * Of payments with one reference, a fact is about the one where it is booked or was requested,
-   * else about that of the order which it names, else about the first.
+   * else about that of the order which it names, else about what a split has left over, else about
+   * the first.
    */
   private PaymentReversalFact atItsShare(PaymentReversalFact fact) {
     PaymentFact told = fact.payment();
@@ -115,6 +116,7 @@ public class PaymentReversalService {
         .filter(
             one -> known.map(one.providerRef()::equals).orElseGet(() -> one.isFor(told.orderId())))
         .findFirst()
+        .or(() -> shares.stream().filter(one -> known.isEmpty() && one.isRemainder()).findFirst())
         .filter(Payment::isShare)
         .map(share -> fact.at(share.provider(), share.providerRef()))
         .orElse(fact);

@@ -32,26 +32,28 @@ public record PaymentView(JsonObject json, ListCursor cursor) {
   }
 
   private static JsonObjectBuilder json(Payment payment) {
-    return JSON.createObjectBuilder()
-        .add("id", payment.id())
-        .add("status", payment.status().name())
-        .add("provider", payment.provider())
-        .add("providerRef", NullableText.of(payment.reportedRef()))
-        .add("bookedRef", NullableText.of(payment.isShare() ? payment.providerRef() : null))
-        .add(
-            "amountMinor",
-            payment.amountMinor() == null
-                ? JsonValue.NULL
-                : JSON.createValue(payment.amountMinor()))
-        .add("currency", NullableText.of(payment.currency()))
-        .add("reason", NullableText.of(payment.reason()))
-        .add("claimedOrderId", NullableText.of(payment.claimedOrderId()))
-        .add("orderId", NullableText.of(payment.orderId()))
-        .add("door", payment.door().name())
-        .add("recordedAt", payment.recordedAt().toString())
-        .add(
-            "resolution",
-            payment.resolution().map(a -> resolution(payment, a)).orElse(JsonValue.NULL));
+    JsonObjectBuilder json =
+        JSON.createObjectBuilder()
+            .add("id", payment.id())
+            .add("status", payment.status().name())
+            .add("provider", payment.provider())
+            .add("providerRef", NullableText.of(payment.reportedRef()))
+            .add("bookedRef", NullableText.of(payment.isShare() ? payment.providerRef() : null))
+            .add(
+                "amountMinor",
+                payment.amountMinor() == null
+                    ? JsonValue.NULL
+                    : JSON.createValue(payment.amountMinor()))
+            .add("currency", NullableText.of(payment.currency()))
+            .add("reason", NullableText.of(payment.reason()))
+            .add("claimedOrderId", NullableText.of(payment.claimedOrderId()))
+            .add("orderId", NullableText.of(payment.orderId()))
+            .add("door", payment.door().name())
+            .add("recordedAt", payment.recordedAt().toString())
+            .add(
+                "resolution",
+                payment.resolution().map(a -> resolution(payment, a)).orElse(JsonValue.NULL));
+    return payment.splitFrom() == null ? json : json.add("splitFrom", payment.splitFrom());
   }
 
   private static JsonValue resolution(Payment payment, ResolutionAction action) {

@@ -17,12 +17,13 @@ import org.justonce.application.paging.TimeSlice;
 import org.justonce.catalogue.Catalogue;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
+import org.justonce.order.id.RefundIds;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.DuplicateRequest;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.RefundAsked;
+import org.justonce.order.value.ProviderWorkDue;
 import org.justonce.order.value.RefundPart;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.Refundable;
@@ -51,7 +52,7 @@ public class RefundService {
   private Catalogue catalogue;
   private Reservations reservations;
   private Database database;
-  private Event<RefundAsked> asked;
+  private Event<ProviderWorkDue> asked;
   private Event<Outcome> outcomes;
 
   /** For the container. */
@@ -66,7 +67,7 @@ public class RefundService {
       Catalogue catalogue,
       Reservations reservations,
       Database database,
-      Event<RefundAsked> asked,
+      Event<ProviderWorkDue> asked,
       Event<Outcome> outcomes) {
     this.orders = orders;
     this.refundables = refundables;
@@ -131,7 +132,7 @@ public class RefundService {
               OrderProblem.PAYMENT_NOT_FOUND,
               "The order has no payment '" + command.paymentId() + "'."));
     }
-    String id = RefundIds.of(order.id(), command, before);
+    String id = RefundIds.of(order.id(), command, before.stream().map(Refund::id).toList());
     List<RefundPart> parts = parts(id, command.amountMinor(), left);
     if (parts.stream().mapToLong(RefundPart::amountMinor).sum() != command.amountMinor()) {
       return new RefundResult.Refused(
@@ -209,7 +210,7 @@ public class RefundService {
             ? new MoneyNote("returned", null, null, null, arrival)
             : refund.note("refund-requested", arrival);
     history.noted(refund.orderId(), note, refund.askedAt());
-    asked.fire(new RefundAsked(refund.provider()));
+    asked.fire(new ProviderWorkDue(refund.provider()));
   }
 
   private static Refusal referenceUsed(String refundId) {

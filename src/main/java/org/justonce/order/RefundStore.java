@@ -49,6 +49,11 @@ class RefundStore {
       r.orderId IS NULL AND EXISTS (SELECT p FROM Payment p, Order c WHERE p.provider = r.provider
         AND p.providerRef = r.providerRef AND c.id = COALESCE(p.orderId, p.claimedOrderId) AND c.tenant = ?)""";
 
+  private static final String BY_PROVIDER_OF_TENANT =
+      """
+      r.orderId IS NULL AND EXISTS (SELECT p FROM Payment p WHERE p.provider = r.provider
+        AND p.providerRef = r.providerRef AND p.tenant = ?)""";
+
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
@@ -122,9 +127,9 @@ class RefundStore {
     database.limitStatements();
     Comparator<Refund> oldestFirst =
         Comparator.comparing(Refund::askedAt).thenComparing(Refund::id);
-    // two queries: for one with OR, PostgreSQL reads all orders of the tenant first
-    return Stream.of(BY_ORDER_OF_TENANT, BY_PAYMENT_OF_TENANT)
-        .limit(tenant.isAll() ? 1 : 2)
+    // several queries: for one with OR, PostgreSQL reads all orders of the tenant first
+    return Stream.of(BY_ORDER_OF_TENANT, BY_PAYMENT_OF_TENANT, BY_PROVIDER_OF_TENANT)
+        .limit(tenant.isAll() ? 1 : 3)
         .map(
             ofTenant ->
                 new ListQuery("SELECT r FROM Refund r")
@@ -132,6 +137,7 @@ class RefundStore {
                     .and("r.status = ?", status))
         .map(query -> slice.applyTo(query, "r.askedAt", "r.id"))
         .flatMap(query -> query.entities(entityManager, Refund.class, limit).stream())
+        .distinct()
         .sorted(slice.isNewestFirst() ? oldestFirst.reversed() : oldestFirst)
         .limit(limit)
         .toList();

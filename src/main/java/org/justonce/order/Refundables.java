@@ -92,6 +92,11 @@ class Refundables {
         .sum();
   }
 
+  /** How much of a payment is gone, or may be; of a share, also what overdraws the others. */
+  long missing(Payment payment) {
+    return ledger.missing(payment) + (payment.isShare() ? overdraftBeside(payment) : 0);
+  }
+
   /** Whether a refund of it was asked for, here or at its provider, and has not ended. */
   boolean isBeingRefunded(Payment payment) {
     String reference = payments.providersName(payment);
@@ -108,8 +113,7 @@ class Refundables {
   /** Below 0 when more is gone than it had; at most 0 while a dispute holds it. */
   private long rest(
       Payment payment, String reference, List<PaymentReversal> told, List<Refund> asked) {
-    long rest =
-        payment.amountMinor() - missing(told) - pending(payment.provider(), reference, asked);
+    long rest = payment.ownMinor() - missing(told) - pending(payment.provider(), reference, asked);
     boolean isHeld = told.stream().anyMatch(one -> one.holdsRefunds(payment.currency()));
     return isHeld ? Math.min(0, rest) : rest;
   }

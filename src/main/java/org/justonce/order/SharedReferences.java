@@ -1,13 +1,16 @@
 package org.justonce.order;
 
+import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
 /** Payments that have the reference of another one. All methods join the caller's transaction. */
@@ -32,6 +35,36 @@ record SharedReferences(PaymentLedger payments, Database database) {
     }
   }
 
+  /**
+   * Records an unapplied share of a payment that is split. It has the payment's time, so that the
+   * sums of that day stay as they were.
+   *
+   * @return its id
+   */
+  String carve(Payment whole, String orderId, long amountMinor, String reason) {
+    String id = Identifiers.next();
+    int number = sharesOf(whole.provider(), whole.reportedRef()).size() + 2;
+    while (!database.insertIfAbsent(
+        """
+        INSERT INTO payment (id, provider, provider_ref, shared_ref, split_id, status, claimed_order_id, amount_minor,
+          currency, reason, door, recorded_at, tenant)
+        VALUES (?, ?, ?, ?, ?, 'UNAPPLIED', ?, ?, ?, ?, 'OPERATOR', ?, ?)""",
+        id,
+        whole.provider(),
+        PaymentFact.shareOf(whole.reportedRef(), number),
+        whole.reportedRef(),
+        whole.id(),
+        orderId,
+        amountMinor,
+        whole.currency(),
+        reason,
+        Timestamp.from(whole.recordedAt()),
+        whole.tenant())) {
+      number++;
+    }
+    return id;
+  }
+
   /** The further payments that came under a reference, the first ones first. */
   List<Payment> sharesOf(String provider, String providerRef) {
     List<Payment> shares = new ArrayList<>();
@@ -52,7 +85,8 @@ record SharedReferences(PaymentLedger payments, Database database) {
             first ->
                 first.isRepeatedBy(fact)
                     || sharesOf(fact.provider(), fact.providerRef()).stream()
-                        .anyMatch(share -> share.isRepeatedBy(fact)))
+                        .anyMatch(
+                            share -> share.door() != Door.OPERATOR && share.isRepeatedBy(fact)))
         .isPresent();
   }
 

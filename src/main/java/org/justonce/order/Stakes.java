@@ -3,13 +3,17 @@ package org.justonce.order;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.justonce.application.TenantScope;
 import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.Refundable;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.order.value.Stake;
@@ -46,7 +50,8 @@ public class Stakes {
   private static final String ENDED_PAYMENTS =
       """
       SELECT SUM(amount_minor) FROM payment
-      WHERE claimed_order_id = ? AND status IN ('REFUNDED', 'DISMISSED') AND settled_as IS NULL AND resolved_by <> '%s' || provider"""
+      WHERE claimed_order_id = ? AND status IN ('REFUNDED', 'DISMISSED') AND settled_as IS NULL AND (split_id IS NULL OR split_id <> id)
+        AND resolved_by <> '%s' || provider"""
           .formatted(PaymentReversalLedger.BY_PROVIDER);
 
   /** Those that no provider has reported for this order. */
@@ -60,6 +65,8 @@ public class Stakes {
   private Refundables refundables;
   private RefundService refunds;
   private RefundOutcomeService refundOutcomes;
+  private PaymentSplitService splits;
+  private Reservations reservations;
   private Database database;
 
   /** For the container. */
@@ -72,7 +79,11 @@ public class Stakes {
       Refundables refundables,
       RefundService refunds,
       RefundOutcomeService refundOutcomes,
+      PaymentSplitService splits,
+      Reservations reservations,
       Database database) {
+    this.splits = splits;
+    this.reservations = reservations;
     this.orders = orders;
     this.payments = payments;
     this.refundables = refundables;
@@ -147,13 +158,69 @@ public class Stakes {
         .map(payment -> outOf(payment, payment.isReadable() ? payment.amountMinor() : 0, ""));
   }
 
-  /** Of {@link OrderService#markPaid}. */
-  public Optional<Stake> ofPayment(PaymentFact fact) {
+  /** Of {@link OrderService#markPaid}; with an accepted difference, at least all that is due. */
+  public Optional<Stake> ofPayment(PaymentFact fact, boolean acceptsDifference) {
     database.connect();
     return orders
         .lock(TenantScope.ALL, fact.orderId())
-        .filter(order -> order.refusalToPay(fact).isEmpty() && payments.find(fact).isEmpty())
-        .map(order -> into(order, fact.amountMinor(), fact.amountMinor()));
+        .filter(
+            order ->
+                order.refusalToPay(fact).isEmpty() || (acceptsDifference && order.canAccept(fact)))
+        .filter(order -> payments.find(fact).isEmpty())
+        .map(
+            order ->
+                into(
+                    order,
+                    fact.amountMinor(),
+                    Math.max(fact.amountMinor(), acceptsDifference ? order.dueMinor() : 0)));
+  }
+
+  /** Of {@link OrderService#cancel}: what is no longer owed. */
+  public Optional<Stake> ofCancellation(String orderId) {
+    reservations.lockBeforeOrder(orderId);
+    return orders
+        .lock(TenantScope.ALL, orderId)
+        .filter(Order::isWaiting)
+        .map(order -> into(order, order.dueMinor(), order.dueMinor()));
+  }
+
+  /** Of {@link CaptureService#capture}: what is given up. The customer has authorized the rest. */
+  public Optional<Stake> ofCapture(String orderId, CapturePayment command) {
+    database.connect();
+    return orders
+        .lock(TenantScope.ALL, orderId)
+        .filter(order -> order.isHeld() && !order.isCapturing())
+        .map(
+            order -> {
+              long minor = command.amountOf(order.totalMinor());
+              return into(order, minor, Math.max(0, order.totalMinor() - minor));
+            });
+  }
+
+  /**
+   * Of {@link PaymentSplitService#split}: the whole payment, so that it cannot be moved in small
+   * steps, and the differences that are accepted.
+   */
+  public Optional<Stake> ofSplit(String paymentId, List<PaymentShare> shares) {
+    if (splits.obstacle(paymentId, shares).isPresent()) {
+      return Optional.empty();
+    }
+    Payment payment = payments.find(paymentId).orElseThrow();
+    long minor = payment.amountMinor();
+    long earlier = 0;
+    Set<String> tenants = new HashSet<>();
+    for (PaymentShare share : shares) {
+      Order order = orders.find(TenantScope.ALL, share.orderId()).orElseThrow();
+      minor =
+          Math.addExact(
+              minor,
+              share.acceptDifference() ? Math.max(0, order.dueMinor() - share.amountMinor()) : 0);
+      earlier = Math.max(earlier, sum(UNPROVEN_PAYMENTS, order.id()));
+      tenants.add(order.tenant());
+    }
+    String tenant = tenants.size() == 1 ? tenants.iterator().next() : null;
+    return Optional.of(
+        new Stake(null, tenant, payment.amountMinor(), minor, earlier, payment.currency()));
   }
 
   /**
@@ -218,7 +285,7 @@ public class Stakes {
             .orElseGet(() -> sum(REFUNDS_OF_UNAPPLIED.formatted("id"), payment.id(), refundId));
     return new Stake(
         order.map(Order::id).orElse(null),
-        order.map(Order::tenant).orElse(null),
+        order.map(Order::tenant).orElse(payment.tenant()),
         minor,
         minor,
         earlier,

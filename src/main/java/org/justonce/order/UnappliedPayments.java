@@ -8,12 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
+import org.justonce.order.id.RefundIds;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
-import org.justonce.order.value.RefundAsked;
+import org.justonce.order.value.ProviderWorkDue;
 import org.justonce.order.value.RefundPart;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.Refundable;
@@ -34,7 +35,7 @@ public class UnappliedPayments {
   private Refundables refundables;
   private RefundStore refunds;
   private Database database;
-  private Event<RefundAsked> asked;
+  private Event<ProviderWorkDue> asked;
 
   /** For the container. */
   public UnappliedPayments() {}
@@ -47,7 +48,7 @@ public class UnappliedPayments {
       Refundables refundables,
       RefundStore refunds,
       Database database,
-      Event<RefundAsked> asked) {
+      Event<ProviderWorkDue> asked) {
     this.orders = orders;
     this.payments = payments;
     this.ledger = ledger;
@@ -129,7 +130,11 @@ public class UnappliedPayments {
     if (left.leftMinor() == 0) {
       return conflict("All of the payment is disputed, refunded or being refunded.");
     }
-    String id = RefundIds.of(left, before, refunds.reported(left.provider(), left.providerRef()));
+    String id =
+        RefundIds.of(
+            left,
+            before.stream().map(Refund::id).toList(),
+            refunds.reported(left.provider(), left.providerRef()));
     Refund refund =
         new Refund(
             id,
@@ -139,7 +144,7 @@ public class UnappliedPayments {
             new AskRefund(left.leftMinor(), decision.note(), null, List.of()),
             decision.operator());
     refunds.add(refund);
-    asked.fire(new RefundAsked(refund.provider()));
+    asked.fire(new ProviderWorkDue(refund.provider()));
     return new RefundResult.Asked(refund);
   }
 

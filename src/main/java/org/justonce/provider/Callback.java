@@ -1,9 +1,13 @@
 package org.justonce.provider;
 
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObjectBuilder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.justonce.messaging.Delivery;
+import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.platform.Sha256;
 
 /** What a request to the callbacks' door turned out to be. */
@@ -22,6 +26,23 @@ public sealed interface Callback {
     /** What a lookup has found: the same finding has the same id. */
     public static Genuine found(String text) {
       return new Genuine("lookup:" + Sha256.hex(text), text, true);
+    }
+
+    /** That a hold has ended without money. */
+    public static Genuine ended(AuthorizationRequest hold, boolean isCancelled) {
+      JsonObjectBuilder data =
+          JSON.createObjectBuilder()
+              .add("orderId", hold.orderId())
+              .add("providerRef", hold.providerRef())
+              .add("amountMinor", hold.hold().money().amountMinor())
+              .add("currency", hold.currency())
+              .add("reason", isCancelled ? "cancelled" : "expired");
+      return found(
+          JSON.createObjectBuilder()
+              .add("type", PaymentEventReader.AUTHORIZATION_ENDED)
+              .add("data", data)
+              .build()
+              .toString());
     }
 
     public Delivery from(String provider) {

@@ -13,7 +13,8 @@ import java.time.Instant;
  *
  * @param key the idempotency key of the attempt
  * @param body JSON, as the generic protocol sends it: {@code orderId}, {@code amountMinor}, {@code
- *     currency}, and optionally {@code returnUrl}, {@code cancelUrl} and {@code locale}
+ *     currency}, and optionally {@code returnUrl}, {@code cancelUrl}, {@code locale} and {@code
+ *     capture}
  * @param begunAt when the attempt was first sent
  * @param orderReference the shop's number of the order; null for none
  * @param orderExpiresAt until when the order waits for its payment

@@ -2,6 +2,7 @@ package org.justonce.provider;
 
 import java.util.Optional;
 import org.justonce.application.json.Nfc;
+import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 
@@ -10,6 +11,23 @@ public sealed interface PaymentEvent {
 
   /** Money arrived, and this is what for. */
   record Settled(PaymentFact fact) implements PaymentEvent {}
+
+  /** About money that is held, or was. */
+  sealed interface OfHold extends PaymentEvent {
+    AuthorizationFact fact();
+
+    default String type() {
+      return this instanceof Authorized
+          ? PaymentEventReader.AUTHORIZED
+          : PaymentEventReader.AUTHORIZATION_ENDED;
+    }
+  }
+
+  /** Money is held, until it is captured or released. */
+  record Authorized(AuthorizationFact fact) implements OfHold {}
+
+  /** A hold has ended without money: somebody has cancelled it, or else it has lapsed. */
+  record AuthorizationEnded(AuthorizationFact fact, boolean isCancelled) implements OfHold {}
 
   /** The customer has paid on this page, by a method whose money comes later. */
   record Processing(String provider, String orderId, String providerRef) implements PaymentEvent {}

@@ -9,12 +9,15 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.json.TimeMember;
+import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.ProviderName;
@@ -33,6 +36,12 @@ public final class PaymentEventReader {
   /** The field of an event's data that holds the mark of the installation. */
   public static final String INSTALLATION = "justonceInstallation";
 
+  public static final String AUTHORIZED = "payment.authorized";
+  public static final String AUTHORIZATION_ENDED = "payment.authorization-ended";
+
+  /** The field of a refund's data that says when it was made, if it may only release a hold. */
+  public static final String MADE_AT = "justonceMadeAt";
+
   private static final String PROCESSING = "payment.processing";
   private static final Pattern CODE = Pattern.compile("[!-~](?:[ -~]{0,62}[!-~])?");
   private static final String DATA = "data";
@@ -44,7 +53,7 @@ public final class PaymentEventReader {
   private static final Pattern DIGITS = Pattern.compile("(-?[0-9]{1,18})");
 
   private static final Pattern WHOLE_NUMBER = Pattern.compile("(-?[0-9]{1,18})(?:\\.0+)?");
-  private static final int MAX_ORDER_ID_LENGTH = 255;
+  private static final int MAX_ID_LENGTH = 255;
 
   private PaymentEventReader() {}
 
@@ -99,12 +108,29 @@ public final class PaymentEventReader {
     if (type.getString().equals("payment.settled")) {
       return settled(event, provider);
     }
+    if (List.of(AUTHORIZED, AUTHORIZATION_ENDED).contains(type.getString())) {
+      return authorization(event, type.getString());
+    }
     if (ENDS.contains(type.getString()) || type.getString().equals(PROCESSING)) {
       return ended(event, type.getString());
     }
     return PaymentReversalFact.Change.of(type.getString())
         .map(change -> givenBack(event, change, type.getString()))
         .orElseGet(() -> new PaymentEvent.Unknown(type.getString(), null));
+  }
+
+  private static PaymentEvent authorization(JsonObject event, String type) {
+    RequestDocument document = new RequestDocument(withPlainAmount(event));
+    PaymentFact money = PaymentFact.read(document.object(DATA));
+    if (!document.errors().isEmpty()) {
+      return new PaymentEvent.Unknown(type, fault(document));
+    }
+    AuthorizationFact fact =
+        new AuthorizationFact(money, page(event).orElse(null), time(data(event), "captureBefore"));
+    return type.equals(AUTHORIZED)
+        ? new PaymentEvent.Authorized(fact)
+        : new PaymentEvent.AuthorizationEnded(
+            fact, data(event).getString("reason", "").equals("cancelled"));
   }
 
   private static PaymentEvent givenBack(
@@ -135,7 +161,7 @@ public final class PaymentEventReader {
   }
 
   /** The string if it can be stored as a code, else null. */
-  static String code(String text) {
+  public static String code(String text) {
     return text != null && CODE.matcher(text).matches() ? text : null;
   }
 
@@ -146,7 +172,17 @@ public final class PaymentEventReader {
 
   /** The id of the payment page that a readable event names. */
   public static Optional<String> page(String text) {
-    return Optional.ofNullable(data(object(text)).getString("paymentId", null));
+    return page(object(text));
+  }
+
+  private static Optional<String> page(JsonObject event) {
+    return Optional.ofNullable(Nfc.of(data(event).getString("paymentId", null)))
+        .filter(id -> id.length() <= MAX_ID_LENGTH && StoredText.FORM.matcher(id).matches());
+  }
+
+  /** The {@link #MADE_AT} of a readable event. */
+  public static Optional<Instant> madeAt(String text) {
+    return Optional.ofNullable(time(data(object(text)), MADE_AT));
   }
 
   private static JsonObject data(JsonObject event) {
@@ -220,7 +256,7 @@ public final class PaymentEventReader {
   private static String claimedOrderId(JsonObject event) {
     return event.get(DATA) instanceof JsonObject data
             && data.get("orderId") instanceof JsonString id
-            && id.getString().length() <= MAX_ORDER_ID_LENGTH
+            && id.getString().length() <= MAX_ID_LENGTH
             && StoredText.FORM.matcher(id.getString()).matches()
         ? id.getString()
         : null;

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
@@ -145,6 +146,30 @@ public final class PaymentProvider {
   /** Has a refund made, or learns which one its key has made. */
   public ProviderOutcome<ProviderRefund> refund(RefundRequest refund) {
     return logged(outcome(() -> protocol.refund(settings, refund)));
+  }
+
+  /** Whether it can hold money until it is captured. */
+  public boolean holds() {
+    return protocol.authorizations(settings).isPresent();
+  }
+
+  /** As {@link ProviderAuthorizations#capture}, if it {@link #holds}. */
+  public ProviderOutcome<Optional<Callback.Genuine>> capture(AuthorizationRequest hold) {
+    return logged(outcome(() -> protocol.authorizations(settings).orElseThrow().capture(hold)));
+  }
+
+  /** As {@link ProviderAuthorizations#release}, if it {@link #holds}. */
+  public ProviderOutcome<Boolean> release(AuthorizationRequest hold) {
+    return logged(
+        outcome(
+            () -> {
+              protocol.authorizations(settings).orElseThrow().release(hold);
+              return true;
+            }));
+  }
+
+  public ProviderOutcome<ProviderLookups.Page> authorization(AuthorizationRequest hold) {
+    return lookUp("read authorizations", provider -> provider.authorization(hold));
   }
 
   public ProviderOutcome<ProviderLookups.Page> page(String orderId, String paymentId) {

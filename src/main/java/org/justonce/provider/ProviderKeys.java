@@ -1,5 +1,6 @@
 package org.justonce.provider;
 
+import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.platform.Sha256;
 
 /**
@@ -22,6 +23,12 @@ public record ProviderKeys(int length, boolean isQuoted) {
   /** The one key that a refund ever has. */
   public String ofRefund(String refundId) {
     return fit("justonce-refund-" + refundId);
+  }
+
+  /** The key of a capture. It changes only after proof that nothing was captured. */
+  public String ofCapture(AuthorizationRequest hold) {
+    return fit(
+        "justonce-capture-" + hold.id() + (hold.keyNumber() == 0 ? "" : "-" + hold.keyNumber()));
   }
 
   private String fit(String wanted) {

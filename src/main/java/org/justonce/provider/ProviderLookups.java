@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import org.justonce.order.value.AuthorizationRequest;
 
 /**
  * What one provider can be asked about its payments. Each result comes with the event that a
@@ -16,6 +17,7 @@ public interface ProviderLookups {
   enum PageState {
     OPEN,
     PROCESSING,
+    AUTHORIZED,
     PAID,
     ENDED
   }
@@ -23,6 +25,7 @@ public interface ProviderLookups {
   /** A payment page, and unless it is open the event that says so. */
   record Page(PageState state, Optional<Callback.Genuine> event) {
     public static final Page OPEN = new Page(PageState.OPEN, Optional.empty());
+    public static final Page PENDING = new Page(PageState.PROCESSING, Optional.empty());
 
     public Page(PageState state, Callback.Genuine event) {
       this(state, Optional.of(event));
@@ -39,6 +42,13 @@ public interface ProviderLookups {
 
   /** Looks up the payment that was opened under this id. */
   Page page(String orderId, String paymentId)
+      throws IOException, TimeoutException, InterruptedException;
+
+  /**
+   * Looks up a hold. Its events name its {@code paymentId}, and its end is {@link
+   * PaymentEventReader#AUTHORIZATION_ENDED}. While its capture is pending it has no event.
+   */
+  Page authorization(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException;
 
   /** Makes a page unpayable if it is still open; false when the provider cannot do that. */

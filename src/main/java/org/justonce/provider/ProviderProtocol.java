@@ -77,6 +77,11 @@ public interface ProviderProtocol {
   /** What the provider can be asked when webhooks get lost; empty for nothing. */
   Optional<ProviderLookups> lookups(ProviderSettings provider);
 
+  /** How it captures and releases; empty if it cannot hold money, or cannot be called. */
+  default Optional<ProviderAuthorizations> authorizations(ProviderSettings provider) {
+    return Optional.empty();
+  }
+
   /**
    * Whether other applications may use the same account. Payments and their events must then carry
    * the installation's mark ({@link PaymentEventReader#INSTALLATION}), and references must be

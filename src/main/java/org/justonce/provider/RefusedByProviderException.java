@@ -56,7 +56,7 @@ public final class RefusedByProviderException extends ProblemException {
   }
 
   /** A code, such as {@code http-422}. */
-  String reason() {
+  public String reason() {
     return reason;
   }
 }

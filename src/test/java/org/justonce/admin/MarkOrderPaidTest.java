@@ -29,6 +29,7 @@ class MarkOrderPaidTest {
         .isEqualTo(
             new MarkOrderPaid(
                 new PaymentFact("demo", "tx-1", "the-order", 1290, "EUR"),
+                false,
                 new Decision("alice", "the bank says so")));
   }
 

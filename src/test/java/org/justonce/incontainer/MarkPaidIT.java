@@ -136,7 +136,7 @@ class MarkPaidIT {
     Future<PaymentResult> payment =
         bench.commit(
             () -> {
-              orders.cancel(TENANT, orderId);
+              orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi());
               return payMeanwhile(reference);
             });
     assertThat(isRefused(Crowd.result(payment), OrderProblem.ORDER_STATE_CONFLICT)).isTrue();

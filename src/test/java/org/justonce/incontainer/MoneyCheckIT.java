@@ -74,7 +74,7 @@ class MoneyCheckIT {
           orders.lockDue(TenantScope.of(TENANT), orderId);
           queueUp(() -> money.check(BusinessTime.today()));
           queueUp(() -> bench.commit(() -> levels.of(List.of(sku))));
-          return orders.cancel(TENANT, orderId);
+          return orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi());
         });
 
     assertThat(callers).allSatisfy(Crowd::result);

@@ -53,7 +53,7 @@ class RepeatedOrderIT {
     crowd = new Crowd();
     sku = bench.product(10);
     OrderDetails numbered =
-        new OrderDetails(sku, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false);
+        new OrderDetails(sku, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false, null, false);
     order = new PlaceOrder("EUR", List.of(new PlaceOrder.Line(sku, 3)), numbered);
     orderId = ((PlaceResult.Placed) orders.place(TENANT, order)).order().id();
   }
@@ -65,7 +65,9 @@ class RepeatedOrderIT {
 
   @Test
   void besideTwoCancellations() throws Exception {
-    PlaceResult repeat = repeatBesideTwo(() -> null, () -> orders.cancel(TENANT, orderId));
+    PlaceResult repeat =
+        repeatBesideTwo(
+            () -> null, () -> orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi()));
 
     assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
     assertThat(bench.events(orderId, "order.cancelled")).isOne();

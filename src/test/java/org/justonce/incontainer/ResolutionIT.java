@@ -223,7 +223,7 @@ class ResolutionIT {
     Future<ResolutionResult> decision =
         bench.commit(
             () -> {
-              orders.cancel(TENANT, orderId);
+              orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi());
               return meanwhile(() -> apply(orderId));
             });
     assertThat(Outcome.isRefused(Crowd.result(decision), OrderProblem.ORDER_STATE_CONFLICT))

@@ -17,12 +17,14 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
 import org.justonce.catalogue.CatalogueProblem;
 import org.justonce.catalogue.Inventory;
 import org.justonce.messaging.Outbox;
-import org.justonce.order.CancelResult;
+import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
+import org.justonce.order.value.Arrival;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.PlaceOrder;
 
@@ -64,9 +66,11 @@ class StockIT {
     assertThat(bench.available(sku)).isZero();
 
     List<String> twice = Stream.concat(placed.stream(), placed.stream()).toList();
-    List<CancelResult> cancelled =
-        crowd.race(twice.size(), i -> () -> orders.cancel(TENANT, twice.get(i)));
-    assertThat(cancelled).allMatch(CancelResult.Cancelled.class::isInstance);
+    List<ChangeResult> cancelled =
+        crowd.race(
+            twice.size(),
+            i -> () -> orders.cancel(TenantScope.of(TENANT), twice.get(i), Arrival.byApi()));
+    assertThat(cancelled).allMatch(ChangeResult.Changed.class::isInstance);
     assertThat(bench.available(sku)).isEqualTo(10);
     for (String orderId : placed) {
       assertThat(bench.events(orderId, "order.placed")).isOne();
@@ -105,7 +109,7 @@ class StockIT {
   void anOrderThatIsKnownOrRefusedForItsReferenceReservesNothingMore() throws Exception {
     String sku = bench.product(10);
     OrderDetails numbered =
-        new OrderDetails(sku, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false);
+        new OrderDetails(sku, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false, null, false);
     PlaceOrder order = new PlaceOrder("EUR", List.of(line(sku, 3)), numbered);
     assertThat(orders.place(TENANT, order)).isInstanceOf(PlaceResult.Placed.class);
     assertThat(orders.place(TENANT, order)).isInstanceOf(PlaceResult.PlacedBefore.class);
@@ -137,7 +141,8 @@ class StockIT {
           bench.persistProduct(sku, 1);
           assertThat(isOutOfStock(place(line(few, 2)))).isTrue();
           assertThat(place(line("no-such-sku", 1))).isInstanceOf(PlaceResult.Refused.class);
-          assertThat(orders.cancel(TENANT, "nothing")).isInstanceOf(CancelResult.Refused.class);
+          assertThat(orders.cancel(TenantScope.of(TENANT), "nothing", Arrival.byApi()))
+              .isInstanceOf(ChangeResult.Refused.class);
           assertThat(bench.transactionStatus()).isEqualTo(Status.STATUS_ACTIVE);
           return null;
         });

@@ -131,7 +131,7 @@ class UnreadablePaymentIT {
     PaymentResult elsewhere = orders.markPaid(TenantScope.ALL, fact(place()), Arrival.byApi());
     assertThat(elsewhere).isInstanceOf(PaymentResult.Applied.class);
     assertThat(isRefused(apply(found), OrderProblem.PAYMENT_REFERENCE_USED)).isTrue();
-    orders.cancel("acme", orderId);
+    orders.cancel(TenantScope.of("acme"), orderId, Arrival.byApi());
     assertThat(isRefused(apply(new FoundData("s", 200, "EUR")), OrderProblem.ORDER_STATE_CONFLICT))
         .isTrue();
     assertThat(payment().getString("status")).isEqualTo("UNAPPLIED");

@@ -103,9 +103,9 @@ abstract class InvoicesContract {
     track(sku, null);
     String free = placed(line(sku, 500));
 
-    shop.orders.cancel(TENANT, holding);
+    shop.orders.cancel(TenantScope.of(TENANT), holding, Arrival.byApi());
     track(sku, true);
-    shop.orders.cancel(TENANT, free);
+    shop.orders.cancel(TenantScope.of(TENANT), free, Arrival.byApi());
 
     assertThat(shop.available(sku)).isEqualTo(10);
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +24,7 @@ import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.TestDatabase;
 
@@ -129,7 +131,7 @@ abstract class OrderPageContract {
   }
 
   private OrderFilter ofTenant(OrderStatus status) {
-    return OrderFilter.ofTenant(tenant, status, null);
+    return OrderFilter.ofTenant(tenant, status, null, false);
   }
 
   private List<String> ids(OrderStatus status, ListCursor after, int limit) {
@@ -144,18 +146,19 @@ abstract class OrderPageContract {
   @Test
   void withoutATenantThoseOfAllAreFound() {
     List<String> all =
-        found(new OrderFilter(TenantScope.ALL, null, null, null, null, null), null, 1000);
+        found(new OrderFilter(TenantScope.ALL, null, null, null, null, null, false), null, 1000);
     assertThat(all)
         .doesNotHaveDuplicates()
         .hasSizeGreaterThan(ORDERS)
         .containsAll(ids(null, null, 100))
-        .containsAll(found(OrderFilter.ofTenant("other-" + tenant, null, null), null, 100));
+        .containsAll(found(OrderFilter.ofTenant("other-" + tenant, null, null, false), null, 100));
   }
 
   @Test
   void theBoundsOfATimeAreNoPartOfIt() {
     OrderFilter between =
-        new OrderFilter(TenantScope.of(tenant), null, null, null, START, START.plusNanos(3_000));
+        new OrderFilter(
+            TenantScope.of(tenant), null, null, null, START, START.plusNanos(3_000), false);
     assertThat(found(between, null, 100)).isEqualTo(ids(null, null, 100).subList(1, 5));
     assertThat(found(between, cursorAfter(3), 100)).isEqualTo(ids(null, null, 100).subList(3, 5));
   }
@@ -166,7 +169,8 @@ abstract class OrderPageContract {
     String reference = "ref-" + tenant;
     database.run(
         em -> {
-          PaymentLedger ledger = new PaymentLedger(em);
+          PaymentLedger ledger =
+              new PaymentLedger(em, new ProviderTenants(name -> Optional.empty()));
           ledger.recordApplied(fact("one", reference, all.get(0)), Door.API, START);
           Arrival arrival = new Arrival(Door.QUEUE, "m-1", "{}");
           ledger.recordUnapplied(
@@ -175,18 +179,21 @@ abstract class OrderPageContract {
               fact("three", reference, "no-order"), arrival, START, OrderProblem.ORDER_NOT_FOUND);
         });
     assertThat(
-            found(new OrderFilter(TenantScope.ALL, null, null, reference, null, null), null, 100))
+            found(
+                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false),
+                null,
+                100))
         .containsExactly(all.get(0), all.get(1));
     assertThat(
             found(
-                new OrderFilter(TenantScope.ALL, null, null, reference, null, null),
+                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false),
                 cursorAfter(1),
                 100))
         .containsExactly(all.get(1));
     assertThat(
             found(
                 new OrderFilter(
-                    TenantScope.of("other-" + tenant), null, null, reference, null, null),
+                    TenantScope.of("other-" + tenant), null, null, reference, null, null, false),
                 null,
                 100))
         .isEmpty();
@@ -200,7 +207,10 @@ abstract class OrderPageContract {
                 .setParameter(3, all.get(1))
                 .executeUpdate());
     assertThat(
-            found(new OrderFilter(TenantScope.ALL, null, null, reference, null, null), null, 100))
+            found(
+                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false),
+                null,
+                100))
         .as("an operator has applied it to another order")
         .containsExactly(all.get(0), all.get(5));
   }

@@ -116,7 +116,7 @@ abstract class OrderServiceContract {
               shop.orders.lockDue(TenantScope.of(TENANT), order);
               Future<String> waiting = callers.start(() -> pay(channel, order, "a", 200));
               await().until(() -> waiting.isDone() || database.someoneWaitsForALock());
-              shop.orders.cancel(TENANT, order);
+              shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi());
               return waiting;
             });
 
@@ -174,8 +174,10 @@ abstract class OrderServiceContract {
     order = shop.place(sku, 3, true);
     pay(Door.API, order, "a", 50);
 
-    assertThat(callers.race(CALLERS, () -> shop.orders.cancel(TENANT, order)))
-        .hasOnlyElementsOfType(CancelResult.Cancelled.class);
+    assertThat(
+            callers.race(
+                CALLERS, () -> shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi())))
+        .hasOnlyElementsOfType(ChangeResult.Changed.class);
     assertThat(shop.available(sku)).isEqualTo(8);
     assertThat(payments()).containsExactly("UNAPPLIED");
     assertThat(shop.events(order)).containsExactly("order.placed", "order.cancelled");
@@ -198,7 +200,8 @@ abstract class OrderServiceContract {
 
     assertThat(pay(Door.QUEUE, order, "a", 200)).isEqualTo("applied");
     assertThat(shop.orders.expire(order)).isFalse();
-    assertThat(shop.orders.cancel(TENANT, order)).isInstanceOf(CancelResult.Refused.class);
+    assertThat(shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi()))
+        .isInstanceOf(ChangeResult.Refused.class);
     assertThat(shop.available(sku)).isEqualTo(8);
   }
 

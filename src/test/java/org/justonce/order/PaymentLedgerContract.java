@@ -9,6 +9,7 @@ import jakarta.persistence.PersistenceException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +21,7 @@ import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
@@ -217,7 +219,7 @@ abstract class PaymentLedgerContract {
   }
 
   private static PaymentLedger ledger(EntityManager em) {
-    return new PaymentLedger(em);
+    return new PaymentLedger(em, new ProviderTenants(name -> Optional.empty()));
   }
 
   private String placeOrder() {

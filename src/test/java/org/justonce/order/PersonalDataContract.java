@@ -65,7 +65,7 @@ abstract class PersonalDataContract {
         new PlaceOrder(
             "EUR",
             List.of(new PlaceOrder.Line(null, 1, "Tea", 100L)),
-            new OrderDetails(reference, metadata, List.of(), null, false));
+            new OrderDetails(reference, metadata, List.of(), null, false, null, false));
     return ((PlaceResult.Placed) shop.orders.place(tenant, command)).order().id();
   }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
+import org.justonce.order.id.EventIds;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;

@@ -1,18 +1,23 @@
 package org.justonce.order;
 
+import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
 import jakarta.persistence.EntityManager;
+import java.io.StringReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.justonce.application.TenantScope;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.catalogue.TestedCatalogue;
 import org.justonce.endpoint.TestedEndpoints;
 import org.justonce.messaging.TestedMessaging;
+import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.reference.OrderReferenceStore;
@@ -20,6 +25,7 @@ import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.stock.StockLevelQueries;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.TestDatabase;
@@ -44,6 +50,10 @@ public final class TestedOrders {
   public final PaymentResolutionService resolutions;
   public final PaymentReversalService moneyBack;
 
+  public final PaymentSplitService splits;
+  public final CaptureService captures;
+  public final AuthorizationService authorizations;
+  public final DeadlineService deadlines;
   private final TestDatabase rows;
 
   public TestedOrders(TestDatabase rows) {
@@ -60,7 +70,10 @@ public final class TestedOrders {
             TestedEndpoints.audience(),
             database,
             transactions.postponed);
-    PaymentLedger payments = new PaymentLedger(entities);
+    ProviderTenants accounts =
+        new ProviderTenants(
+            name -> Optional.of("globex").filter(any -> name.endsWith("of-globex.tenants")));
+    PaymentLedger payments = new PaymentLedger(entities, accounts);
     OrderHistory history = new OrderHistory(entities);
     PaymentReversalLedger ledger =
         new PaymentReversalLedger(
@@ -69,9 +82,11 @@ public final class TestedOrders {
     RefundStore refundStore =
         transactions.managed(RefundStore.class, new RefundStore(entities, database));
     Refundables refundables = new Refundables(payments, ledger, refundStore);
-    ProviderTenants accounts =
-        new ProviderTenants(
-            name -> Optional.of("globex").filter(any -> name.endsWith("of-globex.tenants")));
+    AuthorizationStore holdStore = new AuthorizationStore(entities, database);
+    AuthorizationLedger holds =
+        new AuthorizationLedger(holdStore, store, payments, history, Transactions.unobserved());
+    OrderSettlement settlement =
+        new OrderSettlement(store, payments, ledger, history, holds, accounts);
     paymentQueries =
         transactions.managed(PaymentQueries.class, new PaymentQueries(payments, ledger, database));
     OrderPlacement placement =
@@ -88,11 +103,11 @@ public final class TestedOrders {
             new OrderService(
                 store,
                 placement,
-                new OrderSettlement(store, payments, ledger, history, accounts),
+                settlement,
                 stock.inventory(),
                 reserved,
                 payments,
-                ledger,
+                new OrderEnding(store, reserved, ledger, holds, history),
                 history,
                 new MetadataIndex("email"),
                 database,
@@ -128,7 +143,16 @@ public final class TestedOrders {
         transactions.managed(
             PaymentResolutionService.class,
             new PaymentResolutionService(
-                store, orders, payments, ledger, refundables, history, database, accounts));
+                store,
+                orders,
+                settlement,
+                holds,
+                payments,
+                ledger,
+                refundables,
+                history,
+                database,
+                accounts));
     moneyBack =
         transactions.managed(
             PaymentReversalService.class,
@@ -139,7 +163,23 @@ public final class TestedOrders {
             new RefundOutcomeService(
                 store, payments, ledger, moneyBack, refundStore, refundables, history, database));
     erasure = transactions.managed(MetadataErasure.class, new MetadataErasure(store, database));
-    stakes = new Stakes(store, payments, refundables, refunds, answers, database);
+    splits =
+        transactions.managed(
+            PaymentSplitService.class,
+            new PaymentSplitService(store, payments, refundables, resolutions, accounts, database));
+    captures =
+        transactions.managed(
+            CaptureService.class,
+            new CaptureService(store, holds, payments, database, Transactions.unobserved()));
+    authorizations =
+        transactions.managed(
+            AuthorizationService.class,
+            new AuthorizationService(store, holdStore, holds, ledger, resolutions, accounts));
+    deadlines =
+        transactions.managed(
+            DeadlineService.class,
+            new DeadlineService(store, placement, payments, history, database));
+    stakes = new Stakes(store, payments, refundables, refunds, answers, splits, reserved, database);
   }
 
   /** The sku of a new product that costs 100 minor units of EUR. */
@@ -157,12 +197,26 @@ public final class TestedOrders {
         .id();
   }
 
+  /** The id of a new order, of the body that the API takes. Single quotes stand for double ones. */
+  public String place(String tenant, String body) {
+    PlaceResult result = orders.place(tenant, PlaceOrder.read(new RequestDocument(json(body))));
+    return ((PlaceResult.Placed) result).order().id();
+  }
+
+  /** Single quotes stand for double ones. */
+  public static JsonObject json(String text) {
+    try (JsonReader reader = Json.createReader(new StringReader(text.replace('\'', '"')))) {
+      return reader.readObject();
+    }
+  }
+
   public static PlaceOrder command(
       String sku, int quantity, String reference, boolean partialPayments) {
     return new PlaceOrder(
         "EUR",
         List.of(new PlaceOrder.Line(sku, quantity)),
-        new OrderDetails(reference, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, partialPayments));
+        new OrderDetails(
+            reference, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, partialPayments, null, false));
   }
 
   /** The order as the API shows it. */

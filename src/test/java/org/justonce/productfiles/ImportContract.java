@@ -17,11 +17,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.application.TenantScope;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.catalogue.PutProduct;
 import org.justonce.catalogue.TestedCatalogue;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.value.Arrival;
 import org.justonce.platform.TestDatabase;
 import org.justonce.platform.Transactions;
 import org.justonce.spreadsheet.Xlsx;
@@ -235,7 +237,7 @@ abstract class ImportContract {
       throws IOException {
     String order = shop.place(sku, 4, false);
     ProductImport seen = preview("sku," + title + " / @," + count, null);
-    shop.orders.cancel(TestedOrders.TENANT, order);
+    shop.orders.cancel(TenantScope.of(TestedOrders.TENANT), order, Arrival.byApi());
 
     assertThat(confirm(seen)).isEqualTo(outcome);
   }

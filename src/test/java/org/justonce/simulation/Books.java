@@ -2,6 +2,7 @@ package org.justonce.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -66,7 +67,8 @@ record Books(World world) {
     List<Refund> refunds = world.ledgers.refunds();
     assertThat(
             rows("back_ref, amount_minor", "money_back WHERE state = 'DONE'").stream()
-                .filter(row -> !isOnlyAnOperatorsWord(row.split(" ", -1)[0], refunds)))
+                .filter(row -> !isOnlyAnOperatorsWord(row.split(" ", -1)[0], refunds))
+                .filter(row -> !isReleaseOfALostOrder(row.split(" ", -1)[0])))
         .as("end: refunds")
         .containsExactlyInAnyOrderElementsOf(
             refunds.stream()
@@ -84,6 +86,20 @@ record Books(World world) {
     rows("id, status, split_part(provider_ref, '#', 1)", "refund")
         .forEach(row -> checkRefund(row.split(" ", -1), refunds));
     checkStripe();
+  }
+
+  /** Without its order nothing tells it from a refund, and an operator is shown it. */
+  private boolean isReleaseOfALostOrder(String refund) {
+    StripeLedger stripe = world.shop.stripe;
+    if (!stripe.holds.isRelease(refund)) {
+      return false;
+    }
+    JsonObject intent = stripe.get(stripe.get(refund).getString("payment_intent"));
+    return world
+        .rows(
+            "SELECT id FROM customer_order WHERE id = ?",
+            intent.getJsonObject("metadata").getString("orderId"))
+        .isEmpty();
   }
 
   private boolean isOnlyAnOperatorsWord(String name, List<Refund> refunds) {

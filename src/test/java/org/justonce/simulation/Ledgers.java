@@ -26,12 +26,15 @@ record Ledgers(TestedShop shop) {
   static Paid paid(JsonObject intent) {
     String order = intent.getJsonObject("metadata").getString("orderId", "WEB");
     return new Paid(
-        intent.getString("id"), order.startsWith("WEB") ? null : order, intent.getInt("amount"));
+        intent.getString("id"),
+        order.startsWith("WEB") ? null : order,
+        intent.getInt("amount_received"));
   }
 
   List<Refund> refunds() {
     return Stream.concat(
             shop.stripe.all("refund").stream()
+                .filter(one -> !shop.stripe.holds.isRelease(one.getString("id")))
                 .map(
                     one ->
                         new Refund(

@@ -10,21 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.Guarded;
 import org.justonce.admin.approval.TestedGate;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
-import org.justonce.order.PaymentResult;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
-import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.reconcile.TestedShop;
@@ -35,14 +32,14 @@ import org.justonce.security.Roles;
 final class Operators {
 
   private static final ApiClient ANN = person("ann", "ann", Roles.FINANCE);
-  private static final List<ApiClient> FINANCE =
+  static final List<ApiClient> FINANCE =
       List.of(ANN, ANN, person("anns-key", "ann", Roles.FINANCE), person("ben", "ben", Roles.OPS));
   private static final List<ApiClient> SUPPORT = List.of(ANN, person("sam", "sam", Roles.SUPPORT));
   private static final List<Integer> AMOUNTS = List.of(300, 400, 500, 500, 500, 700, 1300);
 
   private final World world;
-  private final TestedGate gate;
-  private final FourEyes fourEyes;
+  final TestedGate gate;
+  final FourEyes fourEyes;
 
   /** By the id of a request, what rests on an operator's word if it is approved now. */
   private final Map<String, Supplier<Long>> stakes = new HashMap<>();
@@ -59,12 +56,12 @@ final class Operators {
     return new ApiClient(name, null, Set.of(role), person, "simulated");
   }
 
-  private static Decision why(ApiClient who) {
+  static Decision why(ApiClient who) {
     return new Decision(who.name(), "the customer has called");
   }
 
   /** The result, unless it waits for a second person or a provider does not respond. */
-  private <T> Optional<T> decide(
+  <T> Optional<T> decide(
       ApiClient who, String what, Supplier<Long> stake, Supplier<Guarded<T>> command) {
     try {
       Guarded<T> outcome = as(who, command);
@@ -131,25 +128,6 @@ final class Operators {
             });
   }
 
-  void markPaid() {
-    ApiClient who = world.oneOf(FINANCE);
-    long amount = world.oneOf(AMOUNTS);
-    world
-        .order("INVENTORY_RESERVED")
-        .ifPresent(
-            order -> {
-              PaymentFact fact =
-                  new PaymentFact("bank", "manual-" + references++, order, amount, "EUR");
-              decide(
-                      who,
-                      "books " + amount + " for " + order,
-                      () -> amount,
-                      () -> gate.money().markPaid(new MarkOrderPaid(fact, why(who))))
-                  .filter(PaymentResult.Applied.class::isInstance)
-                  .ifPresent(done -> fourEyes.decidedAlone(who, "into " + order, amount, null));
-            });
-  }
-
   void resolveAPayment() {
     world
         .any(
@@ -180,7 +158,7 @@ final class Operators {
       case 2, 3 -> {
         ResolutionAction action =
             world.oneIn(2) ? ResolutionAction.REFUND : ResolutionAction.DISMISS;
-        ResolvePayment command = new ResolvePayment(action, null, null, false, why(who));
+        ResolvePayment command = new ResolvePayment(action, null, null, false, List.of(), why(who));
         if (isResolved(
             decide(
                 who,
@@ -205,7 +183,7 @@ final class Operators {
     return "out of " + (exists ? claimed : payment.getString("id"));
   }
 
-  private long due(String order) {
+  long due(String order) {
     return world
         .shop
         .books
@@ -215,7 +193,7 @@ final class Operators {
         .orElse(0);
   }
 
-  private static boolean isResolved(Optional<ResolutionResult> result) {
+  static boolean isResolved(Optional<ResolutionResult> result) {
     return result.orElse(null) instanceof ResolutionResult.Resolved resolved
         && !resolved.alreadyResolved();
   }
@@ -246,7 +224,7 @@ final class Operators {
         };
     long before = unproven.get();
     ResolvePayment command =
-        new ResolvePayment(ResolutionAction.APPLY, order, found, isAccepted, why(who));
+        new ResolvePayment(ResolutionAction.APPLY, order, found, isAccepted, List.of(), why(who));
     if (isResolved(
         decide(
             who,

@@ -102,7 +102,10 @@ final class Outsiders {
   void aBankActs() {
     world.note("a bank acts");
     switch (world.random.nextInt(6)) {
-      case 0 -> atStripe("refund", "succeeded").ifPresent(one -> stripe.endRefund(one, false));
+      case 0 ->
+          atStripe("refund", "succeeded")
+              .filter(one -> !stripe.holds.isRelease(one))
+              .ifPresent(one -> stripe.endRefund(one, false));
       case 1 -> atStripe("dispute", "lost").ifPresent(one -> reinstate(one, 2));
       case 2 ->
           atStripe("dispute", "needs_response")

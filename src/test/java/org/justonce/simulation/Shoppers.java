@@ -2,14 +2,18 @@ package org.justonce.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
+import org.justonce.order.value.ExtendOrder;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredInstant;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.simulation.Memory.Link;
 import org.justonce.stripe.StripeApi.Response;
@@ -35,10 +39,29 @@ final class Shoppers {
   }
 
   void place() {
-    boolean takesParts = !world.oneIn(3);
-    String order = world.shop.place(takesParts);
+    String kind =
+        world.oneOf(
+            List.of(
+                "to capture",
+                "to capture",
+                "to capture",
+                "as an invoice",
+                "in parts",
+                "in parts",
+                "in parts",
+                "whole",
+                "whole"));
+    String order =
+        switch (kind) {
+          case "to capture" -> world.shop.placeManual();
+          case "as an invoice" -> world.shop.placeInvoice(Duration.ofMinutes(10));
+          default -> world.shop.place(kind.equals("in parts"));
+        };
     world.orders.add(order);
-    world.note("the shop places " + order + (takesParts ? ", which takes parts" : ""));
+    if (kind.equals("to capture")) {
+      world.manualOrders.add(order);
+    }
+    world.note("the shop places " + order + ", " + kind);
     if (!world.oneIn(4)) {
       checkOut(order);
     }
@@ -81,7 +104,11 @@ final class Shoppers {
       return;
     }
     world.note("the customer pays " + link.page());
-    if (account != null) {
+    if (world.manualOrders.contains(link.order())) {
+      world.note(
+          "  which holds "
+              + (account == null ? world.shop.stripe.pay(link.page()) : account.pay(link.page())));
+    } else if (account != null) {
       String ref = account.pay(link.page(), world.oneIn(2));
       if (link.provider().equals("odd") && !account.odd.containsKey(link.page())) {
         paidOnPage.accept(link, ref);
@@ -112,7 +139,22 @@ final class Shoppers {
         .ifPresent(
             order -> {
               world.note("the shop cancels " + order);
-              world.shop.books.orders.cancel(TestedOrders.TENANT, order);
+              world.shop.cancel(order);
+            });
+  }
+
+  void extend() {
+    world
+        .order("INVENTORY_RESERVED")
+        .ifPresent(
+            order -> {
+              world.note("the shop extends " + order);
+              Instant later = StoredInstant.now().plus(Duration.ofMinutes(40));
+              world.shop.books.deadlines.extend(
+                  TenantScope.ALL,
+                  order,
+                  world.oneIn(2) ? new ExtendOrder(later, null) : new ExtendOrder(null, later),
+                  Arrival.byApi());
             });
   }
 

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.TestedGate;
+import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 
 /** The interleaved histories of some orders. The invariants are checked after each step. */
@@ -20,7 +21,7 @@ final class Simulation {
   /** In one simulation. */
   static final int HISTORIES = 10;
 
-  private static final int STEPS = 12 * HISTORIES;
+  private static final int STEPS = 14 * HISTORIES;
   private static final long DAILY_LIMIT = 1200;
 
   /** Longer than any backoff of an item that has failed as seldom as in one simulation. */
@@ -50,6 +51,12 @@ final class Simulation {
               new Action(1, run -> run.shoppers.pay()),
               new Action(1, run -> run.shoppers.payAPart()),
               new Action(1, run -> run.shoppers.cancel()),
+              new Action(1, run -> run.shoppers.extend()),
+              new Action(4, run -> run.holds.theShopCaptures()),
+              new Action(1, run -> run.holds.staffEndAHold()),
+              new Action(1, run -> run.billing.capture()),
+              new Action(1, run -> run.billing.cancel()),
+              new Action(2, run -> run.billing.split()),
               new Action(5, run -> run.shoppers.requestRefund()),
               new Action(1, run -> run.shoppers.repeatARefundRequest()),
               new Action(1, run -> run.outsiders.anotherApplicationTakesMoney()),
@@ -59,7 +66,7 @@ final class Simulation {
               new Action(2, run -> run.outsiders.aBankActs()),
               new Action(5, run -> run.operators.refund()),
               new Action(4, run -> run.operators.endARefund()),
-              new Action(2, run -> run.operators.markPaid()),
+              new Action(2, run -> run.billing.markPaid()),
               new Action(5, run -> run.operators.resolveAPayment()),
               new Action(3, run -> run.operators.decideARequest()),
               new Action(1, run -> run.operators.askTheProvider()),
@@ -88,6 +95,8 @@ final class Simulation {
   private final Shoppers shoppers;
   private final Outsiders outsiders;
   private final Operators operators;
+  private final Billing billing;
+  private final Holds holds;
   private final Books books;
   private final Subscriber subscriber;
 
@@ -109,6 +118,8 @@ final class Simulation {
         world.oneIn(4)
             ? new Operators(world, gates.limited(), new FourEyes(world, DAILY_LIMIT))
             : new Operators(world, gates.usual(), new FourEyes(world, Long.MAX_VALUE));
+    billing = new Billing(world, operators);
+    holds = new Holds(world);
     books = new Books(world);
     subscriber = new Subscriber(world);
   }
@@ -127,7 +138,7 @@ final class Simulation {
     for (int step : steps) {
       world.random = new SplittableRandom(seed * STEPS + step).split();
       try {
-        if (step % 9 == 0 && step / 9 < HISTORIES) {
+        if (step % 10 == 0 && step / 10 < HISTORIES) {
           shoppers.place();
         } else {
           world.oneOf(ACTIONS).accept(this);
@@ -143,17 +154,22 @@ final class Simulation {
     world.note("everything comes to rest");
     for (int i = 0; i < 3; i++) {
       world.shop.pass(1, Duration.ofMinutes(17));
+      world.shop.generic.values().forEach(GenericAccount::endPendingCaptures);
       webhooks.resendAll();
     }
     world.shop.pass(1, Duration.ofMinutes(17));
     webhooks.deliverTheRest();
     webhooks.resendAll();
+    world.shop.pass(2, Duration.ofSeconds(5));
+    webhooks.resendAll();
     books.checkAtTheEnd();
+    holds.checkAtTheEnd();
     subscriber.checkAtTheEnd();
   }
 
   /** One item or provider that fails delays only itself. */
   private void check() {
+    holds.check();
     books.check().forEach(booked -> patience.remove(booked.ref()));
     patience.forEach(
         (ref, waits) -> assertThat(waits).as("delay: %s is still not booked", ref).isPositive());

@@ -54,7 +54,8 @@ class SimulationTest {
               "Repeat it with -Dsimulation.seed=" + seed + "\n" + shortest.history(),
               shortest.cause());
         }
-        for (String table : List.of("payment", "refund", "money_back", "approval")) {
+        for (String table :
+            List.of("payment", "refund", "money_back", "approval", "payment_authorization")) {
           seen.merge(table, shop.books.strings("SELECT id FROM " + table).size(), Integer::sum);
         }
       }

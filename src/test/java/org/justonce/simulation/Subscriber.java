@@ -17,13 +17,17 @@ final class Subscriber {
   private static final String EVENTS =
       """
       SELECT concat_ws(' ', id, payload::json ->> 'id', stream, type,
-        COALESCE(data ->> 'disputeRef', data ->> 'refundRef', data ->> 'refundId'), data ->> 'amountMinor')
+        COALESCE(data ->> 'disputeRef', data ->> 'refundRef', data ->> 'refundId'), data ->> 'amountMinor',
+        data -> 'authorization' ->> 'providerRef', data ->> 'attempt', data ->> 'dueAt')
       FROM outbox, LATERAL (SELECT payload::json -> 'data' AS data) event""";
 
   /** What subscribers must have heard by the books. */
   private static final String FACTS =
       """
       SELECT id || ' order.' || lower(status) FROM customer_order WHERE status <> 'INVENTORY_RESERVED'
+      UNION ALL
+      SELECT concat_ws(' ', order_id, 'order.authorization-ended', provider_ref) FROM payment_authorization
+      WHERE announced = 1 AND status IN ('RELEASED', 'LAPSED')
       UNION ALL
       SELECT concat_ws(' ', order_id, CASE state WHEN 'DONE' THEN 'order.refunded'
         WHEN 'FAILED' THEN 'order.refund-failed' WHEN 'OPEN' THEN 'order.disputed'

@@ -68,7 +68,8 @@ final class Webhooks {
     world.shop.deliver(provider, event);
     if (data.containsKey("refundRef")) {
       world.memory.toldRefunds.add(data.getString("refundRef"));
-    } else if (data.containsKey("providerRef")) {
+    } else if (data.containsKey("providerRef")
+        && event.body().getString("type").equals("payment.settled")) {
       world.memory.acknowledged.add(
           new Ledgers.Paid(
               data.getString("providerRef"),

@@ -1,8 +1,10 @@
 package org.justonce.simulation;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.justonce.provider.reconcile.TestedShop;
 
@@ -16,6 +18,8 @@ final class World {
   final List<String> providers;
 
   final List<String> orders = new ArrayList<>();
+
+  final Set<String> manualOrders = new HashSet<>();
 
   /** What has happened, for people. */
   final List<String> history = new ArrayList<>();
@@ -50,6 +54,13 @@ final class World {
   Optional<String> order(String status) {
     List<String> fitting = rows("SELECT id FROM customer_order WHERE status = '" + status + "'");
     return any(oneIn(10) ? orders : orders.stream().filter(fitting::contains).toList());
+  }
+
+  /** An order that shows a hold; now and then any. */
+  Optional<String> heldOrder() {
+    List<String> held =
+        rows("SELECT id FROM customer_order WHERE authorization_status IN ('HELD', 'CAPTURING')");
+    return any(oneIn(10) ? orders : orders.stream().filter(held::contains).toList());
   }
 
   List<String> rows(String query, Object... values) {

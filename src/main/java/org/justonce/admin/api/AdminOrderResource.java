@@ -24,13 +24,16 @@ import java.util.Optional;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.Reason;
 import org.justonce.admin.approval.DualControl;
+import org.justonce.admin.approval.Guarded;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
+import org.justonce.order.ChangeResult;
 import org.justonce.order.MetadataErasure;
 import org.justonce.order.OrderView;
+import org.justonce.order.api.Changes;
 import org.justonce.order.api.HistoryPage;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.PaidAnswer;
@@ -38,6 +41,7 @@ import org.justonce.order.api.PaymentDoor;
 import org.justonce.order.api.Refusals;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.value.Arrival;
+import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.platform.Identifiers;
@@ -47,7 +51,7 @@ import org.justonce.security.AuditTrail;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** The orders of all tenants: search, read, what has happened to them, settle. */
+/** The orders of all tenants: search, read, what has happened to them, settle, capture, cancel. */
 @Path("/v1/admin/orders")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -155,6 +159,39 @@ public class AdminOrderResource {
         .map(
             result -> PaidAnswer.of(result, AdminOrderResource::withTenant),
             AdminApprovalResource::accepted);
+  }
+
+  /** 200 with the order, also when it was cancelled before; 202 for approval; 404, 409, 422. */
+  @POST
+  @Path("{id}/cancellation")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
+  public Response cancel(@PathParam("id") String id, RequestDocument body) {
+    Decision decision =
+        new Decision(request.getUserPrincipal().getName(), Reason.read(body).reason());
+    return answer(money.cancel(id, decision));
+  }
+
+  /** 200 with the order, whose capture is recorded; 202 for approval; 404, 409, 422. */
+  @POST
+  @Path("{id}/capture")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
+  public Response capture(@PathParam("id") String id, RequestDocument body) {
+    Reason reason = new Reason(body.text("reason"));
+    body.check(reason);
+    CapturePayment command = CapturePayment.read(body);
+    return answer(
+        money.capture(
+            id, command, new Decision(request.getUserPrincipal().getName(), reason.reason())));
+  }
+
+  private static Response answer(Guarded<ChangeResult> guarded) {
+    return guarded.map(
+        result -> Changes.toResponse(result, Response.Status.OK, AdminOrderResource::withTenant),
+        AdminApprovalResource::accepted);
   }
 
   /** 200 with the order, whose metadata is gone from all tables; 404, 422. */

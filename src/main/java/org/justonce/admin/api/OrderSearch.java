@@ -31,6 +31,9 @@ public class OrderSearch {
   @QueryParam("createdBefore")
   private String createdBefore;
 
+  @QueryParam("overdue")
+  private String overdue;
+
   @QueryParam("limit")
   private String limit;
 
@@ -76,7 +79,8 @@ public class OrderSearch {
             Nfc.of(QueryParameter.text("reference", reference)),
             QueryParameter.text("providerRef", providerRef),
             QueryParameter.instant("createdAfter", createdAfter),
-            QueryParameter.instant("createdBefore", createdBefore)),
+            QueryParameter.instant("createdBefore", createdBefore),
+            Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue))),
         QueryParameter.cursor(after, ListCursor::decode),
         PageLimit.read(limit));
   }

@@ -18,16 +18,16 @@ import org.justonce.security.Roles;
 @Transactional
 public class Approvals {
   private ApprovalStore store;
-  private DualControl money;
+  private MoneyActions actions;
   private MoneyGate gate;
 
   /** For the container. */
   public Approvals() {}
 
   @Inject
-  Approvals(ApprovalStore store, DualControl money, MoneyGate gate) {
+  Approvals(ApprovalStore store, MoneyActions actions, MoneyGate gate) {
     this.store = store;
-    this.money = money;
+    this.actions = actions;
     this.gate = gate;
   }
 
@@ -49,7 +49,7 @@ public class Approvals {
     if (approval.status() != Approval.Status.WAITING) {
       return approval;
     }
-    Optional<String> failure = gate.grant(approval, money.actionOf(approval));
+    Optional<String> failure = gate.grant(approval, actions.actionOf(approval));
     return store.end(
         id,
         failure.isEmpty() ? Approval.Status.APPROVED : Approval.Status.FAILED,

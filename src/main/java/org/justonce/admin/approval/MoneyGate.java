@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 import org.justonce.admin.AuditLog;
+import org.justonce.order.ChangeResult;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
@@ -171,6 +172,7 @@ class MoneyGate {
     return failureOf(result).isEmpty()
         && !(result instanceof RefundResult.DoneBefore)
         && !(result instanceof PaymentResult.AlreadyPaid)
+        && !(result instanceof ChangeResult.Changed changed && changed.isRepeat())
         && !(result instanceof ResolutionResult.Resolved resolved && resolved.alreadyResolved());
   }
 
@@ -179,6 +181,9 @@ class MoneyGate {
       return Optional.of(rejected.refusal().detail());
     }
     if (result instanceof PaymentResult.Refused rejected) {
+      return Optional.of(rejected.refusal().detail());
+    }
+    if (result instanceof ChangeResult.Refused rejected) {
       return Optional.of(rejected.refusal().detail());
     }
     if (result instanceof ResolutionResult.Refused rejected) {

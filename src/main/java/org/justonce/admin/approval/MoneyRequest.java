@@ -12,9 +12,11 @@ import org.justonce.admin.ResolvePayment;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Identifiers;
 import org.justonce.security.AuditAction;
@@ -38,7 +40,10 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
     MARK_PAYMENT_REFUNDED(AuditAction.PAYMENT_REFUNDED),
     DISMISS_PAYMENT(AuditAction.PAYMENT_DISMISSED),
     MARK_REFUND_DONE(AuditAction.REFUND_RESOLVED),
-    MARK_REFUND_FAILED(AuditAction.REFUND_RESOLVED);
+    MARK_REFUND_FAILED(AuditAction.REFUND_RESOLVED),
+    SPLIT_PAYMENT(AuditAction.PAYMENT_SPLIT),
+    CANCEL_ORDER(AuditAction.ORDER_CANCELLED),
+    CAPTURE(AuditAction.PAYMENT_CAPTURED);
 
     private final AuditAction audited;
 
@@ -85,16 +90,34 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
 
   static MoneyRequest of(MarkOrderPaid command) {
     PaymentFact fact = command.fact();
-    return new MoneyRequest(
-        Kind.MANUAL_PAYMENT,
-        fact.orderId(),
+    JsonObjectBuilder details =
         payment(fact.providerRef(), fact.amountMinor(), fact.currency())
-            .add("provider", fact.provider())
-            .build(),
-        command.decision().note());
+            .add("provider", fact.provider());
+    if (command.acceptDifference()) {
+      details.add("acceptDifference", true);
+    }
+    return new MoneyRequest(
+        Kind.MANUAL_PAYMENT, fact.orderId(), details.build(), command.decision().note());
+  }
+
+  static MoneyRequest of(String orderId, CapturePayment command, Decision decision) {
+    JsonObjectBuilder details = JSON.createObjectBuilder();
+    if (command.amountMinor() != null) {
+      details.add("amountMinor", command.amountMinor());
+    }
+    return new MoneyRequest(Kind.CAPTURE, orderId, details.build(), decision.note());
   }
 
   static MoneyRequest of(String paymentId, ResolvePayment command) {
+    if (command.action() == ResolutionAction.SPLIT) {
+      JsonArrayBuilder shares =
+          JSON.createArrayBuilder(command.shares().stream().map(PaymentShare::json).toList());
+      return new MoneyRequest(
+          Kind.SPLIT_PAYMENT,
+          paymentId,
+          JSON.createObjectBuilder().add("shares", shares).build(),
+          command.decision().note());
+    }
     if (command.action() != ResolutionAction.APPLY) {
       return new MoneyRequest(
           command.action() == ResolutionAction.REFUND
@@ -136,7 +159,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
   /** What the audit log says when it is carried out. */
   Outcome outcome() {
     return switch (kind) {
-      case REFUND, REFUND_OF_UNAPPLIED_PAYMENT -> Outcome.REQUESTED;
+      case REFUND, REFUND_OF_UNAPPLIED_PAYMENT, CAPTURE -> Outcome.REQUESTED;
       case MARK_REFUND_DONE -> Outcome.REFUND_MADE;
       case MARK_REFUND_FAILED -> Outcome.REFUND_NOT_MADE;
       default -> Outcome.DONE;

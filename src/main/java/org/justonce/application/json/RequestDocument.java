@@ -123,6 +123,13 @@ public final class RequestDocument {
     return integer(name, Long.MIN_VALUE, Long.MAX_VALUE);
   }
 
+  /** The field if it is a number of any kind. Notes nothing. */
+  public Optional<BigDecimal> number(String name) {
+    return !isAbsent(name) && json.get(name) instanceof JsonNumber number
+        ? Optional.of(number.bigDecimalValue())
+        : Optional.empty();
+  }
+
   private long integer(String name, long least, long most) {
     JsonValue value = required(name);
     if (value == null) {

@@ -119,6 +119,18 @@ public class ApprovalPage {
         .orElse("–");
   }
 
+  /** The shares of a split; none for other requests. */
+  public List<JsonObject> getShares() {
+    return found == null
+        ? List.of()
+        : found
+            .request()
+            .details()
+            .getOrDefault("shares", JsonValue.EMPTY_JSON_ARRAY)
+            .asJsonArray()
+            .getValuesAs(JsonObject.class);
+  }
+
   public String approve() {
     return decide(
         () -> approvals.approve(id),

@@ -89,9 +89,12 @@ public class MissingMoney {
       long more =
           payment.getJsonNumber("amountMinor").longValueExact()
               - order.getOrder().getJsonNumber("dueMinor").longValueExact();
-      return "it is %s %s than is due"
-          .formatted(
-              Amounts.written(Math.abs(more), order.currencyOfOrder()), more > 0 ? "more" : "less");
+      return more == 0
+          ? "another amount was due then"
+          : "it is %s %s than is due"
+              .formatted(
+                  Amounts.written(Math.abs(more), order.currencyOfOrder()),
+                  more > 0 ? "more" : "less");
     }
     return Timeline.why(reason);
   }

@@ -4,7 +4,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.json.JsonObject;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,6 @@ import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.StoredInstant;
 
 /** One order in the console: what it is, its payments, what has happened to it; to be settled. */
 @Named("order")
@@ -118,14 +116,6 @@ public class OrderPage {
       preview = found.flatMap(order -> money.preview(order.id()));
     }
     return preview;
-  }
-
-  /** Whether it still waits, well past its expiry. */
-  public boolean isOnHold() {
-    return isWaiting()
-        && Instant.parse(getOrder().getString("expiresAt"))
-            .plusSeconds(60)
-            .isBefore(StoredInstant.now());
   }
 
   /** Of all its amounts; null when there is no order. */
@@ -233,6 +223,7 @@ public class OrderPage {
         .with("providerRef", providerRef)
         .withAmount("amountMinor", amount, currency)
         .with("currency", currency)
+        .with("acceptDifference", ConsolePage.request().getParameter("acceptDifference") != null)
         .with("reason", reason);
   }
 

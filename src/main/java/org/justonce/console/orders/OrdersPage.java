@@ -43,7 +43,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
         reference != null
             || providerRef != null
             || metadata != null
-            || status == OrderList.State.INVENTORY_RESERVED;
+            || (status != null && status.isUnpaid());
     boolean isRareAmongTotals = total != null && status != null && status.isRare();
     Span span = Asked.span("created", !areFew && (isRareAmongTotals || !Asked.sort().isByTime()));
     return orders.page(

@@ -25,6 +25,7 @@ import org.justonce.order.ResolutionResult;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.Decision;
+import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
@@ -38,7 +39,7 @@ public class PaymentPage {
 
   /** By the wire names of the actions. */
   private static final Map<String, String> RESOLVED =
-      Map.of("apply", "Applied", "refund", "Refunded", "dismiss", "Dismissed");
+      Map.of("apply", "Applied", "refund", "Refunded", "dismiss", "Dismissed", "split", "Split");
 
   @Inject private PaymentQueries payments;
   @Inject private Candidates search;
@@ -61,6 +62,11 @@ public class PaymentPage {
       missingMinor = payments.missingMinor(id);
       candidates = search.of(payment, ConsolePage.request().getParameter("for"));
     }
+  }
+
+  /** The shares into which it was split. */
+  public List<JsonObject> getShares() {
+    return isSplit() ? payments.sharesOf(id).stream().map(PaymentView::json).toList() : List.of();
   }
 
   /** Null when there is none. */
@@ -105,7 +111,14 @@ public class PaymentPage {
 
   /** Whether it waits, and came under the reference of another payment. */
   public boolean isShare() {
-    return isUnapplied() && !payment.isNull("bookedRef");
+    return isUnapplied() && !payment.isNull("bookedRef") && !payment.containsKey("splitFrom");
+  }
+
+  /** Whether its money stands in its shares. */
+  public boolean isSplit() {
+    return payment != null
+        && payment.get("resolution") instanceof JsonObject resolution
+        && resolution.getString("action").equals("split");
   }
 
   /** Whether it can pay an order: reference, amount and currency are known. */
@@ -122,6 +135,7 @@ public class PaymentPage {
         && isReadable()
         && !isOfOtherApplication()
         && !isShare()
+        && !payment.containsKey("splitFrom")
         && !show("reason").equals("order-not-found")
         && candidates.stream().noneMatch(Candidates.Candidate::isNamed);
   }
@@ -192,20 +206,27 @@ public class PaymentPage {
     }
     // of the orders with one number, only the newest can still wait
     return resolve(
-        ResolutionAction.APPLY, named.isEmpty() ? order : named.get(0).id(), isDifferenceAccepted);
+        ResolutionAction.APPLY,
+        named.isEmpty() ? order : named.get(0).id(),
+        isDifferenceAccepted,
+        List.of());
   }
 
   /** Notes that the money was sent back. */
   public String refund() {
-    return resolve(ResolutionAction.REFUND, null, false);
+    return resolve(ResolutionAction.REFUND, null, false, List.of());
   }
 
   /** Notes that no money has come with it. */
   public String dismiss() {
-    return resolve(ResolutionAction.DISMISS, null, false);
+    return resolve(ResolutionAction.DISMISS, null, false, List.of());
   }
 
-  private String resolve(ResolutionAction action, String toOrder, boolean isDifferenceAccepted) {
+  String resolve(
+      ResolutionAction action,
+      String toOrder,
+      boolean isDifferenceAccepted,
+      List<PaymentShare> shares) {
     Optional<String> wrong = ConsolePage.wrongReason(reason, MAX_REASON);
     if (wrong.isPresent()) {
       return stay(wrong.get());
@@ -213,7 +234,8 @@ public class PaymentPage {
     Decision decision = new Decision(ConsolePage.operator(), reason);
     try {
       return money
-          .resolve(id, new ResolvePayment(action, toOrder, null, isDifferenceAccepted, decision))
+          .resolve(
+              id, new ResolvePayment(action, toOrder, null, isDifferenceAccepted, shares, decision))
           .map(result -> tell(result, toOrder), ApprovalPage::leadTo);
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, Map.of());
@@ -244,7 +266,7 @@ public class PaymentPage {
   }
 
   /** With what was typed in, and the payment as it is now. */
-  private String stay(String refusal) {
+  String stay(String refusal) {
     ConsolePage.refusedHere(refusal);
     load();
     return null;

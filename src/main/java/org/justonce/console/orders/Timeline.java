@@ -26,6 +26,13 @@ public final class Timeline {
           Map.entry("expired", "Order expired unpaid"),
           Map.entry("difference-accepted", "Difference of %s accepted"),
           Map.entry("payments-released", "Partial payments of %s unapplied"),
+          Map.entry("authorized", "%s authorized"),
+          Map.entry("capture-requested", "Capture of %s requested"),
+          Map.entry("capture-failed", "Capture of %s failed"),
+          Map.entry("release-requested", "Release of %s requested"),
+          Map.entry("authorization-ended", "Authorization of %s ended"),
+          Map.entry("overdue", "%s overdue"),
+          Map.entry("extended", "Due date or expiry moved"),
           Map.entry("refund-requested", "Refund of %s requested"),
           Map.entry("refund-pending", "Refund of %s pending"),
           Map.entry("returned", "Items returned without a refund"),
@@ -158,6 +165,8 @@ public final class Timeline {
       case "payment-reference-used" -> "another payment has its reference";
       case "order-cancelled" -> "it paid a part of an order that was then cancelled";
       case "order-expired" -> "it paid a part of an order that then expired";
+      case "split" -> "it is a share of a payment that was split";
+      case "split-remainder" -> "it was left over when a payment was split";
       case "other-application" -> "it belongs to another application on the same account";
       case "unreadable-data" -> "its reference, amount or currency cannot be read";
       default -> new Labels().of(reason).toLowerCase(Locale.ROOT);

@@ -81,7 +81,7 @@ public class Amounts {
    *
    * @param currency if there is none of this code, an amount may have as many decimals as any has
    */
-  static Optional<BigInteger> minor(String typed, String currency) {
+  public static Optional<BigInteger> minor(String typed, String currency) {
     int digits = known(currency).map(Amounts::digits).orElse(3);
     Matcher amount = TYPED.matcher(typed.strip());
     if (!amount.matches() || (amount.group(2) != null && amount.group(2).length() > digits)) {

@@ -19,6 +19,7 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.json.RequestDocumentReader;
@@ -26,20 +27,25 @@ import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListParameters;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.order.CancelResult;
+import org.justonce.order.CaptureService;
+import org.justonce.order.DeadlineService;
 import org.justonce.order.OrderReader;
 import org.justonce.order.OrderService;
 import org.justonce.order.OrderView;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.query.OrderQueries;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.ExtendOrder;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.Problem;
+import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.Roles;
 
-/** Orders of the caller's tenant: place, read, list, cancel. */
+/** Orders of the caller's tenant: place, read, list, cancel, extend, capture. */
 @Path("/v1/orders")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
@@ -48,6 +54,9 @@ import org.justonce.security.Roles;
 public class OrderResource {
 
   @Inject private OrderService orders;
+  @Inject private CaptureService captures;
+  @Inject private DeadlineService deadlines;
+  @Inject private ApprovalThresholds thresholds;
   @Inject private OrderQueries queries;
   @Inject private OrderReader committed;
 
@@ -106,13 +115,18 @@ public class OrderResource {
   public Response list(
       @QueryParam("status") String status,
       @QueryParam("reference") String reference,
+      @QueryParam("overdue") String overdue,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     ListParameters<OrderStatus> page = ListParameters.read(OrderStatus.class, status, limit, after);
     String number = Nfc.of(QueryParameter.text("reference", reference));
     List<OrderView> found =
         queries.list(
-            OrderFilter.ofTenant(CallerTenant.require(request), page.status(), number),
+            OrderFilter.ofTenant(
+                CallerTenant.require(request),
+                page.status(),
+                number,
+                Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue))),
             page.after(),
             page.limit() + 1);
     return ListAnswer.of(uri, found, page.limit(), OrderView::json, last -> last.cursor().encode());
@@ -131,10 +145,43 @@ public class OrderResource {
     RequestDocument nothing = RequestDocumentReader.optional(body);
     nothing.refuseUnknownMembers();
     nothing.throwIfInvalid();
-    CancelResult result = orders.cancel(CallerTenant.require(request), id);
-    if (result instanceof CancelResult.Cancelled cancelled) {
-      return Response.ok(cancelled.order().json()).tag(cancelled.order().version()).build();
+    if (thresholds.isOn() && queries.isBilledLater(id)) {
+      thresholds.keepOperatorsOut();
     }
-    return Refusals.toResponse(((CancelResult.Refused) result).refusal());
+    return Changes.toResponse(
+        orders.cancel(tenant(), id, Arrival.byApi()), Response.Status.OK, OrderView::json);
+  }
+
+  /** 200 with the order and its new dates; 404, 409, 422. */
+  @POST
+  @Path("{id}/extension")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response extend(@PathParam("id") String id, RequestDocument body) {
+    ExtendOrder command = ExtendOrder.read(body);
+    // an early expiry would cancel the order
+    thresholds.keepOperatorsOut();
+    return Changes.toResponse(
+        deadlines.extend(tenant(), id, command, Arrival.byApi()),
+        Response.Status.OK,
+        OrderView::json);
+  }
+
+  /** 202 with the order, whose provider is asked next; 200 for a repeat; 400, 404, 409, 422. */
+  @POST
+  @Path("{id}/capture")
+  @Idempotent
+  @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
+  public Response capture(@PathParam("id") String id, byte[] body) {
+    CapturePayment command = CapturePayment.read(RequestDocumentReader.optional(body));
+    thresholds.keepOperatorsOut();
+    return Changes.toResponse(
+        captures.capture(tenant(), id, command, Arrival.byApi()),
+        Response.Status.ACCEPTED,
+        OrderView::json);
+  }
+
+  private TenantScope tenant() {
+    return TenantScope.of(CallerTenant.require(request));
   }
 }

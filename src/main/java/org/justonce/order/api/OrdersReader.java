@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
@@ -11,8 +12,12 @@ import org.justonce.messaging.BrokerSession;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.Destinations;
 import org.justonce.messaging.QueueReader;
+import org.justonce.order.CaptureService;
+import org.justonce.order.DeadlineService;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
@@ -23,7 +28,7 @@ import org.justonce.reply.MessageRequests;
 import org.justonce.security.ApiKeyService;
 import org.justonce.security.SingleSignOn;
 
-/** Places the orders that come by message. */
+/** Places and changes orders by message. */
 @ApplicationScoped
 class OrdersReader implements QueueReader {
 
@@ -32,6 +37,8 @@ class OrdersReader implements QueueReader {
 
   @Inject private MessageRequests requests;
   @Inject private OrderService orders;
+  @Inject private CaptureService captures;
+  @Inject private DeadlineService deadlines;
   @Inject private ApiKeyService keys;
   @Inject private SingleSignOn singleSignOn;
 
@@ -45,15 +52,15 @@ class OrdersReader implements QueueReader {
     requests.receive(
         OrdersListener.CONSUMER,
         message,
-        document -> permitted(OrderOfTenant.read(document), message),
-        this::place);
+        document -> permitted(OrderMessage.read(document), message),
+        this::carryOut);
   }
 
   /**
    * The broker binds a partner to its tenants by a property, which it sets on each of the partner's
    * messages.
    */
-  private static OrderOfTenant permitted(OrderOfTenant order, Message message) {
+  private static OrderMessage permitted(OrderMessage order, Message message) {
     try {
       String tenants = message.getStringProperty("justonceTenants");
       if (tenants != null
@@ -70,7 +77,25 @@ class OrdersReader implements QueueReader {
     }
   }
 
-  private Answer place(OrderOfTenant order) {
+  private Answer carryOut(OrderMessage message) {
+    TenantScope tenant = TenantScope.of(message.tenant());
+    Arrival arrival = new Arrival(Door.QUEUE, null, null);
+    if (message instanceof OrderMessage.Capture one) {
+      return Changes.toReply(
+          captures.capture(tenant, one.orderId(), one.command(), arrival),
+          Response.Status.ACCEPTED);
+    }
+    if (message instanceof OrderMessage.Extend one) {
+      return Changes.toReply(
+          deadlines.extend(tenant, one.orderId(), one.command(), arrival), Response.Status.OK);
+    }
+    if (message instanceof OrderMessage.Cancel one) {
+      return Changes.toReply(orders.cancel(tenant, one.orderId(), arrival), Response.Status.OK);
+    }
+    return place((OrderMessage.Place) message);
+  }
+
+  private Answer place(OrderMessage.Place order) {
     if (!singleSignOn.tenants().contains(order.tenant())
         && keys.list(null, TenantScope.of(order.tenant()), null, null, 1).isEmpty()) {
       return new Answer.Refused(

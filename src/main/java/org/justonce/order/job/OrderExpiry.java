@@ -5,7 +5,6 @@ import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
 import jakarta.ejb.DependsOn;
 import jakarta.ejb.EJB;
-import jakarta.ejb.EJBException;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
@@ -15,7 +14,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.justonce.application.Configured;
+import org.justonce.order.DeadlineService;
 import org.justonce.order.OrderService;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.value.Overdue;
@@ -28,8 +30,9 @@ import org.justonce.recovery.RecoveryWatch;
 import org.justonce.setting.Setting;
 
 /**
- * Expires the orders whose time is over, on every node; each order in a transaction of its own. The
- * nodes take their orders in different sequence, so that they seldom wait for one another.
+ * Expires the orders whose time is over, and announces overdue invoices, on every node; each order
+ * in a transaction of its own. The nodes take their orders in different sequence, so that they
+ * seldom wait for one another.
  */
 @Singleton
 @Startup
@@ -43,6 +46,7 @@ public class OrderExpiry {
 
   @EJB private PeriodicWork work;
   @EJB private OrderService orders;
+  @Inject private DeadlineService deadlines;
   @EJB private RecoveryWatch recoveries;
 
   @Inject private OrderQueries queries;
@@ -52,24 +56,30 @@ public class OrderExpiry {
   @Configured(Setting.ORDER_EXPIRY_INTERVAL)
   private Duration interval;
 
-  private final SparingLook look = new SparingLook();
-
   @PostConstruct
   void begin() {
-    work.every(interval, "Expiry of unpaid orders", this::expireOverdue);
+    every("Expiry of unpaid orders", queries::overdue, orders::expire);
+    every("Notices of overdue invoices", queries::pastDue, deadlines::announceOverdue);
+  }
+
+  private void every(
+      String name, BiFunction<Overdue, Integer, List<Overdue>> find, Consumer<String> change) {
+    SparingLook look = new SparingLook();
+    work.every(interval, name, () -> changeAll(look, find, change));
   }
 
   /**
-   * An order that cannot be expired must not hold up the others: the first failure is thrown when
+   * An order that cannot be changed must not hold up the others: the first failure is thrown when
    * all have had their turn, and at once only when the database is gone.
    */
-  private void expireOverdue() {
-    List<EJBException> failures = new ArrayList<>();
-    List<Overdue> batch = look.look(() -> queries.overdue(null, BATCH)).orElse(List.of());
+  private void changeAll(
+      SparingLook look, BiFunction<Overdue, Integer, List<Overdue>> find, Consumer<String> change) {
+    List<RuntimeException> failures = new ArrayList<>();
+    List<Overdue> batch = look.look(() -> find.apply(null, BATCH)).orElse(List.of());
     if (!batch.isEmpty()) {
       // their payments may have been lost a moment ago, or while this node was down
       recoveries.lookNow();
-      batch = queries.overdue(null, BATCH);
+      batch = find.apply(null, BATCH);
     }
     while (!batch.isEmpty()) {
       List<Overdue> shuffled = new ArrayList<>(batch);
@@ -78,9 +88,11 @@ public class OrderExpiry {
         if (Thread.currentThread().isInterrupted()) {
           return;
         }
-        CallContext.ofWork().order(order.orderId()).run(() -> expire(order.orderId(), failures));
+        CallContext.ofWork()
+            .order(order.orderId())
+            .run(() -> change(order.orderId(), change, failures));
       }
-      batch = queries.overdue(batch.get(batch.size() - 1), BATCH);
+      batch = find.apply(batch.get(batch.size() - 1), BATCH);
     }
     if (!failures.isEmpty()) {
       throw failures.get(0);
@@ -88,15 +100,15 @@ public class OrderExpiry {
   }
 
   /** An order whose rows are in use is left to the next run. */
-  private void expire(String orderId, List<EJBException> failures) {
+  private void change(String orderId, Consumer<String> change, List<RuntimeException> failures) {
     try {
-      orders.expire(orderId);
-    } catch (EJBException e) {
+      change.accept(orderId);
+    } catch (RuntimeException e) {
       switch (database.classify(e)) {
         case UNAVAILABLE -> throw e;
-        case BUSY -> LOG.trace("Order is locked and expires later: " + orderId, e);
+        case BUSY -> LOG.trace("Order is locked and left to the next run: " + orderId, e);
         case OTHER -> {
-          LOG.trace("Cannot expire an order: " + orderId, e);
+          LOG.trace("Cannot change an order: " + orderId, e);
           failures.add(e);
         }
       }

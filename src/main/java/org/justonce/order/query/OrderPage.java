@@ -7,6 +7,7 @@ import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.Order;
 import org.justonce.order.value.OrderFilter;
+import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.ListQuery;
 
 /**
@@ -37,6 +38,9 @@ public final class OrderPage {
                 Optional.ofNullable(filter.providerRef()).map(Nfc::stored))
             .and("o.createdAt > ?", filter.createdAfter())
             .and("o.createdAt < ?", filter.createdBefore())
+            .and(
+                "o.deadlines.dueAt <= CURRENT_TIMESTAMP AND o.status = ?",
+                filter.onlyOverdue() ? OrderStatus.INVENTORY_RESERVED : null)
             .orderBy("o.createdAt DESC", "o.id DESC")
             .after(after, ListCursor::keys)
             .entities(entityManager, String.class, limit);

@@ -21,9 +21,13 @@ import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentLedger;
 import org.justonce.order.value.OrderFilter;
+import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.Overdue;
 import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
+import org.justonce.platform.SqlQuery;
+import org.justonce.recovery.Recoveries;
 
 /**
  * What there is to read of orders. Changes nothing, locks nothing. What the database throws reaches
@@ -119,7 +123,7 @@ public class OrderQueries {
 
   /**
    * Orders that wait for a payment and whose time is over by the database's clock, those that wait
-   * longest first.
+   * longest first. Those that may have lost their payment in a recovery are left out.
    *
    * <p>Transaction: required.
    *
@@ -127,7 +131,36 @@ public class OrderQueries {
    * @param limit at least 1
    */
   public List<Overdue> overdue(Overdue after, int limit) {
+    ListQuery expiring =
+        past("o.deadlines.expiresAt", after)
+            .and("o.status = ?", OrderStatus.INVENTORY_RESERVED)
+            .and("(o.deadlines.heldUntil IS NULL OR o.deadlines.heldUntil <= CURRENT_TIMESTAMP)");
+    return expiring.entities(entityManager, Overdue.class, limit);
+  }
+
+  /** As {@link #overdue}, the invoices whose due date has passed without {@code order.overdue}. */
+  public List<Overdue> pastDue(Overdue after, int limit) {
+    return past("o.deadlines.overdueAt", after).entities(entityManager, Overdue.class, limit);
+  }
+
+  private ListQuery past(String time, Overdue after) {
     database.connect();
-    return orders.overdue(after, limit);
+    return new ListQuery(
+            "SELECT NEW org.justonce.order.value.Overdue(o.id, " + time + ") FROM Order o")
+        .and(time + " <= CURRENT_TIMESTAMP")
+        .and("o.createdAt > ?", new Recoveries(database).holdOrdersUpTo())
+        .orderBy(time, "o.id")
+        .after(after, last -> List.of(last.since(), last.orderId()));
+  }
+
+  /** Whether it is an invoice, or is captured manually. Transaction: required. */
+  public boolean isBilledLater(String orderId) {
+    String sql =
+        "SELECT 1 FROM customer_order WHERE id = ? AND (due_at IS NOT NULL OR manual_capture = 1)";
+    String id = Identifiers.inSmallLetters(orderId);
+    return Identifiers.isWellFormed(id)
+        && !database
+            .read(new SqlQuery<>(sql + database.withoutWaiting(), row -> true), id)
+            .isEmpty();
   }
 }

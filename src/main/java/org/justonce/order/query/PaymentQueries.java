@@ -77,6 +77,14 @@ public class PaymentQueries {
     return payments.ofOrder(orderId, limit).stream().map(PaymentView::of).toList();
   }
 
+  /** The shares into which a payment was split. Transaction: required. */
+  public List<PaymentView> sharesOf(String paymentId) {
+    database.connect();
+    return payments.find(paymentId).map(payments::splitInto).orElse(List.of()).stream()
+        .map(PaymentView::of)
+        .toList();
+  }
+
   /** The name of a payment's provider, if there is such a payment. Transaction: required. */
   public Optional<String> providerOf(String paymentId) {
     return Identifiers.isWellFormed(paymentId)

@@ -117,18 +117,25 @@ public final class Movements {
   static String ofTenant(TenantScope tenant) {
     return tenant.isAll()
         ? ""
-        : " AND EXISTS (SELECT 1 FROM customer_order own WHERE own.tenant = ?6 AND own.id = COALESCE(%s, (SELECT u.claimed_order_id FROM payment u WHERE u.id = m.id)))"
-            .formatted(orderOf("m"));
+        : " AND COALESCE(%s, (SELECT %s FROM payment u WHERE u.id = m.id)) = ?6"
+            .formatted(tenantOf("m"), tenantOfPayment("u"));
   }
 
   /**
-   * The order of a refund or dispute in this table: its own, else the one that its payment has paid
-   * or names.
+   * The tenant of a refund or dispute in this table: that of its order, else that of its payment.
    */
-  public static String orderOf(String table) {
+  public static String tenantOf(String table) {
     return """
-        COALESCE(%1$s.order_id, (SELECT COALESCE(its.order_id, its.claimed_order_id) FROM payment its
-          WHERE its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref))"""
+        COALESCE((SELECT own.tenant FROM customer_order own WHERE own.id = %1$s.order_id),
+          (SELECT %2$s FROM payment its WHERE its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref))"""
+        .formatted(table, tenantOfPayment("its"));
+  }
+
+  /**
+   * The tenant of the order that a payment in this table has paid or names, else of its provider.
+   */
+  public static String tenantOfPayment(String table) {
+    return "COALESCE((SELECT own.tenant FROM customer_order own WHERE own.id = COALESCE(%1$s.order_id, %1$s.claimed_order_id)), %1$s.tenant)"
         .formatted(table);
   }
 }

@@ -10,7 +10,9 @@ public enum DuplicateRequest implements Outcome {
   /** An order. */
   ALREADY_PLACED,
   /** A refund. */
-  REFUND_ALREADY_REQUESTED;
+  REFUND_ALREADY_REQUESTED,
+  /** A capture. */
+  CAPTURE_ALREADY_REQUESTED;
 
   /** Not {@code domain}, whose sum is the number of payments. */
   @Override

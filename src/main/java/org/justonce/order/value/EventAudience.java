@@ -19,7 +19,11 @@ public interface EventAudience {
           "order.refund-failed",
           "order.disputed",
           "order.dispute-won",
-          "order.dispute-lost");
+          "order.dispute-lost",
+          "order.authorized",
+          "order.authorization-ended",
+          "order.capture-failed",
+          "order.overdue");
 
   /** The statement that keeps the event for them. The caller runs it in the event's transaction. */
   SqlChange keeping(String tenant, WaitingEvent event);

@@ -21,17 +21,21 @@ import org.justonce.platform.StoredText;
  * @param adjustments up to {@value #MOST_ADJUSTMENTS}
  * @param expiresAt until when the pieces are to be reserved; null for as long as is usual
  * @param partialPayments whether payments of any amount add up; else one pays the total
+ * @param dueAt makes it an invoice, which stays payable after this time; null for none
+ * @param manualCapture whether its payment is only held, until the shop captures it
  */
 public record OrderDetails(
     @Size(min = 1, max = OrderDetails.LONGEST_REFERENCE) @StoredText String reference,
     JsonObject metadata,
     @Size(max = OrderDetails.MOST_ADJUSTMENTS) List<@Valid Adjustment> adjustments,
     Instant expiresAt,
-    boolean partialPayments) {
+    boolean partialPayments,
+    Instant dueAt,
+    boolean manualCapture) {
 
   /** For an order of which nothing more is said. */
   public static final OrderDetails NONE =
-      new OrderDetails(null, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false);
+      new OrderDetails(null, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false, null, false);
 
   private static final int LONGEST_REFERENCE = 64;
   private static final int MOST_ADJUSTMENTS = 20;
@@ -44,7 +48,12 @@ public record OrderDetails(
             Metadata.read(document),
             adjustments(document),
             TimeMember.optional(document, "expiresAt"),
-            document.optionalTruth("partialPayments"));
+            document.optionalTruth("partialPayments"),
+            TimeMember.optional(document, "dueAt"),
+            isManual(document));
+    if (details.manualCapture() && details.partialPayments()) {
+      document.note("capture", "form", "must not be manual with partialPayments");
+    }
     if (!details.equals(NONE)) {
       document.check(details);
     }
@@ -57,5 +66,13 @@ public record OrderDetails(
       adjustments.add(Adjustment.read(item));
     }
     return List.copyOf(adjustments);
+  }
+
+  private static boolean isManual(RequestDocument document) {
+    String capture = document.optionalText("capture");
+    if (capture != null && !List.of("automatic", "manual").contains(capture)) {
+      document.note("capture", "form", "must be automatic or manual");
+    }
+    return "manual".equals(capture);
   }
 }

@@ -12,6 +12,7 @@ import org.justonce.application.TenantScope;
  *     settled none, claims it; whichever the provider
  * @param createdAfter exclusive
  * @param createdBefore exclusive
+ * @param onlyOverdue whether they must be unpaid invoices past their due date
  */
 public record OrderFilter(
     TenantScope tenant,
@@ -19,7 +20,8 @@ public record OrderFilter(
     String reference,
     String providerRef,
     Instant createdAfter,
-    Instant createdBefore) {
+    Instant createdBefore,
+    boolean onlyOverdue) {
 
   /**
    * The orders of one tenant.
@@ -27,7 +29,9 @@ public record OrderFilter(
    * @param status null for any
    * @param reference null for any
    */
-  public static OrderFilter ofTenant(String tenant, OrderStatus status, String reference) {
-    return new OrderFilter(TenantScope.of(tenant), status, reference, null, null, null);
+  public static OrderFilter ofTenant(
+      String tenant, OrderStatus status, String reference, boolean onlyOverdue) {
+    return new OrderFilter(
+        TenantScope.of(tenant), status, reference, null, null, null, onlyOverdue);
   }
 }

@@ -39,7 +39,7 @@ public enum OrderProblem implements ProblemType {
       "order-state-conflict",
       409,
       "The order's status does not allow this",
-      "The order is already paid by another payment, cancelled or expired.",
+      "The order is already paid by another payment, cancelled or expired, or a payment of it is under way.",
       "Read the order to see its status."),
   PAYMENT_REFERENCE_USED(
       "payment-reference-used",
@@ -55,6 +55,18 @@ public enum OrderProblem implements ProblemType {
       "The payment's amount or currency differs from the order's.",
       "Pay exactly what is due, or with partial payments at most that, in the order's currency and"
           + " with a new key."),
+  CAPTURE_CONFLICT(
+      "capture-conflict",
+      409,
+      "The order's payment cannot be captured",
+      "No money is held for the order, or it is being captured or was captured with another amount.",
+      "Read the order's 'authorization'. If the hold has ended, the customer must pay again."),
+  CAPTURE_TOO_HIGH(
+      "capture-too-high",
+      422,
+      "The capture is higher than the hold",
+      "The amount is above what the customer has authorized.",
+      "Capture at most what 'detail' says, with a new key."),
   REFUND_REFERENCE_USED(
       "refund-reference-used",
       409,

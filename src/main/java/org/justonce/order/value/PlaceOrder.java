@@ -5,6 +5,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,13 +55,30 @@ public record PlaceOrder(
       if (document.isAbsent("sku") && !own.isEmpty()) {
         return new Line(
             null,
-            document.int32("quantity"),
+            isWhole(document, "quantity") ? document.int32("quantity") : 0,
             document.text("name"),
-            document.int64("unitPriceMinor"));
+            isWhole(document, "unitPriceMinor") ? document.int64("unitPriceMinor") : 0);
       }
       own.forEach(
           member -> document.note(member, "unknown-member", "is only for a line without a sku"));
       return readProduct(document);
+    }
+
+    /** Invoices have fractions and negative lines, so their rejection says what to send instead. */
+    private static boolean isWhole(RequestDocument line, String field) {
+      BigDecimal number = line.number(field).orElse(BigDecimal.ONE);
+      if (number.scale() > 0) {
+        line.note(
+            field,
+            "wrong-type",
+            "must be an integer. For a fraction, send the line's total as unitPriceMinor with quantity 1");
+      } else if (number.signum() < 0) {
+        line.note(
+            field,
+            "range",
+            "must not be negative. Send a credit or discount as a negative amountMinor in adjustments");
+      }
+      return number.scale() <= 0 && number.signum() >= 0;
     }
   }
 

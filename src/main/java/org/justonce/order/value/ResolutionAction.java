@@ -11,7 +11,9 @@ public enum ResolutionAction {
   /** Note that the money was sent back, which is done elsewhere. */
   REFUND,
   /** Note that no money of its own is behind it. */
-  DISMISS;
+  DISMISS,
+  /** Divide it among several orders. */
+  SPLIT;
 
   /** As the API calls it. */
   public String wireName() {

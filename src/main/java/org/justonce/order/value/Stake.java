@@ -3,7 +3,7 @@ package org.justonce.order.value;
 /**
  * What an operator's decision is about. Amounts are in minor units.
  *
- * @param orderId null for none, as the tenant
+ * @param orderId null for none, or for several
  * @param amountMinor the money that it moves
  * @param minor what of it rests on the operator's word alone
  * @param earlierMinor what operators have decided in the same direction for this order, or for this

@@ -35,7 +35,7 @@ public class CheckoutSessionStore {
   public static final String UNWANTED =
       """
       (a.ended_at IS NOT NULL OR o.status <> 'INVENTORY_RESERVED' OR o.expires_at <= CURRENT_TIMESTAMP
-        OR a.amount_minor <> o.total_minor - COALESCE(o.paid_minor, 0))""";
+        OR a.amount_minor <> o.total_minor - COALESCE(o.paid_minor, 0) OR o.authorization_status IN ('HELD', 'CAPTURING'))""";
 
   private static final String PAGES =
       """
@@ -43,7 +43,7 @@ public class CheckoutSessionStore {
         CASE WHEN %s THEN 0 ELSE 1 END
       FROM payment_attempt a JOIN customer_order o ON o.id = a.order_id
       LEFT JOIN payment_request r ON r.order_id = a.order_id AND r.provider = a.provider AND a.ended_at IS NULL
-      WHERE COALESCE(a.provider_payment_id, r.provider_payment_id) IS NOT NULL AND\s"""
+      WHERE\s"""
           .formatted(UNWANTED);
 
   private PaymentRequestStore store;
@@ -81,16 +81,21 @@ public class CheckoutSessionStore {
   }
 
   private List<Page> read(String condition, Object... values) {
-    return database.read(
-        new SqlQuery<>(
-            PAGES + condition + database.withoutWaiting(),
-            row ->
-                new Page(
-                    row.getString(1),
-                    row.getString(2),
-                    Nfc.of(row.getString(3)),
-                    row.getInt(4) == 1)),
-        values);
+    return database
+        .read(
+            new SqlQuery<>(
+                PAGES + condition + database.withoutWaiting(),
+                row ->
+                    new Page(
+                        row.getString(1),
+                        row.getString(2),
+                        Nfc.of(row.getString(3)),
+                        row.getInt(4) == 1)),
+            values)
+        .stream()
+        // not in SQL, where Derby would take the condition for a reason to join only open pages
+        .filter(page -> page.paymentId() != null)
+        .toList();
   }
 
   /** Notes how a page stands, after its event was taken. Transaction: a new one. */
@@ -151,6 +156,26 @@ public class CheckoutSessionStore {
                 store.end(fitting.get(0), page, "paid");
               });
     }
+  }
+
+  /** The ids of all pages of an order at a provider. Transaction: mandatory. */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public List<String> idsOf(String orderId, String provider) {
+    return read("a.order_id = ? AND a.provider = ?", orderId, provider).stream()
+        .map(Page::paymentId)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Ends the attempt of a page that has brought a hold, so that the customer gets a new page if the
+   * hold ends. A page that is watched is looked up once more. Transaction: mandatory.
+   */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public void noteAuthorized(String orderId, String provider, String page) {
+    lock(orderId, provider, page)
+        .filter(attempt -> !attempt.isEnded())
+        .ifPresent(attempt -> store.end(attempt, page, "authorized"));
   }
 
   private void watch(PaymentAttempt attempt, boolean goesOn) {

@@ -54,6 +54,12 @@ public class PaymentRequests {
     if (!(found instanceof DueResult.Due due)) {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
     }
+    if (due.manualCapture() && !provider.holds()) {
+      return new PaymentRequestState.Refused(
+          new Refusal(
+              OrderProblem.PROVIDER_NOT_ALLOWED,
+              "The provider " + provider.name() + " cannot hold a payment until it is captured."));
+    }
     if (store.attempts(orderId).stream()
         .anyMatch(one -> one.isProcessing() && !one.isEnded() && one.asksFor(due.amountMinor()))) {
       return new PaymentRequestState.Refused(

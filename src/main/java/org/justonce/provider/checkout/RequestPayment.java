@@ -62,6 +62,7 @@ public record RequestPayment(
     addIfWished(body, "returnUrl", returnUrl);
     addIfWished(body, "cancelUrl", cancelUrl);
     addIfWished(body, "locale", locale);
+    addIfWished(body, "capture", due.manualCapture() ? "manual" : null);
     return body.build().toString();
   }
 

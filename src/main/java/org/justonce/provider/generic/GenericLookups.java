@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.provider.Callback;
+import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderLookups.PageState;
@@ -43,8 +45,12 @@ final class GenericLookups implements ProviderLookups {
   @Override
   public Page page(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException {
-    RequestDocument page = ProviderPayment.document(send("GET", paymentId, ""));
-    String status = String.valueOf(page.text("status")).toLowerCase(Locale.ROOT);
+    return page(orderId, paymentId, ProviderPayment.document(send("GET", paymentId, "")));
+  }
+
+  private static Page page(String orderId, String paymentId, RequestDocument page)
+      throws IOException {
+    String status = status(page);
     JsonObjectBuilder data =
         JSON.createObjectBuilder().add("orderId", orderId).add("providerRef", paymentId);
     return switch (status) {
@@ -52,18 +58,50 @@ final class GenericLookups implements ProviderLookups {
       case "processing" -> new Page(PageState.PROCESSING, event("payment.processing", data, page));
       case "failed", "expired", "cancelled" ->
           new Page(PageState.ENDED, event("payment." + status, data, page));
-      case "paid" ->
+      case "authorized" ->
           new Page(
-              PageState.PAID,
+              PageState.AUTHORIZED,
               event(
-                  "payment.settled",
-                  money(page)
-                      .add("orderId", orderId)
-                      .add("providerRef", NullableText.of(page.text("providerRef"))),
+                  PaymentEventReader.AUTHORIZED,
+                  payment(orderId, paymentId, page)
+                      .add("captureBefore", NullableText.of(page.optionalText("captureBefore"))),
                   page));
+      case "paid" -> new Page(PageState.PAID, settled(orderId, paymentId, page));
       default ->
           throw new IOException(
-              "status must be open, processing, paid, failed, expired or cancelled.");
+              "status must be open, processing, authorized, paid, failed, expired or cancelled.");
+    };
+  }
+
+  static String status(RequestDocument response) {
+    return String.valueOf(response.text("status")).toLowerCase(Locale.ROOT);
+  }
+
+  /** The event of the money that a response reports. */
+  static Callback.Genuine settled(String orderId, String paymentId, RequestDocument response)
+      throws IOException {
+    return event("payment.settled", payment(orderId, paymentId, response), response);
+  }
+
+  private static JsonObjectBuilder payment(
+      String orderId, String paymentId, RequestDocument source) {
+    return money(source)
+        .add("orderId", orderId)
+        .add("providerRef", NullableText.of(source.text("providerRef")))
+        .add("paymentId", paymentId);
+  }
+
+  @Override
+  public Page authorization(AuthorizationRequest hold)
+      throws IOException, TimeoutException, InterruptedException {
+    RequestDocument response = ProviderPayment.document(send("GET", hold.paymentId(), ""));
+    Page page = page(hold.orderId(), hold.paymentId(), response);
+    return switch (page.state()) {
+      case AUTHORIZED, PAID -> page;
+      case ENDED ->
+          new Page(
+              PageState.ENDED, Callback.Genuine.ended(hold, status(response).equals("cancelled")));
+      case OPEN, PROCESSING -> Page.PENDING;
     };
   }
 

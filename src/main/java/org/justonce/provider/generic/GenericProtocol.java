@@ -25,6 +25,7 @@ import org.justonce.platform.CallContext;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.Callback;
 import org.justonce.provider.CheckoutRequest;
+import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderEvents;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
@@ -87,7 +88,7 @@ public class GenericProtocol implements ProviderProtocol {
   @Override
   public ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException {
-    return ProviderPayment.read(ask(provider, "/payments", request.key(), request.body()));
+    return ProviderPayment.read(ask(http, provider, "/payments", request.key(), request.body()));
   }
 
   @Override
@@ -96,6 +97,11 @@ public class GenericProtocol implements ProviderProtocol {
         .url()
         .filter(url -> provider.hasLookups())
         .map(url -> new GenericLookups(provider, http));
+  }
+
+  @Override
+  public Optional<ProviderAuthorizations> authorizations(ProviderSettings provider) {
+    return provider.url().map(url -> new GenericAuthorizations(provider, http));
   }
 
   @Override
@@ -113,10 +119,11 @@ public class GenericProtocol implements ProviderProtocol {
       body.add("reason", refund.reason());
     }
     String key = provider.keys().ofRefund(refund.id());
-    return ProviderRefund.read(ask(provider, "/refunds", key, body.build().toString()));
+    return ProviderRefund.read(ask(http, provider, "/refunds", key, body.build().toString()));
   }
 
-  private byte[] ask(ProviderSettings provider, String path, String key, String body)
+  static byte[] ask(
+      ProviderHttp http, ProviderSettings provider, String path, String key, String body)
       throws IOException, TimeoutException, InterruptedException {
     OutboundRequest request =
         request(

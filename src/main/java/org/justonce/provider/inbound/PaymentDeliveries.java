@@ -41,6 +41,7 @@ public class PaymentDeliveries {
   private PaymentProviders providers;
   private PaymentReversalService reversals;
   private PaymentRequests requests;
+  private AuthorizationEvents holds;
   private ProviderEvents events;
 
   /** For the container. */
@@ -56,7 +57,9 @@ public class PaymentDeliveries {
       PaymentProviders providers,
       PaymentReversalService reversals,
       PaymentRequests requests,
+      AuthorizationEvents holds,
       ProviderEvents events) {
+    this.holds = holds;
     this.inbox = inbox;
     this.orders = orders;
     this.unapplied = unapplied;
@@ -121,6 +124,7 @@ public class PaymentDeliveries {
   public void receiveFound(String provider, Callback.Genuine found, boolean wasDue) {
     Delivery delivery = found.from(provider);
     PaymentEvent event = PaymentEventReader.ofCallback(provider, found.event());
+    holds.noteCapture(event, found.event());
     if (!events.isKnown(delivery) && !isRecorded(event)) {
       inbox.once(
           delivery,
@@ -159,7 +163,11 @@ public class PaymentDeliveries {
   private DeliveryOutcome apply(String provider, PaymentEvent event, Delivery delivery, Door door) {
     Arrival arrival = arrival(delivery, door);
     if (event instanceof PaymentEvent.Settled settled) {
+      holds.noteCapture(event, delivery.body());
       return settle(settled.fact(), isOfOtherApplication(provider, delivery, door), arrival);
+    }
+    if (event instanceof PaymentEvent.OfHold hold) {
+      return takeHold(hold, delivery, arrival.withoutEvent());
     }
     if (event instanceof PaymentEvent.Incomplete incomplete) {
       orders.keepUnreadable(incomplete.provider(), incomplete.claimedOrderId(), arrival);
@@ -210,6 +218,16 @@ public class PaymentDeliveries {
     return DeliveryOutcome.of(result);
   }
 
+  /** A hold without our mark is left to whoever has opened it, even if it names an order here. */
+  private DeliveryOutcome takeHold(PaymentEvent.OfHold event, Delivery delivery, Arrival arrival) {
+    PaymentFact money = event.fact().money();
+    boolean isOurs =
+        !isOfOtherApplication(money.provider(), delivery, arrival.door()) || holds.isLive(money);
+    return isOurs && holds.take(event, arrival)
+        ? DeliveryOutcome.NOTED
+        : keepUnknownPage(money.provider(), event.type(), delivery, arrival.door());
+  }
+
   private DeliveryOutcome end(PaymentEvent.Ended ended, Delivery delivery, Arrival arrival) {
     MoneyNote note =
         new MoneyNote(
@@ -234,11 +252,16 @@ public class PaymentDeliveries {
   }
 
   private DeliveryOutcome giveBack(PaymentReversalFact fact, Delivery delivery, Arrival arrival) {
+    if (holds.isRelease(fact, delivery.body())) {
+      return DeliveryOutcome.NOTHING_NEW;
+    }
     ProviderEvents.Reason doubt =
         switch (reversals.take(fact, arrival)) {
           case TAKEN -> null;
           case DOUBLED -> ProviderEvents.Reason.REFUND_DOUBLED;
-          case UNKNOWN_SUBJECT -> ProviderEvents.Reason.UNKNOWN_SUBJECT;
+          // it may have overtaken the end of its hold, which will explain it
+          case UNKNOWN_SUBJECT ->
+              holds.isLive(fact.payment()) ? null : ProviderEvents.Reason.UNKNOWN_SUBJECT;
           case OTHER_AMOUNT -> ProviderEvents.Reason.OTHER_AMOUNT;
         };
     if (doubt == null) {

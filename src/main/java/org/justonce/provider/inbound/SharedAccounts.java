@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.PaymentReversalLedger;
+import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
@@ -26,13 +27,19 @@ public class SharedAccounts {
 
   private PaymentProviders providers;
   private ProviderAccounts accounts;
+  private AuthorizationStore holds;
   private Database database;
 
   /** For the container. */
   SharedAccounts() {}
 
   @Inject
-  public SharedAccounts(PaymentProviders providers, ProviderAccounts accounts, Database database) {
+  public SharedAccounts(
+      PaymentProviders providers,
+      ProviderAccounts accounts,
+      AuthorizationStore holds,
+      Database database) {
+    this.holds = holds;
     this.providers = providers;
     this.accounts = accounts;
     this.database = database;
@@ -68,6 +75,10 @@ public class SharedAccounts {
     if (!opener.orElse(provider).equals(provider)) {
       return Optional.empty();
     }
+    if (event instanceof PaymentEvent.OfHold hold && opener.isPresent()) {
+      takeTurns(all);
+      gather(hold.fact().money().providerRef(), provider, all);
+    }
     if (event instanceof PaymentEvent.Settled settled) {
       String ref = settled.fact().providerRef();
       if (opener.isEmpty()) {
@@ -88,6 +99,11 @@ public class SharedAccounts {
     }
     String owner =
         holder(ref, all)
+            .or(
+                () ->
+                    all.stream()
+                        .filter(one -> holds.orderOf(fact.payment().at(one)).isPresent())
+                        .findFirst())
             .or(() -> all.stream().filter(one -> hasRefunds(one, ref)).findFirst())
             .orElse(fact.payment().provider());
     gather(ref, owner, all);
@@ -110,7 +126,7 @@ public class SharedAccounts {
     return database
         .read(
             new SqlQuery<>(
-                "SELECT provider FROM payment WHERE provider_ref = ? AND (status <> 'DISMISSED' OR settled_as IS NOT NULL) ORDER BY recorded_at",
+                "SELECT provider FROM payment WHERE provider_ref = ? AND (status <> 'DISMISSED' OR settled_as IS NOT NULL OR split_id IS NOT NULL) ORDER BY recorded_at",
                 row -> row.getString(1)),
             ref)
         .stream()

@@ -14,7 +14,7 @@ import org.justonce.provider.checkout.CheckoutSessionStore;
 
 /**
  * Finds what is to be done at a provider, and stores it as {@link WorkItems}. It follows from
- * orders, pages and refunds, so nothing that changes these has to remember it.
+ * orders, pages, holds and refunds, so nothing that changes these has to remember it.
  *
  * <p>Transaction: a new one.
  */
@@ -28,11 +28,15 @@ class DueWork {
   /** Where events are read, looking up single pages and refunds is only a safety net. */
   private static final Duration BESIDE_EVENTS = Duration.ofHours(1);
 
-  /** While no customer has a payment page, events are read in every so many intervals. */
+  /** While there is no payment page and no hold, events are read in every so many intervals. */
   private static final int IDLE_INTERVALS = 8;
 
   private static final String TO_SEND =
       "SELECT 'REFUND', id FROM refund WHERE due_at <= CURRENT_TIMESTAMP AND provider ";
+
+  /** With the condition for their {@code due_at}. */
+  private static final String HOLDS =
+      "SELECT 'AUTHORIZATION', order_id FROM payment_authorization WHERE due_at %s AND provider = ?";
 
   /** With: for how long nothing has been looked up; since when an idle provider is due. */
   private static final String TO_LOOK_UP =
@@ -46,7 +50,8 @@ class DueWork {
       SELECT 'EVENTS', provider FROM provider_account p
       WHERE provider = ? AND events_due_at <= CURRENT_TIMESTAMP AND (events_due_at <= %2$s OR failure IS NOT NULL
         OR EXISTS (
-          SELECT 1 FROM payment_attempt a WHERE a.provider = p.provider AND a.checked_at IS NOT NULL AND a.processing = 0))""";
+          SELECT 1 FROM payment_attempt a WHERE a.provider = p.provider AND a.checked_at IS NOT NULL AND a.processing = 0)
+        OR EXISTS (SELECT 1 FROM payment_authorization h WHERE h.due_at IS NOT NULL AND h.provider = p.provider))""";
 
   private WorkItems items;
   private ProviderAccounts accounts;
@@ -69,8 +74,9 @@ class DueWork {
    */
   void find(PaymentProvider provider, boolean isUrgent) {
     String name = provider.name();
+    String due = "<= CURRENT_TIMESTAMP";
     if (!provider.canBeAsked()) {
-      items.add(name, TO_SEND + "= ?", name);
+      items.add(name, TO_SEND + "= ? UNION " + HOLDS.formatted(due), name, name);
       return;
     }
     Duration interval = provider.pollInterval();
@@ -83,7 +89,9 @@ class DueWork {
             database.nowPlus(unchecked.negated()),
             database.nowPlus(provider.listsEvents() ? idle.negated() : Duration.ZERO),
             CheckoutSessionStore.UNWANTED);
-    items.add(name, TO_SEND + "= ? UNION " + toLookUp, name, name, name, name);
+    String holds = HOLDS.formatted(isUrgent && !eventsTellAll ? "IS NOT NULL" : due);
+    items.add(
+        name, TO_SEND + "= ? UNION " + holds + " UNION " + toLookUp, name, name, name, name, name);
   }
 
   /** The refunds of all providers but these. */

@@ -34,6 +34,7 @@ public class OperatorInquiries {
   private CheckoutSessionStore pages;
   private PaymentQueries payments;
   private RefundOutcomeService refundOutcomes;
+  private AuthorizationSender holds;
   private Reconciliation reconciliation;
 
   /** For the container. */
@@ -46,7 +47,9 @@ public class OperatorInquiries {
       CheckoutSessionStore pages,
       PaymentQueries payments,
       RefundOutcomeService refundOutcomes,
+      AuthorizationSender holds,
       Reconciliation reconciliation) {
+    this.holds = holds;
     this.providers = providers;
     this.checks = checks;
     this.pages = pages;
@@ -56,7 +59,8 @@ public class OperatorInquiries {
   }
 
   /**
-   * Looks up the payment pages of an order and the refunds of its payments, and books what is new.
+   * Looks up the payment pages and holds of an order and the refunds of its payments, and books
+   * what is new.
    *
    * @return a sentence for each lookup without a result
    */
@@ -64,6 +68,9 @@ public class OperatorInquiries {
     Set<String> faults = new TreeSet<>();
     for (CheckoutSessionStore.Page page : pages.ofOrder(orderId)) {
       ask(page.provider(), provider -> checks.page(provider, page)).ifPresent(faults::add);
+    }
+    for (PaymentProvider one : providers.all()) {
+      ask(one.name(), provider -> holds.lookUp(provider, orderId)).ifPresent(faults::add);
     }
     for (JsonObject payment :
         payments.ofOrder(orderId, MOST_PAYMENTS).stream()

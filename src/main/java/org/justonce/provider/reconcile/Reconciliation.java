@@ -16,8 +16,8 @@ import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.provider.inbound.PaymentDeliveries;
 
 /**
- * Does the work of a lane: sends refunds, and asks the provider for what its webhooks may not have
- * brought. A failure delays only its item; a rate limit pauses the lane.
+ * Does the work of a lane: sends refunds, captures and releases, and asks the provider for what its
+ * webhooks may not have brought. A failure delays only its item; a rate limit pauses the lane.
  *
  * <p>Transaction: none.
  */
@@ -35,6 +35,7 @@ class Reconciliation implements Lane.Work {
   private ProviderChecks checks;
   private PaymentDeliveries deliveries;
   private RefundSender refunds;
+  private AuthorizationSender holds;
 
   /** For the container. */
   Reconciliation() {}
@@ -47,7 +48,9 @@ class Reconciliation implements Lane.Work {
       WorkItems items,
       ProviderChecks checks,
       PaymentDeliveries deliveries,
-      RefundSender refunds) {
+      RefundSender refunds,
+      AuthorizationSender holds) {
+    this.holds = holds;
     this.providers = providers;
     this.accounts = accounts;
     this.due = due;
@@ -87,7 +90,7 @@ class Reconciliation implements Lane.Work {
   @Override
   public void attempt(WorkItem item) {
     Optional<PaymentProvider> provider = providers.find(item.lane());
-    if (item.kind() == WorkItem.Kind.PAGE) {
+    if (item.kind() == WorkItem.Kind.PAGE || item.kind() == WorkItem.Kind.AUTHORIZATION) {
       CallContext.current().order(item.subject());
     }
     ProviderOutcome<?> outcome;
@@ -118,6 +121,7 @@ class Reconciliation implements Lane.Work {
       case EVENTS -> "Reconciliation with payment provider";
       case PAGE -> "The lookup of the payment page of order";
       case REFUND -> "Refund";
+      case AUTHORIZATION -> "The work on the authorization of order";
     };
   }
 
@@ -130,6 +134,7 @@ class Reconciliation implements Lane.Work {
               item.subject(),
               item.failingFor(),
               item.failure() != null && accounts.of(provider.name()).failure() == null);
+      case AUTHORIZATION -> holds.attempt(provider, item.subject());
       case REFUND -> refunds.attempt(provider, item.subject());
     };
   }

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
-import org.justonce.order.value.RefundAsked;
+import org.justonce.order.value.ProviderWorkDue;
 import org.justonce.platform.Log;
 import org.justonce.platform.Meters;
 import org.justonce.platform.PeriodicWork;
@@ -37,7 +37,7 @@ import org.justonce.provider.ProviderEventCounts;
 
 /**
  * Runs a {@link Lane} for each provider, on every node: every few seconds, and at once when a
- * refund is committed.
+ * refund, capture or release is committed.
  */
 @Singleton
 @Startup
@@ -124,8 +124,8 @@ public class ReconciliationWork {
   }
 
   /** For the container. */
-  public void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) RefundAsked refund) {
-    wakeUps.getOrDefault(refund.provider(), wakeUps.get(DueWork.MANUAL)).now();
+  public void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ProviderWorkDue due) {
+    wakeUps.getOrDefault(due.provider(), wakeUps.get(DueWork.MANUAL)).now();
   }
 
   @PreDestroy

@@ -30,7 +30,9 @@ public record WorkItem(
     /** Look up the payment pages of an order, and end those that it no longer wants. */
     PAGE,
     /** Send a refund, or ask how it stands. */
-    REFUND
+    REFUND,
+    /** Look up the holds of an order, and capture or release them. */
+    AUTHORIZATION
   }
 
   /** Zero until an attempt fails. */

@@ -10,9 +10,11 @@ import jakarta.json.JsonValue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.justonce.messaging.Delivery;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Sha256;
@@ -27,6 +29,9 @@ import org.justonce.provider.ProviderSettings;
  */
 final class StripeEvent {
 
+  static final String SUCCEEDED = "payment_intent.succeeded";
+  static final String CAPTURABLE = "payment_intent.amount_capturable_updated";
+  private static final String CANCELED = "payment_intent.canceled";
   static final String COMPLETED = "checkout.session.completed";
   static final String EXPIRED = "checkout.session.expired";
   static final String FAILED = "checkout.session.async_payment_failed";
@@ -34,7 +39,9 @@ final class StripeEvent {
   /** The types that reconciliation reads; together they tell everything. */
   static final List<String> POLLED =
       List.of(
-          "payment_intent.succeeded",
+          SUCCEEDED,
+          CAPTURABLE,
+          CANCELED,
           COMPLETED,
           EXPIRED,
           FAILED,
@@ -57,7 +64,6 @@ final class StripeEvent {
           "charge.refunded",
           "charge.succeeded",
           "charge.updated",
-          "payment_intent.canceled",
           "payment_intent.created",
           "payment_intent.payment_failed",
           "payment_intent.processing",
@@ -66,7 +72,11 @@ final class StripeEvent {
   private final JsonObject event;
   private final JsonObject subject;
 
-  private StripeEvent(JsonObject event) {
+  /** Fields of the translation that a lookup knows and the object lacks. */
+  private final Map<String, String> known;
+
+  private StripeEvent(JsonObject event, Map<String, String> known) {
+    this.known = known;
     this.event = event;
     this.subject = object(object(event, "data"), "object");
   }
@@ -82,7 +92,7 @@ final class StripeEvent {
 
   /** One of another mode or account than the provider's is handed on untranslated. */
   static Callback read(JsonObject event, ProviderSettings provider) {
-    StripeEvent read = new StripeEvent(event);
+    StripeEvent read = new StripeEvent(event, Map.of());
     Callback translated = read.read();
     return translated instanceof Callback.Genuine && !read.isOf(provider)
         ? read.genuine(
@@ -95,15 +105,20 @@ final class StripeEvent {
 
   /** What an event of this type would say about an object that was looked up. */
   static Callback.Genuine found(String type, JsonObject subject) {
+    return found(type, subject, Map.of());
+  }
+
+  /** The same with more fields in its data. */
+  static Callback.Genuine found(String type, JsonObject subject, Map<String, String> known) {
     JsonObject event =
         JSON.createObjectBuilder()
             .add("type", type)
             .add("data", JSON.createObjectBuilder().add("object", subject))
             .build();
-    if (new StripeEvent(event).read() instanceof Callback.Genuine translated) {
+    if (new StripeEvent(event, known).read() instanceof Callback.Genuine translated) {
       return Callback.Genuine.found(translated.event());
     }
-    throw new IllegalArgumentException("The session names no order.");
+    throw new IllegalArgumentException("It names no order.");
   }
 
   private boolean isOf(ProviderSettings provider) {
@@ -119,11 +134,17 @@ final class StripeEvent {
   private Callback read() {
     String type = Objects.requireNonNullElse(text(event, "type"), "");
     return switch (type) {
-      case "payment_intent.succeeded" -> settled(text(subject, "id"), "amount_received");
+      case CAPTURABLE ->
+          "requires_capture".equals(text(subject, "status"))
+              ? hold(PaymentEventReader.AUTHORIZED, "amount_capturable")
+              : new Callback.NothingNew();
+      case CANCELED -> hold(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
+      case SUCCEEDED -> settled(text(subject, "id"), "amount_received");
       case COMPLETED, "checkout.session.async_payment_succeeded" -> completed();
       case EXPIRED -> end("payment.expired");
       case FAILED -> end("payment.failed");
-      case "refund.created", "refund.updated", "refund.failed", "charge.refund.updated" -> refund();
+      case "refund.created", "refund.updated", "refund.failed", "charge.refund.updated" ->
+          isOfLapse(subject) ? new Callback.NothingNew() : refund();
       case "charge.dispute.created",
           "charge.dispute.updated",
           "charge.dispute.funds_withdrawn",
@@ -134,8 +155,9 @@ final class StripeEvent {
     };
   }
 
+  /** The session of a hold is complete and unpaid, like that of a debit; its intent tells. */
   private Callback completed() {
-    if (orderId() == null) {
+    if (orderId() == null || metadata(StripeSession.MANUAL) != null) {
       return new Callback.NothingNew();
     }
     return "paid".equals(text(subject, "payment_status"))
@@ -147,6 +169,23 @@ final class StripeEvent {
     return tell("payment.settled", money(intent, subject.get(amountName)));
   }
 
+  private Callback hold(String type, String amountName) {
+    if (orderId() == null || !"manual".equals(text(subject, "capture_method"))) {
+      return new Callback.NothingNew();
+    }
+    JsonObjectBuilder data = money(text(subject, "id"), subject.get(amountName));
+    return tell(
+        type,
+        type.equals(PaymentEventReader.AUTHORIZED)
+            ? data
+            : data.add("reason", hasLapsed(subject) ? "expired" : "cancelled"));
+  }
+
+  /** Of an intent that is cancelled. API versions differ in the word. */
+  static boolean hasLapsed(JsonObject intent) {
+    return Set.of("automatic", "expired").contains(intent.getString("cancellation_reason", ""));
+  }
+
   /** A session of somebody else has no order, and has brought no money. */
   private Callback end(String type) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
@@ -154,11 +193,19 @@ final class StripeEvent {
     return orderId() == null ? new Callback.NothingNew() : tell(type, data);
   }
 
+  /** Whether a refund object only stands for a hold that has lapsed. */
+  static boolean isOfLapse(JsonObject refund) {
+    return "expired_uncaptured_charge".equals(text(refund, "reason"));
+  }
+
   private Callback refund() {
     JsonObjectBuilder data = money(payment(), subject.get("amount"));
     add(data, "refundRef", text(subject, "id"));
     add(data, StripeProtocol.REFUND_ID, metadata(StripeProtocol.REFUND_ID));
     add(data, "reason", text(subject, "failure_reason"));
+    if (metadata(StripeProtocol.REFUND_ID) == null) {
+      add(data, PaymentEventReader.MADE_AT, time(subject, "created", 0));
+    }
     return tell(
         PaymentReversalFact.Change.to(StripeProtocol.refundStatus(text(subject, "status"))).type(),
         data);
@@ -180,7 +227,7 @@ final class StripeEvent {
   }
 
   /** Stripe writes 0 for a time that there is not. */
-  private static String time(JsonObject parent, String name, int moreMs) {
+  static String time(JsonObject parent, String name, int moreMs) {
     return parent.get(name) instanceof JsonNumber second
             && second.longValue() > 0
             && second.longValue() < Instant.MAX.getEpochSecond()
@@ -211,6 +258,7 @@ final class StripeEvent {
   private Callback tell(String type, JsonObjectBuilder data) {
     add(data, StripeProtocol.ORDER_ID, orderId());
     add(data, StripeProtocol.INSTALLATION, metadata(StripeProtocol.INSTALLATION));
+    new TreeMap<>(known).forEach(data::add);
     return genuine(JSON.createObjectBuilder().add("type", type).add("data", data).build());
   }
 
@@ -243,7 +291,7 @@ final class StripeEvent {
     }
   }
 
-  private static JsonObject object(JsonObject parent, String name) {
+  static JsonObject object(JsonObject parent, String name) {
     return parent.get(name) instanceof JsonObject child ? child : JsonValue.EMPTY_JSON_OBJECT;
   }
 

@@ -3,13 +3,18 @@ package org.justonce.provider.stripe;
 import com.stripe.StripeClient;
 import com.stripe.net.ApiResource.RequestMethod;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.platform.StrictJson;
 import org.justonce.provider.Callback;
 import org.justonce.provider.ProviderHttp;
@@ -31,6 +36,7 @@ final class StripeLookups implements ProviderLookups {
   private static final Duration OVERLAP = Duration.ofMinutes(5);
 
   private static final String SESSIONS = "/v1/checkout/sessions/";
+  private static final String INTENTS = "/v1/payment_intents/";
 
   private final StripeClient client;
   private final ProviderSettings provider;
@@ -47,7 +53,10 @@ final class StripeLookups implements ProviderLookups {
     return switch (session.getString("status")) {
       case "open" -> Page.OPEN;
       case "expired" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
-      case "complete" -> completed(session);
+      case "complete" ->
+          StripeEvent.object(session, "metadata").containsKey(StripeSession.MANUAL)
+              ? held(paymentId, session)
+              : completed(session);
       default -> throw new IOException("The session has an unknown status.");
     };
   }
@@ -62,12 +71,70 @@ final class StripeLookups implements ProviderLookups {
             StripeEvent.found(StripeEvent.COMPLETED, session));
   }
 
+  /** By its intent alone: neither the session's status nor its total tells what was captured. */
+  private Page held(String page, JsonObject session)
+      throws IOException, TimeoutException, InterruptedException {
+    JsonObject intent = get(INTENTS + ProviderHttp.encoded(session.getString("payment_intent")));
+    return switch (intent.getString("status")) {
+      case "requires_capture", "succeeded" -> money(intent, page, false);
+      case "canceled" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
+      case "requires_payment_method" ->
+          new Page(PageState.ENDED, StripeEvent.found(StripeEvent.FAILED, session));
+      default -> Page.PENDING;
+    };
+  }
+
+  @Override
+  public Page authorization(AuthorizationRequest hold)
+      throws IOException, TimeoutException, InterruptedException {
+    JsonObject intent = get(INTENTS + ProviderHttp.encoded(hold.providerRef()));
+    return switch (intent.getString("status")) {
+      case "requires_capture", "succeeded" ->
+          money(intent, hold.paymentId(), hold.hold().captureBefore() == null);
+      case "canceled" ->
+          new Page(PageState.ENDED, Callback.Genuine.ended(hold, !StripeEvent.hasLapsed(intent)));
+      default -> Page.PENDING;
+    };
+  }
+
+  private Page money(JsonObject intent, String paymentId, boolean needsDeadline)
+      throws IOException, TimeoutException, InterruptedException {
+    Map<String, String> known = new HashMap<>(Map.of("paymentId", paymentId));
+    if (intent.getString("status").equals("succeeded")) {
+      return new Page(PageState.PAID, StripeEvent.found(StripeEvent.SUCCEEDED, intent, known));
+    }
+    if (needsDeadline) {
+      deadline(intent).ifPresent(time -> known.put("captureBefore", time));
+    }
+    return new Page(PageState.AUTHORIZED, StripeEvent.found(StripeEvent.CAPTURABLE, intent, known));
+  }
+
+  /** It stands on the charge, and only for cards. */
+  private Optional<String> deadline(JsonObject intent)
+      throws IOException, TimeoutException, InterruptedException {
+    if (!(intent.get("latest_charge") instanceof JsonString charge)) {
+      return Optional.empty();
+    }
+    try {
+      JsonObject details =
+          StripeEvent.object(
+              get("/v1/charges/" + ProviderHttp.encoded(charge.getString())),
+              "payment_method_details");
+      return Optional.ofNullable(
+          StripeEvent.time(StripeEvent.object(details, "card"), "capture_before", 0));
+    } catch (ProviderStatusException e) {
+      if (e.isForbidden()) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
   /** A session whose debit has failed looks like one whose debit is on its way. */
   private boolean hasFailed(String intent)
       throws IOException, TimeoutException, InterruptedException {
     try {
-      String status =
-          get("/v1/payment_intents/" + ProviderHttp.encoded(intent)).getString("status");
+      String status = get(INTENTS + ProviderHttp.encoded(intent)).getString("status");
       return status.equals("requires_payment_method") || status.equals("canceled");
     } catch (ProviderStatusException e) {
       if (e.isForbidden()) {
@@ -96,7 +163,9 @@ final class StripeLookups implements ProviderLookups {
     do {
       JsonObject page =
           list("/v1/refunds?payment_intent=" + ProviderHttp.encoded(providerRef), after);
-      items(page).forEach(refund -> events.add(0, StripeEvent.found("refund.updated", refund)));
+      items(page).stream()
+          .filter(refund -> !StripeEvent.isOfLapse(refund))
+          .forEach(refund -> events.add(0, StripeEvent.found("refund.updated", refund)));
       after = next(page);
     } while (!after.isEmpty());
     return events;

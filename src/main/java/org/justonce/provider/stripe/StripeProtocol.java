@@ -11,15 +11,11 @@ import com.stripe.param.RefundCreateParams;
 import com.stripe.param.checkout.SessionCreateParams;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +28,7 @@ import org.justonce.order.value.RefundStatus;
 import org.justonce.provider.Callback;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.PaymentEventReader;
+import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderEvents;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
@@ -60,11 +57,6 @@ public class StripeProtocol implements ProviderProtocol {
   private static final String SIGNATURE = "Stripe-Signature";
   private static final String SECRET_PREFIX = "whsec_";
   private static final String PUBLIC_KEY_PREFIX = "pk_";
-
-  /** Stripe takes 30 minutes to 24 hours from the moment in which it gets the request. */
-  private static final Duration SHORTEST_SESSION = Duration.ofMinutes(35);
-
-  private static final Duration LONGEST_SESSION = Duration.ofHours(23);
 
   private final Map<String, StripeClient> clients = new TreeMap<>();
   private final Map<String, ProviderSettings> accounts = new TreeMap<>();
@@ -142,7 +134,7 @@ public class StripeProtocol implements ProviderProtocol {
   @Override
   public ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException {
-    SessionCreateParams wish = session(request);
+    SessionCreateParams wish = StripeSession.of(request);
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(request.key()).build();
     StripeClient client = clients.get(provider.name());
     Session session =
@@ -150,74 +142,16 @@ public class StripeProtocol implements ProviderProtocol {
     return ProviderPayment.read(session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
   }
 
-  private static SessionCreateParams session(CheckoutRequest request) {
-    JsonObject wish = request.json();
-    String orderId = wish.getString("orderId");
-    String name = "Order " + Objects.requireNonNullElse(request.orderReference(), orderId);
-    String currency = wish.getString("currency");
-    long amount = StripeAmount.of(wish.getJsonNumber("amountMinor").longValueExact(), currency);
-    Map<String, String> metadata = Map.of(ORDER_ID, orderId, INSTALLATION, request.installation());
-    return SessionCreateParams.builder()
-        .setMode(SessionCreateParams.Mode.PAYMENT)
-        .addLineItem(line(name, amount, currency))
-        .setExpiresAt(end(request.begunAt(), request.orderExpiresAt()).getEpochSecond())
-        // the order takes its own currency only
-        .setAdaptivePricing(SessionCreateParams.AdaptivePricing.builder().setEnabled(false).build())
-        // else Stripe is the seller, and demands a tax code
-        .setManagedPayments(SessionCreateParams.ManagedPayments.builder().setEnabled(false).build())
-        .setClientReferenceId(orderId)
-        .putAllMetadata(metadata)
-        .setPaymentIntentData(
-            SessionCreateParams.PaymentIntentData.builder()
-                .setDescription(name)
-                .putAllMetadata(metadata)
-                .build())
-        .setSuccessUrl(wish.getString("returnUrl", null))
-        .setCancelUrl(wish.getString("cancelUrl", null))
-        .setLocale(locale(wish.getString("locale", null)))
-        .build();
-  }
-
-  /** With the order, as near as Stripe lets it: nobody should pay what has expired. */
-  private static Instant end(Instant begun, Instant orderExpiresAt) {
-    Instant first = begun.plus(SHORTEST_SESSION);
-    Instant last = begun.plus(LONGEST_SESSION);
-    Instant end = orderExpiresAt.isBefore(first) ? first : orderExpiresAt;
-    return end.isAfter(last) ? last : end;
-  }
-
-  private static SessionCreateParams.LineItem line(String name, long amount, String currency) {
-    return SessionCreateParams.LineItem.builder()
-        .setQuantity(1L)
-        .setPriceData(
-            SessionCreateParams.LineItem.PriceData.builder()
-                .setCurrency(currency.toLowerCase(Locale.ROOT))
-                .setUnitAmount(amount)
-                .setProductData(
-                    SessionCreateParams.LineItem.PriceData.ProductData.builder()
-                        .setName(name)
-                        .build())
-                .build())
-        .build();
-  }
-
-  /** The closest one that Stripe speaks; null for the browser's. */
-  static SessionCreateParams.Locale locale(String tag) {
-    if (tag == null) {
-      return null;
-    }
-    List<SessionCreateParams.Locale> all = Arrays.asList(SessionCreateParams.Locale.values());
-    String found =
-        Locale.lookupTag(
-            Locale.LanguageRange.parse(tag),
-            all.stream().map(SessionCreateParams.Locale::getValue).toList());
-    return all.stream().filter(one -> one.getValue().equals(found)).findFirst().orElse(null);
-  }
-
   @Override
   public Optional<ProviderLookups> lookups(ProviderSettings provider) {
     return Optional.ofNullable(clients.get(provider.name()))
         .map(client -> new StripeLookups(client, provider));
+  }
+
+  @Override
+  public Optional<ProviderAuthorizations> authorizations(ProviderSettings provider) {
+    return Optional.ofNullable(clients.get(provider.name()))
+        .map(client -> new StripeAuthorizations(client, provider));
   }
 
   @Override

@@ -21,7 +21,7 @@ class OrderSearchTest {
 
   @Test
   void absentAndEmptyParametersAreTheSame() {
-    OrderFilter any = new OrderFilter(TenantScope.ALL, null, null, null, null, null);
+    OrderFilter any = new OrderFilter(TenantScope.ALL, null, null, null, null, null, false);
     assertThat(
             new OrderSearch(null, null, null, null, null, null, null, 7)
                 .read(TenantScope::ofFilter))
@@ -51,7 +51,8 @@ class OrderSearchTest {
                     "W 17",
                     "tx 1",
                     NOON,
-                    Instant.parse("2027-01-01T00:00:00Z")),
+                    Instant.parse("2027-01-01T00:00:00Z"),
+                    false),
                 CURSOR,
                 50));
   }

@@ -154,7 +154,8 @@ abstract class FourEyesContract {
 
   @Test
   void whatWasConfirmedAsARequestMovesNoMoneyBelowTheThresholdEither() {
-    assertThat(waiting(() -> money.markPaid(new MarkOrderPaid(fact(1), WHY), true))).isPresent();
+    assertThat(waiting(() -> money.markPaid(new MarkOrderPaid(fact(1), false, WHY), true)))
+        .isPresent();
     arrive(2000);
 
     Optional<String> request =
@@ -168,7 +169,8 @@ abstract class FourEyesContract {
   @Test
   void smallAmountsAddUpEvenAtOnce() {
     assertThat(
-            rivals.race(4, () -> waiting(() -> money.markPaid(new MarkOrderPaid(fact(250), WHY)))))
+            rivals.race(
+                4, () -> waiting(() -> money.markPaid(new MarkOrderPaid(fact(250), false, WHY)))))
         .filteredOn(Optional::isEmpty)
         .hasSize(2);
     arrive(1500);
@@ -214,7 +216,7 @@ abstract class FourEyesContract {
 
   @Test
   void aManualPaymentAndTheRefundOfAnUnappliedOneWait() {
-    approve(BEN, waiting(() -> money.markPaid(new MarkOrderPaid(fact(2000), WHY))));
+    approve(BEN, waiting(() -> money.markPaid(new MarkOrderPaid(fact(2000), false, WHY))));
     String second = arrive(1999);
 
     approve(BEN, waiting(() -> money.refundUnapplied(second, WHY)));
@@ -234,7 +236,9 @@ abstract class FourEyesContract {
         waiting(
             () ->
                 money.resolve(
-                    cent, new ResolvePayment(ResolutionAction.APPLY, order, null, true, WHY))));
+                    cent,
+                    new ResolvePayment(
+                        ResolutionAction.APPLY, order, null, true, List.of(), WHY))));
 
     assertThat(shop.order(order).getString("status")).isEqualTo("PAID");
   }

@@ -98,7 +98,9 @@ abstract class StakesContract {
   private Optional<String> resolve(
       String payment, ResolutionAction action, String order, boolean accepts) {
     return byAnn(
-        () -> money.resolve(payment, new ResolvePayment(action, order, null, accepts, WHY)));
+        () ->
+            money.resolve(
+                payment, new ResolvePayment(action, order, null, accepts, List.of(), WHY)));
   }
 
   /** Has the provider respond {@code pending}, and returns the id of the refund. */
@@ -185,7 +187,7 @@ abstract class StakesContract {
   void manualMoneyStaysManual() {
     for (String order : List.of(shop.place(true), shop.place(true))) {
       PaymentFact part = new PaymentFact("bank", order, order, 500, "EUR");
-      assertThat(byAnn(() -> money.markPaid(new MarkOrderPaid(part, WHY)))).isEmpty();
+      assertThat(byAnn(() -> money.markPaid(new MarkOrderPaid(part, false, WHY)))).isEmpty();
     }
     shop.pass(1, Duration.ofHours(1));
     String last = shop.place(true);

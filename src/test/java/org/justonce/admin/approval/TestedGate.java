@@ -31,22 +31,28 @@ public record TestedGate(DualControl money, Approvals approvals, ApprovalStore s
                 new ApprovalExposure(container.database),
                 store,
                 TestedAudit.on(container)));
+    MoneyActions actions =
+        new MoneyActions(
+            shop.stakes,
+            shop.orders,
+            shop.captures,
+            shop.refunds,
+            shop.answers,
+            shop.unapplied,
+            shop.resolutions,
+            shop.splits);
     DualControl money =
         container.managed(
             DualControl.class,
             new DualControl(
                 gate,
                 shop.stakes,
-                shop.orders,
-                shop.refunds,
-                shop.answers,
-                shop.unapplied,
-                shop.resolutions,
+                actions,
                 shop.paymentQueries,
                 providers,
                 inquiries,
                 new Ownership(container.database)));
     return new TestedGate(
-        money, container.managed(Approvals.class, new Approvals(store, money, gate)), store);
+        money, container.managed(Approvals.class, new Approvals(store, actions, gate)), store);
   }
 }

@@ -37,6 +37,7 @@ abstract class SchemaMigrationContract {
           "approval",
           "customer_order",
           "event_resend",
+          "payment_authorization",
           "fail_fast_switch",
           "heartbeat",
           "hourly_figure",

@@ -67,6 +67,7 @@ class DocumentedCommandsIT {
       strings = {
         "src/docs/getting-started.md",
         "src/docs/api.md",
+        "src/docs/capture.md",
         "src/docs/messaging.md",
         "src/docs/monitoring.md",
         "src/docs/operating.md",

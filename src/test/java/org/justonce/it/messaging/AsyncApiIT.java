@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Billed;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.PaymentQueue;
@@ -135,6 +136,20 @@ class AsyncApiIT {
     shop.post(Api.ORDERS + "/" + shop.newOrder() + "/cancellation", "{}").send();
     site.rows()
         .run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", shop.newOrder());
+    bed.provider();
+    Billed billed = new Billed(site, shop);
+    billed.overdue();
+    String held = billed.held();
+    String command = "{\"type\":\"%s\",\"tenant\":\"globex\",\"orderId\":\"" + held + "\"%s}";
+    try (MessagePartner partner = MessagePartner.of(site)) {
+      String capture = valid("CaptureOrder", command.formatted("capture", ",\"amountMinor\":1"));
+      valid("OrderReply", partner.ask("justonce.orders", id + "-capture", capture).body());
+      billed.awaitAuthorization(held, "HELD");
+      partner.ask(
+          "justonce.orders",
+          id + "-cancel",
+          valid("CancelOrder", command.formatted("cancellation", "")));
+    }
     Settlement payment = Settlement.of(shop.newOrder());
     try (PaymentQueue queue = PaymentQueue.at(site.server().setup().brokerUrl())) {
       queue.send(id, valid("PaymentSettled", payment.asEvent()));

@@ -87,6 +87,7 @@ public final class ProviderMain {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
     HttpServer server = HttpServer.create(address, 0);
     server.createContext("/payments", exchange -> provider.pay(exchange, ""));
+    server.createContext("/payments/", provider::capture);
     server.createContext("/refunds", exchange -> provider.pay(exchange, REFUNDS));
     server.createContext("/control/", provider::control);
     server.createContext("/settle/", provider::settle);
@@ -126,6 +127,20 @@ public final class ProviderMain {
       order = orderForAny();
     }
     answer(exchange, known, order, id);
+  }
+
+  /** Captures or cancels any hold; its id stands for an order. A capture of 1 fails. */
+  private void capture(HttpExchange exchange) throws IOException {
+    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    String hold = exchange.getRequestURI().getPath().split("/", -1)[2];
+    caseOf(hold).asked.incrementAndGet();
+    JsonObject wish = json(body.isEmpty() ? "{}" : body);
+    JsonObject response =
+        Json.createObjectBuilder(wish)
+            .add("providerRef", hold)
+            .add("status", wish.getInt("amountMinor", 0) == 1 ? "failed" : "done")
+            .build();
+    send(exchange, 200, response.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   private JsonObject orderForAny() {

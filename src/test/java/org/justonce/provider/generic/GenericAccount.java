@@ -57,6 +57,9 @@ public final class GenericAccount {
   /** The key of every capture request, in order. */
   public final List<String> captureKeys = new ArrayList<>();
 
+  /** The pages from which it has captured a second time. */
+  public final List<String> capturedTwice = new ArrayList<>();
+
   /** Whether captured money gets another reference than its hold had, as at PayPal. */
   public boolean renamesMoney;
 

@@ -176,6 +176,9 @@ final class GenericPages {
     boolean isRenamed = account.renamesMoney || !page.captures.isEmpty();
     String ref = page.asked.ref() + (isRenamed ? "-capture-" + page.captures.size() : "");
     Paid taken = new Paid(ref, page.asked.order(), amount);
+    if (!page.captures.isEmpty()) {
+      account.capturedTwice.add(page.id);
+    }
     page.captures.add(taken);
     page.isNamed |= isRenamed;
     page.status = page.isHeld() ? "processing" : page.status;

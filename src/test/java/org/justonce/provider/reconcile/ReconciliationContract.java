@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.RefundResult;
-import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
@@ -80,7 +79,7 @@ abstract class ReconciliationContract extends StripeShopContract {
     shop.passMinutes(1);
     assertThat(stripe.isOpen(session)).isTrue();
     switch (change) {
-      case "cancelled" -> shop.books.orders.cancel(TestedOrders.TENANT, order);
+      case "cancelled" -> shop.cancel(order);
       case "expired" -> shop.clock.advance(Duration.ofMinutes(29));
       default -> payByGiftCard(Long.parseLong(change));
     }

@@ -22,7 +22,6 @@ import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.TestedGate;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
-import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
@@ -226,7 +225,7 @@ abstract class StripeRefundsContract extends StripeShopContract {
 
   @Test
   void aRefundOfAnUnappliedPaymentThatFailedBeforeARestoreDoesNotFailTheNext() {
-    shop.books.orders.cancel(TestedOrders.TENANT, order);
+    shop.cancel(order);
     String intent = pay();
     String payment = shop.books.strings("SELECT id FROM payment").get(0);
     shop.dump();
@@ -242,7 +241,7 @@ abstract class StripeRefundsContract extends StripeShopContract {
 
   @Test
   void anUnappliedPaymentIsRefundedOnceAndPaysNoOrderMeanwhile() {
-    shop.books.orders.cancel(TestedOrders.TENANT, order);
+    shop.cancel(order);
     String intent = pay();
     String payment = shop.books.strings("SELECT id FROM payment").get(0);
     try (Rivals operators = new Rivals()) {

@@ -17,11 +17,14 @@ import javax.sql.DataSource;
 import org.justonce.application.LoopbackListeners;
 import org.justonce.application.TenantScope;
 import org.justonce.messaging.TestedMessaging;
+import org.justonce.order.ChangeResult;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.CapturePayment;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.Transactions;
@@ -41,6 +44,7 @@ import org.justonce.provider.checkout.PaymentRequests;
 import org.justonce.provider.checkout.RequestPayment;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.generic.GenericProtocol;
+import org.justonce.provider.inbound.AuthorizationEvents;
 import org.justonce.provider.inbound.PaymentDeliveries;
 import org.justonce.provider.inbound.SharedAccounts;
 import org.justonce.provider.stripe.StripeProtocol;
@@ -65,6 +69,7 @@ public final class TestedShop implements AutoCloseable {
           "order_note",
           "payment",
           "payment_attempt",
+          "payment_authorization",
           "payment_request",
           "refund",
           "money_back",
@@ -123,12 +128,18 @@ public final class TestedShop implements AutoCloseable {
                 books.orders,
                 books.unapplied,
                 pages,
-                new SharedAccounts(providers, accounts, container.database),
+                new SharedAccounts(
+                    providers,
+                    accounts,
+                    new AuthorizationStore(container.entityManager, container.database),
+                    container.database),
                 providers,
                 books.moneyBack,
                 attempts,
+                new AuthorizationEvents(books.authorizations, pages, providers),
                 new ProviderEvents(container.entityManager, container.database, uncounted)));
     ProviderChecks checks = new ProviderChecks(deliveries, pages);
+    AuthorizationSender holds = new AuthorizationSender(books.captures, deliveries);
     requests = new PaymentRequestService(attempts, accounts);
     items = container.managed(WorkItems.class, new WorkItems(container.database));
     reconciliation =
@@ -139,10 +150,11 @@ public final class TestedShop implements AutoCloseable {
             items,
             checks,
             deliveries,
-            new RefundSender(checks, books.answers));
+            new RefundSender(checks, books.answers),
+            holds);
     operator =
         new OperatorInquiries(
-            providers, checks, pages, books.paymentQueries, books.answers, reconciliation);
+            providers, checks, pages, books.paymentQueries, books.answers, holds, reconciliation);
     sku = books.product(Integer.MAX_VALUE / 2);
     TABLES.forEach(
         table ->
@@ -242,6 +254,32 @@ public final class TestedShop implements AutoCloseable {
     return books.place(sku, TOTAL / 100, takesParts);
   }
 
+  /** The id of a new order of {@link #TOTAL} that is captured manually. */
+  public String placeManual() {
+    return books.place(
+        TENANT,
+        "{'currency':'EUR','capture':'manual','lines':[{'sku':'%s','quantity':13}]}"
+            .formatted(sku));
+  }
+
+  /** The id of a new invoice of {@link #TOTAL} that takes partial payments. */
+  public String placeInvoice(Duration dueIn) {
+    return books.place(
+        TENANT,
+        "{'currency':'EUR','partialPayments':true,'dueAt':'%s','lines':[{'name':'Advice','quantity':1,'unitPriceMinor':1300}]}"
+            .formatted(StoredInstant.now().plus(dueIn)));
+  }
+
+  /** Of all when the amount is null. */
+  public ChangeResult capture(String order, Long amountMinor) {
+    return books.captures.capture(
+        TenantScope.of(TENANT), order, new CapturePayment(amountMinor), Arrival.byApi());
+  }
+
+  public ChangeResult cancel(String order) {
+    return books.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi());
+  }
+
   /** The id of the order's page at Stripe; empty when the order takes no payment request. */
   Optional<String> open(String order) {
     return open(order, NAME);
@@ -306,6 +344,11 @@ public final class TestedShop implements AutoCloseable {
   /** One run of each background job, the expiry first, which is the worst order. */
   void work() {
     api.catchUp();
+    generic.values().forEach(GenericAccount::catchUp);
+    books
+        .queries
+        .pastDue(null, 100)
+        .forEach(order -> books.deadlines.announceOverdue(order.orderId()));
     books.queries.overdue(null, 100).forEach(order -> books.orders.expire(order.orderId()));
     providers.all().forEach(provider -> work(provider.name()));
     work(DueWork.MANUAL);

@@ -155,7 +155,7 @@ class StripeProtocolTest {
   @ParameterizedTest
   @CsvSource({"de-AT, DE", "pt-br, PT_BR", "fr-CA, FR_CA", "en-US, EN", "ZH-Hant-TW, ZH", "sw,"})
   void theClosestLanguageIsChosen(String wanted, SessionCreateParams.Locale chosen) {
-    assertThat(StripeProtocol.locale(wanted)).isEqualTo(chosen);
+    assertThat(StripeSession.locale(wanted)).isEqualTo(chosen);
   }
 
   @ParameterizedTest

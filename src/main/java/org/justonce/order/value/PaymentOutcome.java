@@ -1,13 +1,12 @@
-package org.justonce.order;
+package org.justonce.order.value;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import org.justonce.order.value.Door;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.OutcomeCatalog;
 
 /** What the domain makes of a payment fact, whichever door it came through. */
-enum PaymentOutcome implements Outcome {
+public enum PaymentOutcome implements Outcome {
   /** It settled its order. */
   APPLIED,
   /** It had settled its order before. */
@@ -16,13 +15,6 @@ enum PaymentOutcome implements Outcome {
   CONFLICT,
   /** It was refused, and is kept for an operator. */
   UNAPPLIED;
-
-  static PaymentOutcome of(PaymentResult result, Door door) {
-    return result.map(
-        applied -> APPLIED,
-        paid -> ALREADY_PAID,
-        refused -> door.keepsRefused() ? UNAPPLIED : CONFLICT);
-  }
 
   @Override
   public String layer() {

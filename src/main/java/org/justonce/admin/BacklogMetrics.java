@@ -1,4 +1,4 @@
-package org.justonce.admin.approval;
+package org.justonce.admin;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.ejb.ConcurrencyManagement;
@@ -18,13 +18,13 @@ import org.justonce.platform.Meters;
 import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.StoredInstant;
 
-/** Shows the requests that wait for a second person as metrics. */
+/** Shows what waits for people as metrics: approval requests, and holds that will lapse. */
 @Singleton
 @Startup
 @DependsOn("PeriodicWork")
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
-public class ApprovalMetrics {
+public class BacklogMetrics {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -33,6 +33,8 @@ public class ApprovalMetrics {
   @Inject private Meters metrics;
 
   private volatile Backlog waiting = new Backlog(0, null);
+
+  private volatile long lapsing;
 
   @PostConstruct
   void begin() {
@@ -45,6 +47,15 @@ public class ApprovalMetrics {
             "For how long the oldest request has waited for a second person."),
         () -> secondsOf(waiting));
     work.every(INTERVAL, "Count of approval requests", () -> waiting = backlogs.approvals());
+    metrics.gauge(
+        named(
+            "justonce_authorizations_lapsing",
+            "Holds that are not captured, and lapse within a day."),
+        () -> (double) lapsing);
+    work.every(
+        INTERVAL,
+        "Count of lapsing holds",
+        () -> lapsing = backlogs.lapsingAuthorizations().count());
   }
 
   private static double secondsOf(Backlog backlog) {

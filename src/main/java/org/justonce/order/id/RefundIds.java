@@ -1,4 +1,4 @@
-package org.justonce.order;
+package org.justonce.order.id;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -16,24 +16,23 @@ import org.justonce.platform.Identifiers;
  * database so gets its old id, and the provider its old idempotency key. The rules must never
  * change.
  */
-final class RefundIds {
+public final class RefundIds {
 
   private RefundIds() {}
 
   /**
    * By the reference, else by the idempotency key, else random.
    *
-   * @param before the order's refunds: a key that has expired may ask for another one
+   * @param before the ids of the order's refunds: a key that has expired may ask for another one
    */
-  static String of(String orderId, AskRefund command, List<Refund> before) {
+  public static String of(String orderId, AskRefund command, List<String> before) {
     if (command.reference() != null) {
       return derived(orderId, "reference", command.reference());
     }
     return command.key() == null
         ? Identifiers.next()
         : unused(
-            derived(orderId, "key", command.key(), String.valueOf(command.amountMinor())),
-            before.stream().map(Refund::id).toList());
+            derived(orderId, "key", command.key(), String.valueOf(command.amountMinor())), before);
   }
 
   /**
@@ -41,11 +40,11 @@ final class RefundIds {
    *
    * @param reported by its provider, who remembers the failed refunds that a restore has lost
    */
-  static String of(Refundable payment, List<Refund> before, List<ReportedRefund> reported) {
+  public static String of(Refundable payment, List<String> before, List<ReportedRefund> reported) {
     return unused(
         derived(payment.provider(), payment.providerRef(), String.valueOf(payment.leftMinor())),
         Stream.concat(
-                before.stream().map(Refund::id),
+                before.stream(),
                 reported.stream()
                     .filter(one -> one.status() == RefundStatus.FAILED)
                     .map(ReportedRefund::refundId))
@@ -53,7 +52,7 @@ final class RefundIds {
   }
 
   /** Of a part of a request, from 0. */
-  static String ofPart(String requestId, int part) {
+  public static String ofPart(String requestId, int part) {
     return part == 0 ? requestId : derived(requestId, String.valueOf(part));
   }
 

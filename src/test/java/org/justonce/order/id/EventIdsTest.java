@@ -1,4 +1,4 @@
-package org.justonce.order;
+package org.justonce.order.id;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.justonce.order;
+package org.justonce.order.id;
 
 import java.util.Objects;
 import org.justonce.order.value.EventAudience;
@@ -12,14 +12,14 @@ import org.justonce.platform.Sha256;
  * <p>An id has the form of a UUID version 7: the time of its order's id, a digit for the type, and
  * a hash. So the indexes of events grow at their end, and an order's events sort together.
  */
-final class EventIds {
+public final class EventIds {
   /** Of a UUID, up to the dash before its version. */
   private static final int TIME_LENGTH = 14;
 
   private EventIds() {}
 
   /** Of what happens to an order once: it is placed, paid, cancelled or expired. */
-  static String of(String orderId, String type) {
+  public static String of(String orderId, String type) {
     return derived(orderId, type, "");
   }
 
@@ -27,9 +27,9 @@ final class EventIds {
    * Of a refund or dispute that has come to a state and an amount. It goes by the provider's
    * reference, which a resent webhook always has, and else by our id.
    *
-   * @param round {@link PaymentReversal#round}
+   * @param round how often it was in this state with this amount before
    */
-  static String of(String orderId, String type, PaymentReversalFact fact, int round) {
+  public static String of(String orderId, String type, PaymentReversalFact fact, int round) {
     return derived(
         orderId,
         type,
@@ -41,7 +41,8 @@ final class EventIds {
             String.valueOf(round)));
   }
 
-  private static String derived(String orderId, String type, String subject) {
+  /** Of what can happen to an order several times, which the subject tells apart. */
+  public static String derived(String orderId, String type, String subject) {
     String hash = Sha256.hex(String.join("\n", orderId, type, subject));
     return orderId.substring(0, TIME_LENGTH)
         + '7'

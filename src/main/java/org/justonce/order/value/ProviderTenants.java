@@ -1,4 +1,4 @@
-package org.justonce.order;
+package org.justonce.order.value;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.Refusal;
 import org.justonce.platform.NodeSingleton;
 
 /**
@@ -27,7 +25,7 @@ public class ProviderTenants {
     this(name -> config.getOptionalValue(name, String.class));
   }
 
-  ProviderTenants(Function<String, Optional<String>> settings) {
+  public ProviderTenants(Function<String, Optional<String>> settings) {
     byProvider =
         Caffeine.newBuilder()
             .maximumSize(MOST_REMEMBERED)
@@ -49,5 +47,10 @@ public class ProviderTenants {
                 new Refusal(
                     OrderProblem.PROVIDER_NOT_ALLOWED,
                     "The provider " + provider + " is not for the tenant " + tenant + "."));
+  }
+
+  /** The one tenant that the provider serves, if it serves no other. */
+  public Optional<String> sole(String provider) {
+    return byProvider.get(provider).filter(tenants -> tenants.size() == 1).map(one -> one.get(0));
   }
 }

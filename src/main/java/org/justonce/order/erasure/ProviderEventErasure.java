@@ -1,4 +1,4 @@
-package org.justonce.order;
+package org.justonce.order.erasure;
 
 import static org.justonce.platform.SharedJson.JSON;
 
@@ -24,14 +24,14 @@ import org.justonce.platform.StrictJson;
  *
  * <p>Transaction: the caller's, which has locked the order.
  */
-final class ProviderEventErasure {
+public final class ProviderEventErasure {
 
   /** The objects in which those fields stand, in our events and in Stripe's. */
   private static final Set<String> CONTAINERS = Set.of("data", "event", "object", "metadata");
 
   private static final Pattern KEPT =
       Pattern.compile(
-          "type|id|object|timestamp|created|status|currency|amount(Minor|_total|_received|_refunded)?"
+          "type|id|object|timestamp|created|status|currency|amount(Minor|_total|_received|_refunded)?|captureBefore"
               + "|provider|(provider|refund|dispute)Ref|(order|payment|refund)Id|payment_intent|charge");
 
   private static final List<String> REFERENCES =
@@ -53,6 +53,7 @@ final class ProviderEventErasure {
       SELECT p.id FROM payment p WHERE p.order_id = ?
       UNION SELECT p.id FROM payment p WHERE p.claimed_order_id = ?
       UNION SELECT e.id FROM payment p, payment e WHERE p.order_id = ? AND e.settled_as = p.id
+      UNION SELECT p.split_id FROM payment p WHERE p.claimed_order_id = ? AND p.split_id IS NOT NULL
       UNION SELECT p.id FROM customer_order o, payment p
         WHERE o.id = ? AND p.claimed_order_id = o.reference AND p.order_id IS NULL AND\s"""
           + HAS_REFERENCE_ALONE;
@@ -61,13 +62,14 @@ final class ProviderEventErasure {
       """
       SELECT provider, provider_payment_id FROM payment_attempt WHERE order_id = ?
       UNION SELECT provider, provider_payment_id FROM payment_request WHERE order_id = ?
+      UNION SELECT provider, provider_ref FROM payment_authorization WHERE order_id = ?
       UNION SELECT provider, back_ref FROM money_back WHERE order_id = ?
       UNION SELECT CAST(NULL AS VARCHAR(32)), o.reference FROM customer_order o WHERE o.id = ? AND\s"""
           + HAS_REFERENCE_ALONE;
 
   private final Database database;
 
-  ProviderEventErasure(Database database) {
+  public ProviderEventErasure(Database database) {
     this.database = database;
   }
 
@@ -83,14 +85,14 @@ final class ProviderEventErasure {
    * Leaves the event of an unreadable payment that is not resolved: nothing else says what money it
    * is about.
    */
-  void erase(String orderId) {
+  public void erase(String orderId) {
     List<Reference> references =
         new ArrayList<>(
             read(
                 OTHER_REFERENCES,
                 row -> new Reference(row.getString(1), row.getString(2)),
-                Collections.nCopies(4, orderId)));
-    for (String id : read(PAYMENTS, row -> row.getString(1), Collections.nCopies(4, orderId))) {
+                Collections.nCopies(5, orderId)));
+    for (String id : read(PAYMENTS, row -> row.getString(1), Collections.nCopies(5, orderId))) {
       StoredPayment payment = payment(id);
       references.add(payment.reference());
       if (payment.event() != null && !payment.isOnlyEvidence()) {

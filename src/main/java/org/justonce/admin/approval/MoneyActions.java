@@ -1,0 +1,202 @@
+package org.justonce.admin.approval;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonValue;
+import java.util.Objects;
+import java.util.Optional;
+import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.ResolvePayment;
+import org.justonce.application.TenantScope;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.order.CaptureService;
+import org.justonce.order.ChangeResult;
+import org.justonce.order.OrderService;
+import org.justonce.order.PaymentResolutionService;
+import org.justonce.order.PaymentResult;
+import org.justonce.order.PaymentSplitService;
+import org.justonce.order.RefundOutcomeService;
+import org.justonce.order.RefundResult;
+import org.justonce.order.RefundService;
+import org.justonce.order.ResolutionResult;
+import org.justonce.order.Stakes;
+import org.justonce.order.UnappliedPayments;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.Refusal;
+import org.justonce.order.value.ResolutionAction;
+
+/**
+ * Pairs each decision of an operator with what is at stake in it. Only the gate carries one out.
+ */
+@ApplicationScoped
+class MoneyActions {
+
+  private Stakes stakes;
+  private OrderService orders;
+  private CaptureService captures;
+  private RefundService refunds;
+  private RefundOutcomeService refundOutcomes;
+  private UnappliedPayments unapplied;
+  private PaymentResolutionService resolutions;
+  private PaymentSplitService splits;
+
+  /** For the container. */
+  MoneyActions() {}
+
+  @Inject
+  MoneyActions(
+      Stakes stakes,
+      OrderService orders,
+      CaptureService captures,
+      RefundService refunds,
+      RefundOutcomeService refundOutcomes,
+      UnappliedPayments unapplied,
+      PaymentResolutionService resolutions,
+      PaymentSplitService splits) {
+    this.stakes = stakes;
+    this.orders = orders;
+    this.captures = captures;
+    this.refunds = refunds;
+    this.refundOutcomes = refundOutcomes;
+    this.unapplied = unapplied;
+    this.resolutions = resolutions;
+    this.splits = splits;
+  }
+
+  /** The action that waits, as its requester's. */
+  MoneyAction<?> actionOf(Approval approval) {
+    MoneyRequest request = approval.request();
+    String subject = request.subject();
+    String operator = approval.requestedBy();
+    Decision decision = new Decision(operator, request.reason());
+    return switch (request.kind()) {
+      case REFUND -> refunding(subject, request.refund(approval.id()), operator);
+      case MANUAL_PAYMENT -> paying(request.manualPayment(operator));
+      case REFUND_OF_UNAPPLIED_PAYMENT -> refundingUnapplied(subject, decision);
+      case APPLY_PAYMENT ->
+          resolving(subject, request.resolution(ResolutionAction.APPLY, operator));
+      case MARK_PAYMENT_REFUNDED ->
+          resolving(subject, request.resolution(ResolutionAction.REFUND, operator));
+      case DISMISS_PAYMENT ->
+          resolving(subject, request.resolution(ResolutionAction.DISMISS, operator));
+      case SPLIT_PAYMENT ->
+          resolving(subject, request.resolution(ResolutionAction.SPLIT, operator));
+      case CANCEL_ORDER -> cancelling(subject, decision);
+      case CAPTURE ->
+          capturing(subject, CapturePayment.read(new RequestDocument(request.details())), decision);
+      case MARK_REFUND_DONE -> ending(subject, true, request.refundRef(), decision);
+      case MARK_REFUND_FAILED -> ending(subject, false, request.refundRef(), decision);
+    };
+  }
+
+  MoneyAction<RefundResult> refunding(String orderId, AskRefund command, String operator) {
+    Arrival arrival = Arrival.byOperator(new Decision(operator, command.reason()));
+    return new MoneyAction<>(
+        MoneyRequest.of(orderId, command),
+        operator,
+        () -> stakes.ofRefund(orderId, command, operator),
+        () -> refunds.ask(TenantScope.ALL, orderId, command, arrival));
+  }
+
+  MoneyAction<PaymentResult> paying(MarkOrderPaid command) {
+    return new MoneyAction<>(
+        MoneyRequest.of(command),
+        command.decision().operator(),
+        () -> stakes.ofPayment(command.fact(), command.acceptDifference()),
+        () ->
+            orders.markPaid(
+                TenantScope.ALL,
+                command.fact(),
+                Arrival.byOperator(command.decision()),
+                command.acceptDifference()));
+  }
+
+  MoneyAction<RefundResult> refundingUnapplied(String paymentId, Decision decision) {
+    return new MoneyAction<>(
+        new MoneyRequest(
+            MoneyRequest.Kind.REFUND_OF_UNAPPLIED_PAYMENT,
+            paymentId,
+            JsonValue.EMPTY_JSON_OBJECT,
+            decision.note()),
+        decision.operator(),
+        () -> stakes.ofUnappliedRefund(paymentId),
+        () -> unapplied.refund(paymentId, decision));
+  }
+
+  MoneyAction<ResolutionResult> resolving(String paymentId, ResolvePayment command) {
+    Decision decision = command.decision();
+    return new MoneyAction<>(
+        MoneyRequest.of(paymentId, command),
+        decision.operator(),
+        () ->
+            switch (command.action()) {
+              case APPLY ->
+                  stakes.ofApplying(
+                      paymentId, command.orderId(), command.found(), command.acceptDifference());
+              case SPLIT -> stakes.ofSplit(paymentId, command.shares());
+              case REFUND, DISMISS -> stakes.ofEndingPayment(paymentId, command.action());
+            },
+        () ->
+            switch (command.action()) {
+              case APPLY ->
+                  resolutions.apply(
+                      paymentId,
+                      command.orderId(),
+                      command.found(),
+                      command.acceptDifference(),
+                      decision);
+              case SPLIT -> splits.split(paymentId, command.shares(), decision);
+              case REFUND -> resolutions.refund(paymentId, decision);
+              case DISMISS -> resolutions.dismiss(paymentId, decision);
+            });
+  }
+
+  /**
+   * A refund is not failed if its provider has taken it up since the operator asked.
+   *
+   * @param refundRef of one that is to fail, its provider's id at that time; null for none
+   */
+  MoneyAction<RefundResult> ending(
+      String refundId, boolean isMade, String refundRef, Decision decision) {
+    return new MoneyAction<>(
+        MoneyRequest.ofEnding(refundId, isMade, refundRef, decision),
+        decision.operator(),
+        () -> stakes.ofEndingRefund(refundId),
+        () ->
+            isMade || Objects.equals(refundRef, nameAtProvider(refundId))
+                ? refundOutcomes.decide(refundId, isMade, refundRef, decision)
+                : conflict("The provider has reported this refund meanwhile."));
+  }
+
+  String nameAtProvider(String refundId) {
+    return refunds
+        .find(refundId)
+        .flatMap(refund -> Optional.ofNullable(refund.json().getString("refundRef", null)))
+        .orElse(null);
+  }
+
+  static RefundResult conflict(String detail) {
+    return new RefundResult.Refused(new Refusal(OrderProblem.REFUND_STATE_CONFLICT, detail));
+  }
+
+  MoneyAction<ChangeResult> cancelling(String orderId, Decision decision) {
+    return new MoneyAction<>(
+        new MoneyRequest(
+            MoneyRequest.Kind.CANCEL_ORDER, orderId, JsonValue.EMPTY_JSON_OBJECT, decision.note()),
+        decision.operator(),
+        () -> stakes.ofCancellation(orderId),
+        () -> orders.cancel(TenantScope.ALL, orderId, Arrival.byOperator(decision)));
+  }
+
+  MoneyAction<ChangeResult> capturing(String orderId, CapturePayment command, Decision decision) {
+    return new MoneyAction<>(
+        MoneyRequest.of(orderId, command, decision),
+        decision.operator(),
+        () -> stakes.ofCapture(orderId, command),
+        () -> captures.capture(TenantScope.ALL, orderId, command, Arrival.byOperator(decision)));
+  }
+}

@@ -1,0 +1,145 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.json.JsonObject;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.admin.approval.Guarded;
+import org.justonce.console.page.Address;
+import org.justonce.console.page.Amounts;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.FormMembers;
+import org.justonce.order.ChangeResult;
+import org.justonce.order.value.AuthorizationStatus;
+import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.Deadlines;
+import org.justonce.order.value.Decision;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * The part of an order's page about its dates and its authorization: to be captured or cancelled.
+ */
+@Named("terms")
+@RequestScoped
+public class OrderTerms {
+
+  private static final int MAX_REASON = 1024;
+
+  @Inject private OrderPage order;
+  @Inject private DualControl money;
+  @Inject private Address address;
+
+  private String amount;
+
+  /** Null for none. */
+  public JsonObject getAuthorization() {
+    return order.getOrder() != null
+            && order.getOrder().get("authorization") instanceof JsonObject hold
+        ? hold
+        : null;
+  }
+
+  private boolean is(AuthorizationStatus status) {
+    return getAuthorization() != null
+        && getAuthorization().getString("status").equals(status.name());
+  }
+
+  public boolean isHeld() {
+    return is(AuthorizationStatus.HELD);
+  }
+
+  public boolean isCapturing() {
+    return is(AuthorizationStatus.CAPTURING);
+  }
+
+  /** Whether its money is held or on its way, so that it waits however long that takes. */
+  public boolean isSecured() {
+    return isHeld()
+        || isCapturing()
+        || (order.getOrder() != null && order.getOrder().getBoolean("paymentProcessing"));
+  }
+
+  public boolean isOverdue() {
+    return order.getOrder() != null && order.getOrder().getBoolean("overdue", false);
+  }
+
+  /** Null when it will not expire as it is. */
+  public Instant getExpiry() {
+    Instant expiry =
+        order.isWaiting() && !isHeld() && !isCapturing()
+            ? Instant.parse(order.getOrder().getString("expiresAt"))
+            : null;
+    return Deadlines.NEVER.equals(expiry) ? null : expiry;
+  }
+
+  /** Whether it still waits, well past its expiry. */
+  public boolean isExpiryPutOff() {
+    return !isSecured()
+        && getExpiry() != null
+        && getExpiry().plusSeconds(60).isBefore(StoredInstant.now());
+  }
+
+  /** Captures the amount that was typed in. */
+  public String capture() {
+    if (amount == null || amount.isBlank()) {
+      ConsolePage.refusedHere("Enter the amount to capture. Nothing was changed.");
+      return null;
+    }
+    return decide(
+        (id, decision) ->
+            money.capture(
+                id,
+                new FormMembers()
+                    .withAmount("amountMinor", amount, order.currencyOfOrder())
+                    .read(CapturePayment::read),
+                decision),
+        "Capture requested. The order is paid when the provider confirms it.",
+        "This capture was already requested.");
+  }
+
+  public String cancel() {
+    return decide(money::cancel, "The order is cancelled.", "The order was already cancelled.");
+  }
+
+  private String decide(
+      BiFunction<String, Decision, Guarded<ChangeResult>> command, String done, String repeated) {
+    if (order.getOrder() == null || !ConsolePage.isReason(order.getReason(), MAX_REASON)) {
+      return null;
+    }
+    try {
+      return command
+          .apply(
+              order.getOrder().getString("id"),
+              new Decision(ConsolePage.operator(), order.getReason()))
+          .map(result -> tell(result, done, repeated), ApprovalPage::leadTo);
+    } catch (ProblemException e) {
+      ConsolePage.refusedHere(e, Map.of("amountMinor", "Amount"));
+      return null;
+    }
+  }
+
+  private String tell(ChangeResult result, String done, String repeated) {
+    if (result instanceof ChangeResult.Changed changed) {
+      ConsolePage.done(changed.isRepeat() ? repeated + " Nothing was changed." : done);
+      return ConsolePage.leadTo(Address.of("order", "id", changed.order().id()));
+    }
+    ConsolePage.refusedHere(ConsolePage.words(((ChangeResult.Refused) result).refusal()));
+    return null;
+  }
+
+  /** What was typed in, else all that is held. */
+  public String getAmount() {
+    return address.isSent("capture") || getAuthorization() == null
+        ? amount
+        : Amounts.writtenNumber(getAuthorization().get("amountMinor"), order.currencyOfOrder());
+  }
+
+  public void setAmount(String amount) {
+    this.amount = amount;
+  }
+}

@@ -1,0 +1,83 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.justonce.console.page.Amounts;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.inquiry.OrderList;
+import org.justonce.order.value.PaymentShare;
+import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.StoredText;
+
+/** The form on the page of an unapplied payment that divides it among orders. */
+@Named("split")
+@RequestScoped
+public class SplitForm {
+
+  private static final int ROWS = 6;
+
+  @Inject private PaymentPage payment;
+  @Inject private OrderList orders;
+
+  /** The numbers of its rows. */
+  public List<Integer> getRows() {
+    return IntStream.rangeClosed(1, ROWS).boxed().toList();
+  }
+
+  /** What was typed into a field of a row; empty for nothing. */
+  public String typed(String field, int row) {
+    return Objects.toString(ConsolePage.request().getParameter(field + row), "").strip();
+  }
+
+  /** Splits it into the rows that are filled in. */
+  public String send() {
+    if (!payment.isReadable()) {
+      return payment.stay("This payment's data cannot be read. Nothing was changed.");
+    }
+    String currency = payment.getFound().getString("currency");
+    Map<String, PaymentShare> shares = new LinkedHashMap<>();
+    for (int row : getRows()) {
+      String order = typed("shareOrder", row);
+      String amount = typed("shareAmount", row);
+      if (order.isEmpty() && amount.isEmpty()) {
+        continue;
+      }
+      List<OrderList.Row> named =
+          StoredText.FORM.matcher(order).matches()
+              ? orders.named(order, Candidates.MOST_NAMED)
+              : List.of();
+      Optional<BigInteger> minor =
+          Amounts.minor(amount, currency)
+              .filter(number -> number.signum() > 0 && number.bitLength() < Long.SIZE);
+      String fault =
+          named.isEmpty()
+              ? "No order has this reference or id."
+              : !Candidates.isOfOneTenant(named)
+                  ? "Orders of several tenants have this reference. Enter the order's id."
+                  : shares.containsKey(named.get(0).id())
+                      ? "This order already has a share."
+                      : minor.isEmpty()
+                          ? "Enter an amount such as " + new Amounts().example(currency) + "."
+                          : null;
+      if (fault != null) {
+        return payment.stay("Order %d: %s Nothing was changed.".formatted(row, fault));
+      }
+      String id = named.get(0).id();
+      shares.put(
+          id,
+          new PaymentShare(
+              id, minor.get().longValueExact(), !typed("shareAccepted", row).isEmpty()));
+    }
+    return shares.isEmpty()
+        ? payment.stay("Enter at least one order and its amount. Nothing was changed.")
+        : payment.resolve(ResolutionAction.SPLIT, null, false, List.copyOf(shares.values()));
+  }
+}

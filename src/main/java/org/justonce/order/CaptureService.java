@@ -1,0 +1,193 @@
+package org.justonce.order;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.justonce.application.TenantScope;
+import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationStatus;
+import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.DuplicateRequest;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.Refusal;
+import org.justonce.platform.Database;
+import org.justonce.platform.Outcome;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Records a capture in the transaction of whoever asks for it, and decides what is sent to the
+ * provider of an authorization. Each method locks the order first.
+ */
+@ApplicationScoped
+@Transactional(Transactional.TxType.REQUIRES_NEW)
+public class CaptureService {
+
+  private OrderStore orders;
+  private AuthorizationLedger ledger;
+  private PaymentLedger payments;
+  private Database database;
+  private Event<Outcome> outcomes;
+
+  /** For the container. */
+  public CaptureService() {}
+
+  @Inject
+  CaptureService(
+      OrderStore orders,
+      AuthorizationLedger ledger,
+      PaymentLedger payments,
+      Database database,
+      Event<Outcome> outcomes) {
+    this.orders = orders;
+    this.ledger = ledger;
+    this.payments = payments;
+    this.database = database;
+    this.outcomes = outcomes;
+  }
+
+  /**
+   * Records the one capture of an order. Whoever asks for the same amount again gets that one.
+   *
+   * <p>Rejected: 404 {@code order-not-found}; 409 {@code capture-conflict}; 422 {@code
+   * capture-too-high}.
+   *
+   * <p>Transaction: required.
+   */
+  @Transactional
+  public ChangeResult capture(
+      TenantScope tenant, String orderId, CapturePayment command, Arrival arrival) {
+    database.connect();
+    Order order = orders.lock(tenant, orderId).orElse(null);
+    if (order == null) {
+      return new ChangeResult.Refused(Refusal.orderNotFound(orderId));
+    }
+    PaymentAuthorization hold =
+        ledger.of(order).stream().filter(order::shows).findFirst().orElse(null);
+    if (hold == null) {
+      return conflict("No payment of the order is authorized.");
+    }
+    long heldMinor = hold.money().amountMinor();
+    long minor = command.amountOf(heldMinor);
+    if (hold.hasCapture(minor)) {
+      outcomes.fire(DuplicateRequest.CAPTURE_ALREADY_REQUESTED);
+      return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), true);
+    }
+    if (minor > heldMinor) {
+      return new ChangeResult.Refused(
+          new Refusal(
+              OrderProblem.CAPTURE_TOO_HIGH,
+              "At most %d %s in minor units can be captured."
+                  .formatted(heldMinor, order.currency())));
+    }
+    if (!hold.is(AuthorizationStatus.HELD) || !order.isWaiting()) {
+      return conflict(
+          hold.request().captureMinor() > 0
+              ? "The order already has a capture of %d %s in minor units."
+                  .formatted(hold.request().captureMinor(), order.currency())
+              : "The order's authorization is " + hold.status() + ".");
+    }
+    if (hasLapsed(hold)) {
+      return conflict("The order's authorization has lapsed.");
+    }
+    ledger.capture(order, hold, minor, arrival);
+    orders.flush();
+    return new ChangeResult.Changed(OrderView.of(order, List.of()), false);
+  }
+
+  private static ChangeResult conflict(String detail) {
+    return new ChangeResult.Refused(new Refusal(OrderProblem.CAPTURE_CONFLICT, detail));
+  }
+
+  private static boolean hasLapsed(PaymentAuthorization hold) {
+    return !hold.lapsesAt().isAfter(StoredInstant.now());
+  }
+
+  /** The holds of an order at a provider that have not ended, the first ones first. */
+  public List<AuthorizationRequest> live(String orderId, String provider) {
+    database.connect();
+    return orders.lock(TenantScope.ALL, orderId).map(ledger::of).orElse(List.of()).stream()
+        .filter(hold -> hold.status().isLive() && hold.money().provider().equals(provider))
+        .map(PaymentAuthorization::request)
+        .toList();
+  }
+
+  /**
+   * Decides by the order as it is now what is to be done with a hold, and notes that it is sent.
+   *
+   * @param isStillHeld whether a lookup has just shown that nothing was captured
+   */
+  public AuthorizationRequest beginSending(AuthorizationRequest request, boolean isStillHeld) {
+    Order order = lock(request.orderId());
+    PaymentAuthorization hold = find(order, request);
+    // a node of release 1.0.0 may have ended the order
+    ledger.follow(order);
+    if (hold.isSpare() && order.isWaiting() && !order.isHeld()) {
+      ledger.admit(order, hold, Arrival.byNobody());
+    }
+    if (hold.is(AuthorizationStatus.HELD) && hasLapsed(hold)) {
+      ledger.release(order, hold, PaymentAuthorization.EXPIRED);
+    } else if (hold.is(AuthorizationStatus.CAPTURING)
+        && isStillHeld
+        && !order.isWaiting()
+        && ledger.payment(hold).isEmpty()) {
+      ledger.release(order, hold, "order-ended");
+    }
+    if (hold.is(AuthorizationStatus.CAPTURING) || hold.is(AuthorizationStatus.RELEASING)) {
+      hold.noteSending(StoredInstant.now());
+    }
+    return hold.request();
+  }
+
+  /** Has the provider asked again after this time, unless other work was begun meanwhile. */
+  public void checkAgain(AuthorizationRequest request, Duration after) {
+    ifUnchanged(request, (order, hold) -> hold.checkAt(StoredInstant.now().plus(after)));
+  }
+
+  /** Gives a capture a new key, after a lookup has shown that the old one has captured nothing. */
+  public void changeKey(AuthorizationRequest request) {
+    ifUnchanged(request, (order, hold) -> hold.changeKey());
+  }
+
+  /**
+   * Ends a capture that the provider will not make. The money stays held.
+   *
+   * @param reason a code, up to 64 characters
+   */
+  public void fail(AuthorizationRequest request, String reason) {
+    ifUnchanged(
+        request,
+        (order, hold) -> {
+          ledger.failCapture(order, hold, reason, Arrival.byNobody());
+          if (!order.isWaiting()) {
+            ledger.release(order, hold, "order-ended");
+          }
+        });
+  }
+
+  private void ifUnchanged(
+      AuthorizationRequest request, BiConsumer<Order, PaymentAuthorization> change) {
+    Order order = lock(request.orderId());
+    PaymentAuthorization hold = find(order, request);
+    if (hold.isAsIn(request)) {
+      change.accept(order, hold);
+    }
+  }
+
+  private Order lock(String orderId) {
+    database.connect();
+    return orders.lock(TenantScope.ALL, orderId).orElseThrow();
+  }
+
+  private PaymentAuthorization find(Order order, AuthorizationRequest request) {
+    return ledger.of(order).stream()
+        .filter(hold -> hold.id().equals(request.id()))
+        .findFirst()
+        .orElseThrow();
+  }
+}

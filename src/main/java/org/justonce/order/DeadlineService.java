@@ -1,0 +1,118 @@
+package org.justonce.order;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.application.TenantScope;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Deadlines;
+import org.justonce.order.value.ExtendOrder;
+import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.Refusal;
+import org.justonce.platform.Database;
+import org.justonce.platform.FieldError;
+import org.justonce.platform.StoredInstant;
+
+/** The dates of unpaid orders. Transaction: required. */
+@ApplicationScoped
+@Transactional
+public class DeadlineService {
+
+  private OrderStore orders;
+  private OrderPlacement placement;
+  private PaymentLedger payments;
+  private OrderHistory history;
+  private Database database;
+
+  /** For the container. */
+  public DeadlineService() {}
+
+  @Inject
+  DeadlineService(
+      OrderStore orders,
+      OrderPlacement placement,
+      PaymentLedger payments,
+      OrderHistory history,
+      Database database) {
+    this.orders = orders;
+    this.placement = placement;
+    this.payments = payments;
+    this.history = history;
+    this.database = database;
+  }
+
+  /**
+   * Moves the due date or the expiry of an order. An expiry that holds the order's row wins.
+   *
+   * <p>Rejected: 404 {@code order-not-found}; 409 {@code order-state-conflict} unless it is unpaid.
+   */
+  public ChangeResult extend(
+      TenantScope tenant, String orderId, ExtendOrder command, Arrival arrival) {
+    database.connect();
+    Order order = orders.lock(tenant, orderId).orElse(null);
+    Optional<Refusal> refusal =
+        order == null ? Optional.of(Refusal.orderNotFound(orderId)) : order.refusalUnlessWaiting();
+    if (refusal.isPresent()) {
+      return new ChangeResult.Refused(refusal.get());
+    }
+    List<FieldError> errors = errors(order, command);
+    if (!errors.isEmpty()) {
+      return new ChangeResult.Invalid(errors);
+    }
+    boolean hasMoved = order.deadlines().move(command.dueAt(), command.expiresAt());
+    if (hasMoved) {
+      history.noted(
+          order.id(), new MoneyNote("extended", null, null, null, arrival), StoredInstant.now());
+      orders.flush();
+    }
+    return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), !hasMoved);
+  }
+
+  private List<FieldError> errors(Order order, ExtendOrder command) {
+    Optional<Instant> dueAt = order.deadlines().dueAt();
+    if (command.dueAt() != null && dueAt.isEmpty()) {
+      return List.of(
+          new FieldError("dueAt", "form", "is only for an order that was placed with one"));
+    }
+    return Deadlines.errors(
+        command.dueAt() == null ? dueAt.orElse(null) : command.dueAt(),
+        command.expiresAt(),
+        command.expiresAt() == null
+            ? order.expiresAt()
+            : placement.latestExpiry(dueAt.isPresent(), order.holdsStock(), order.createdAt()));
+  }
+
+  /**
+   * Sends {@code order.overdue} once for each due date that passes. The database's clock judges.
+   */
+  public void announceOverdue(String orderId) {
+    database.connect();
+    Optional<Order> found = orders.lockPastDue(orderId);
+    found.ifPresent(order -> order.deadlines().cancelOverdueNotice());
+    found.filter(Order::isWaiting).ifPresent(this::announce);
+  }
+
+  private void announce(Order order) {
+    Instant now = StoredInstant.now();
+    String dueAt = order.deadlines().dueAt().orElseThrow().toString();
+    orders.tellAbout(
+        order,
+        "order.overdue",
+        dueAt,
+        JSON.createObjectBuilder()
+            .add("dueAt", dueAt)
+            .add("paidMinor", order.paidMinor())
+            .add("dueMinor", order.dueMinor()),
+        now);
+    history.noted(
+        order.id(),
+        new MoneyNote(
+            "overdue", null, null, order.dueMinor(), order.currency(), null, Arrival.byNobody()),
+        now);
+  }
+}

@@ -1,0 +1,76 @@
+package org.justonce.order;
+
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.Refusal;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Gives an unpaid order up. All methods join the caller's transaction, which has locked the order.
+ */
+@NodeSingleton
+class OrderEnding {
+
+  private final OrderStore orders;
+  private final Reservations reservations;
+  private final PaymentReversalLedger reversals;
+  private final AuthorizationLedger authorizations;
+  private final OrderHistory history;
+
+  @Inject
+  OrderEnding(
+      OrderStore orders,
+      Reservations reservations,
+      PaymentReversalLedger reversals,
+      AuthorizationLedger authorizations,
+      OrderHistory history) {
+    this.orders = orders;
+    this.reservations = reservations;
+    this.reversals = reversals;
+    this.authorizations = authorizations;
+    this.history = history;
+  }
+
+  /** Only an operator gives up a capture: its money may have been taken. */
+  ChangeResult cancel(Order order, Arrival arrival) {
+    Optional<Refusal> refusal = order.refusalToCancel();
+    if (refusal.isPresent()) {
+      return new ChangeResult.Refused(refusal.get());
+    }
+    if (order.isCapturing() && arrival.door() != Door.OPERATOR) {
+      return new ChangeResult.Refused(
+          new Refusal(
+              OrderProblem.ORDER_STATE_CONFLICT,
+              "The order's payment is being captured. Refund it when the order is paid."));
+    }
+    Instant now = StoredInstant.now();
+    reversals.release(order, "order-cancelled", arrival, now);
+    boolean wasWaiting = order.cancel();
+    if (wasWaiting) {
+      history.cancelled(order.id(), arrival, now);
+      release(order, "order.cancelled", now);
+    }
+    return new ChangeResult.Changed(OrderView.of(order, List.of()), !wasWaiting);
+  }
+
+  void expire(Order order) {
+    Instant now = StoredInstant.now();
+    reversals.release(order, "order-expired", Arrival.byNobody(), now);
+    order.expire();
+    history.expired(order.id(), now);
+    release(order, "order.expired", now);
+  }
+
+  private void release(Order order, String event, Instant now) {
+    reservations.release(order);
+    orders.tell(order, event, now);
+    authorizations.follow(order);
+    orders.flush();
+  }
+}

@@ -1,0 +1,171 @@
+package org.justonce.order;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.justonce.application.TenantScope;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentShare;
+import org.justonce.order.value.ProviderTenants;
+import org.justonce.order.value.Refusal;
+import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.Database;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Divides an unapplied payment among orders: all shares are applied, or none. Each share becomes a
+ * payment with the same reference at the provider, and so does what is left over, which waits.
+ *
+ * <p>Transaction: required. The orders are locked by their ids, then the payment.
+ */
+@ApplicationScoped
+@Transactional
+public class PaymentSplitService {
+
+  private static final String SHARE = "split";
+
+  private OrderStore orders;
+  private PaymentLedger payments;
+  private Refundables refundables;
+  private PaymentResolutionService resolutions;
+  private ProviderTenants accounts;
+  private Database database;
+
+  /** For the container. */
+  public PaymentSplitService() {}
+
+  @Inject
+  PaymentSplitService(
+      OrderStore orders,
+      PaymentLedger payments,
+      Refundables refundables,
+      PaymentResolutionService resolutions,
+      ProviderTenants accounts,
+      Database database) {
+    this.orders = orders;
+    this.payments = payments;
+    this.refundables = refundables;
+    this.resolutions = resolutions;
+    this.accounts = accounts;
+    this.database = database;
+  }
+
+  /**
+   * Splits it once; the same shares again change nothing.
+   *
+   * <p>Rejected: 404 {@code payment-not-found}, {@code order-not-found}; 409 {@code
+   * payment-state-conflict}, {@code order-state-conflict}; 422 {@code amount-mismatch}, also when
+   * the shares exceed the payment.
+   */
+  public ResolutionResult split(String paymentId, List<PaymentShare> shares, Decision decision) {
+    Optional<ResolutionResult> unchanged = obstacle(paymentId, shares);
+    if (unchanged.isPresent()) {
+      return unchanged.get();
+    }
+    Payment whole = payments.find(paymentId).orElseThrow();
+    whole.end(ResolutionAction.SPLIT, decision, StoredInstant.now());
+    orders.flush();
+    long left = whole.amountMinor();
+    for (PaymentShare share : shares) {
+      String id = payments.shared().carve(whole, share.orderId(), share.amountMinor(), SHARE);
+      if (!(resolutions.apply(id, share.orderId(), null, share.acceptDifference(), decision)
+          instanceof ResolutionResult.Resolved)) {
+        throw new IllegalStateException("a share that was checked cannot be applied");
+      }
+      left -= share.amountMinor();
+    }
+    if (left > 0) {
+      payments.shared().carve(whole, whole.claimedOrderId(), left, Payment.REMAINDER);
+    }
+    return new ResolutionResult.Resolved(PaymentView.of(whole), false);
+  }
+
+  /** Takes the locks. Returns the result of a split that would change nothing. */
+  Optional<ResolutionResult> obstacle(String paymentId, List<PaymentShare> shares) {
+    database.connect();
+    shares.stream()
+        .map(PaymentShare::orderId)
+        .sorted()
+        .forEach(id -> orders.lock(TenantScope.ALL, id));
+    Payment payment = payments.lock(paymentId).orElse(null);
+    if (payment == null) {
+      return Optional.of(new ResolutionResult.Refused(Refusal.paymentNotFound(paymentId)));
+    }
+    if (payment.isSplit() && isSplitInto(payment, shares)) {
+      return Optional.of(new ResolutionResult.Resolved(PaymentView.of(payment), true));
+    }
+    return payment
+        .refusalTo(ResolutionAction.SPLIT)
+        .or(() -> refusalOfWhole(payment, shares))
+        .or(() -> shares.stream().flatMap(share -> refusalOf(share, payment).stream()).findFirst())
+        .map(ResolutionResult.Refused::new);
+  }
+
+  private boolean isSplitInto(Payment payment, List<PaymentShare> shares) {
+    Map<String, Long> made = new HashMap<>();
+    payments.splitInto(payment).stream()
+        .filter(share -> !Payment.REMAINDER.equals(share.reason()))
+        .forEach(share -> made.put(share.claimedOrderId(), share.amountMinor()));
+    return made.equals(
+        shares.stream()
+            .collect(Collectors.toMap(PaymentShare::orderId, PaymentShare::amountMinor)));
+  }
+
+  private Optional<Refusal> refusalOfWhole(Payment payment, List<PaymentShare> shares) {
+    if (!payment.isReadable()
+        || payment.isOfOtherApplication()
+        || payments.shared().isCopy(payment)) {
+      return conflict("The payment is unreadable, or it is another application's or provider's.");
+    }
+    if (refundables.of(payment).leftMinor() < payment.amountMinor()) {
+      return conflict("Some of the payment is refunded, being refunded or disputed.");
+    }
+    BigInteger sum =
+        shares.stream()
+            .map(share -> BigInteger.valueOf(share.amountMinor()))
+            .reduce(BigInteger.ZERO, BigInteger::add);
+    return sum.compareTo(BigInteger.valueOf(payment.amountMinor())) > 0
+        ? Optional.of(
+            new Refusal(
+                OrderProblem.AMOUNT_MISMATCH,
+                "The shares exceed the payment's %d %s in minor units."
+                    .formatted(payment.amountMinor(), payment.currency())))
+        : Optional.empty();
+  }
+
+  private static Optional<Refusal> conflict(String detail) {
+    return Optional.of(new Refusal(OrderProblem.PAYMENT_STATE_CONFLICT, detail));
+  }
+
+  private Optional<Refusal> refusalOf(PaymentShare share, Payment payment) {
+    Order order = orders.find(TenantScope.ALL, share.orderId()).orElse(null);
+    if (order == null) {
+      return Optional.of(Refusal.orderNotFound(share.orderId()));
+    }
+    PaymentFact fact =
+        new PaymentFact(
+            payment.provider(),
+            payment.providerRef(),
+            order.id(),
+            share.amountMinor(),
+            payment.currency());
+    String name = Objects.requireNonNullElse(order.reference(), order.id());
+    return accounts
+        .refusal(payment.provider(), order.tenant())
+        .or(
+            () ->
+                share.acceptDifference() && order.canAccept(fact)
+                    ? Optional.empty()
+                    : order.refusalToPay(fact))
+        .map(refusal -> new Refusal(refusal.problem(), "Order " + name + ": " + refusal.detail()));
+  }
+}

@@ -1,0 +1,81 @@
+package org.justonce.order.api;
+
+import java.util.List;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.ExtendOrder;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.platform.CallerTenant;
+import org.justonce.platform.StoredText;
+
+/**
+ * A command on the queue of orders. It names its tenant, since the queue does not know its
+ * senders'.
+ */
+sealed interface OrderMessage {
+
+  int LONGEST_TENANT = 64;
+
+  /** 1 to 64 characters. */
+  String tenant();
+
+  /** With a reference, which tells a repetition from another order. */
+  record Place(String tenant, PlaceOrder command) implements OrderMessage {}
+
+  record Capture(String tenant, String orderId, CapturePayment command) implements OrderMessage {}
+
+  record Extend(String tenant, String orderId, ExtendOrder command) implements OrderMessage {}
+
+  record Cancel(String tenant, String orderId) implements OrderMessage {}
+
+  /**
+   * Reads it. Its {@code type} is the last part of the path that the API has for it; without one it
+   * places an order.
+   *
+   * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
+   */
+  static OrderMessage read(RequestDocument document) {
+    String tenant = document.text("tenant");
+    if (tenant != null && !isTenant(tenant)) {
+      document.note("tenant", "form", "must be the name of a tenant");
+    }
+    if (!document.has("type")) {
+      return new Place(tenant, order(document));
+    }
+    String type = String.valueOf(document.text("type"));
+    if (!List.of("capture", "extension", "cancellation").contains(type)) {
+      document.throwIfInvalid();
+      document.note("type", "form", "must be capture, extension or cancellation, or be left out");
+      document.throwIfInvalid();
+    }
+    String orderId = document.text("orderId");
+    return switch (type) {
+      case "capture" -> new Capture(tenant, orderId, CapturePayment.read(document));
+      case "extension" -> new Extend(tenant, orderId, ExtendOrder.read(document));
+      default -> {
+        document.refuseUnknownMembers();
+        document.throwIfInvalid();
+        yield new Cancel(tenant, orderId);
+      }
+    };
+  }
+
+  private static PlaceOrder order(RequestDocument document) {
+    if (!document.has("reference")) {
+      document.note("reference", "required", "is required");
+    }
+    PlaceOrder command = PlaceOrder.read(document);
+    if (command.details().reference() == null) {
+      document.note("reference", "required", "is required");
+      document.throwIfInvalid();
+    }
+    return command;
+  }
+
+  private static boolean isTenant(String name) {
+    return !name.isBlank()
+        && name.length() <= LONGEST_TENANT
+        && StoredText.FORM.matcher(name).matches()
+        && !CallerTenant.isReserved(name);
+  }
+}

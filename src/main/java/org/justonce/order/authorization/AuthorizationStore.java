@@ -1,0 +1,117 @@
+package org.justonce.order.authorization;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.justonce.order.value.AuthorizationFact;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.platform.Database;
+import org.justonce.platform.SqlQuery;
+
+/**
+ * The authorization rows. All methods join the caller's transaction, which has locked the order.
+ */
+@ApplicationScoped
+public class AuthorizationStore {
+
+  /** How far a provider's clock may be ahead of ours. */
+  private static final Duration SKEW = Duration.ofSeconds(30);
+
+  @PersistenceContext(unitName = "justonce")
+  private EntityManager entityManager;
+
+  @Inject private Database database;
+
+  /** For the container. */
+  AuthorizationStore() {}
+
+  public AuthorizationStore(EntityManager entityManager, Database database) {
+    this.entityManager = entityManager;
+    this.database = database;
+  }
+
+  /** The same after a restore, so that a capture has its old idempotency key. */
+  private static String idOf(PaymentFact money) {
+    String name = money.provider() + "\n" + money.providerRef();
+    return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  /** Records it as held. */
+  public PaymentAuthorization add(AuthorizationFact fact, Instant now) {
+    PaymentAuthorization added = new PaymentAuthorization(idOf(fact.money()), fact, now);
+    entityManager.persist(added);
+    entityManager.flush();
+    return added;
+  }
+
+  /** The first ones first. */
+  public List<PaymentAuthorization> ofOrder(String orderId) {
+    return entityManager
+        .createQuery(
+            "SELECT a FROM PaymentAuthorization a WHERE a.orderId = :order ORDER BY a.recordedAt, a.id",
+            PaymentAuthorization.class)
+        .setParameter("order", orderId)
+        .getResultList();
+  }
+
+  /** The order of the authorization with this provider and reference. It needs no lock. */
+  public Optional<String> orderOf(PaymentFact money) {
+    String sql =
+        "SELECT order_id FROM payment_authorization WHERE id = ?" + database.withoutWaiting();
+    return database.read(new SqlQuery<>(sql, row -> row.getString(1)), idOf(money)).stream()
+        .findFirst();
+  }
+
+  /**
+   * Whether a refund only stands for the part of an ended hold that was not captured. Before API
+   * version 2025-03-31, Stripe makes one for that part, at the moment when the hold ends.
+   */
+  public boolean isRelease(PaymentAuthorization hold, PaymentReversalFact refund, Instant madeAt) {
+    if (hold.releaseRef() == null
+        && refund.payment().amountMinor() == hold.releasedMinor()
+        && madeAt.isBefore(hold.endedAt().plus(SKEW))) {
+      hold.isReleasedAs(refund.reference());
+    }
+    return refund.reference().equals(hold.releaseRef());
+  }
+
+  /** Deletes such a refund if it came before the end of its hold, and so belongs to no order. */
+  public void forgetRelease(PaymentAuthorization hold) {
+    PaymentFact money = hold.money();
+    if (hold.releaseRef() != null || !money.providerRef().startsWith("pi_")) {
+      return;
+    }
+    String rows = "provider = ? AND provider_ref = ? AND amount_minor = ? AND refund_id IS NULL";
+    String early =
+        "SELECT back_ref FROM money_back WHERE %s AND kind = 'REFUND' AND order_id IS NULL ORDER BY told_at"
+            .formatted(rows);
+    database
+        .read(
+            new SqlQuery<>(early + database.withoutWaiting(), row -> row.getString(1)),
+            money.provider(),
+            money.providerRef(),
+            hold.releasedMinor())
+        .stream()
+        .findFirst()
+        .ifPresent(
+            reference -> {
+              hold.isReleasedAs(reference);
+              for (String table : List.of("money_back", "pending_refund")) {
+                database.execute(
+                    "DELETE FROM %s WHERE %s AND back_ref = ?".formatted(table, rows),
+                    money.provider(),
+                    money.providerRef(),
+                    hold.releasedMinor(),
+                    reference);
+              }
+            });
+  }
+}

@@ -1,0 +1,2 @@
+/** Money that providers hold on customers' cards. Only the services in {@code order} change it. */
+package org.justonce.order.authorization;

@@ -1,0 +1,2 @@
+/** Removes personal data from stored provider events. */
+package org.justonce.order.erasure;

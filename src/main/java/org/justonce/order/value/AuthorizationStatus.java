@@ -1,0 +1,21 @@
+package org.justonce.order.value;
+
+/** What has become of money that a provider holds. */
+public enum AuthorizationStatus {
+  HELD,
+  CAPTURING,
+  CAPTURED,
+  RELEASING,
+  RELEASED,
+  LAPSED;
+
+  /** Whether an order can still get the money. */
+  public boolean securesOrder() {
+    return this == HELD || this == CAPTURING;
+  }
+
+  /** Whether the money may still be on hold. */
+  public boolean isLive() {
+    return securesOrder() || this == RELEASING;
+  }
+}

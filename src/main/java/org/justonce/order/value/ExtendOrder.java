@@ -1,0 +1,26 @@
+package org.justonce.order.value;
+
+import java.time.Instant;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.application.json.TimeMember;
+
+/** The command to move the dates of an unpaid order. Null leaves a date as it is. */
+public record ExtendOrder(Instant dueAt, Instant expiresAt) {
+
+  /**
+   * Reads the command.
+   *
+   * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
+   */
+  public static ExtendOrder read(RequestDocument document) {
+    ExtendOrder command =
+        new ExtendOrder(
+            TimeMember.optional(document, "dueAt"), TimeMember.optional(document, "expiresAt"));
+    if (document.isAbsent("dueAt") && document.isAbsent("expiresAt")) {
+      document.note("expiresAt", "required", "is required, unless dueAt is given");
+    }
+    document.refuseUnknownMembers();
+    document.throwIfInvalid();
+    return command;
+  }
+}

@@ -1,0 +1,62 @@
+package org.justonce.order.value;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.StoredText;
+
+/**
+ * The part of a split payment that goes to one order.
+ *
+ * @param amountMinor in minor units of the payment's currency, at least 1
+ * @param acceptDifference whether it pays the order though another amount is due
+ */
+public record PaymentShare(
+    @NotNull @Size(min = 1, max = 255) @StoredText String orderId,
+    @Min(1) long amountMinor,
+    boolean acceptDifference) {
+
+  /** Of one split. */
+  public static final int MOST = 100;
+
+  /** Reads the field {@code shares}; wrong fields are noted. */
+  public static List<PaymentShare> readAll(RequestDocument document) {
+    List<RequestDocument> items = document.objects("shares", MOST);
+    if (document.errors().isEmpty() && (items.isEmpty() || items.size() > MOST)) {
+      document.note("shares", "size", "must have 1 to " + MOST + " items");
+    }
+    Set<String> orders = new HashSet<>();
+    List<PaymentShare> shares = new ArrayList<>();
+    for (RequestDocument item : items) {
+      PaymentShare share =
+          new PaymentShare(
+              Identifiers.inSmallLetters(item.text("orderId")),
+              item.int64("amountMinor"),
+              item.optionalTruth("acceptDifference"));
+      item.check(share);
+      if (share.orderId() != null && !orders.add(share.orderId())) {
+        item.note("orderId", "form", "must not have two shares");
+      }
+      shares.add(share);
+    }
+    return List.copyOf(shares);
+  }
+
+  /** As {@link #readAll} reads it. */
+  public JsonObject json() {
+    return JSON.createObjectBuilder()
+        .add("orderId", orderId)
+        .add("amountMinor", amountMinor)
+        .add("acceptDifference", acceptDifference)
+        .build();
+  }
+}

@@ -1,0 +1,58 @@
+package org.justonce.provider.generic;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.provider.Callback;
+import org.justonce.provider.PaymentEventReader;
+import org.justonce.provider.ProviderAuthorizations;
+import org.justonce.provider.ProviderHttp;
+import org.justonce.provider.ProviderPayment;
+import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.RefusedByProviderException;
+
+/** Capture and release in the generic protocol. */
+record GenericAuthorizations(ProviderSettings provider, ProviderHttp http)
+    implements ProviderAuthorizations {
+
+  @Override
+  public Optional<Callback.Genuine> capture(AuthorizationRequest hold)
+      throws IOException, TimeoutException, InterruptedException {
+    JsonObject body =
+        JSON.createObjectBuilder()
+            .add("amountMinor", hold.captureMinor())
+            .add("currency", hold.currency())
+            .build();
+    String path = "/payments/" + ProviderHttp.encoded(hold.paymentId()) + "/capture";
+    RequestDocument response =
+        ProviderPayment.document(
+            GenericProtocol.ask(
+                http, provider, path, provider.keys().ofCapture(hold), body.toString()));
+    return switch (GenericLookups.status(response)) {
+      case "done" ->
+          Optional.of(GenericLookups.settled(hold.orderId(), hold.paymentId(), response));
+      case "pending" -> Optional.empty();
+      case "failed" ->
+          throw new RefusedByProviderException(
+              Objects.requireNonNullElse(
+                  PaymentEventReader.code(response.optionalText("reason")), "failed"),
+              "The capture has failed.");
+      default -> throw new IOException("status must be done, pending or failed.");
+    };
+  }
+
+  @Override
+  public void release(AuthorizationRequest hold)
+      throws IOException, TimeoutException, InterruptedException {
+    if (!new GenericLookups(provider, http).cancel(hold.paymentId())) {
+      throw new RefusedByProviderException(
+          "unsupported", "The provider does not release the hold.");
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package org.justonce.provider.stripe;
+
+import com.stripe.StripeClient;
+import com.stripe.model.PaymentIntent;
+import com.stripe.net.RequestOptions;
+import com.stripe.param.PaymentIntentCaptureParams;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.platform.StrictJson;
+import org.justonce.provider.Callback;
+import org.justonce.provider.ProviderAuthorizations;
+import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.RefusedByProviderException;
+
+/**
+ * Captures and cancels payment intents.
+ *
+ * <p>Source: Stripe, "Place a hold on a payment method".
+ */
+record StripeAuthorizations(StripeClient client, ProviderSettings provider)
+    implements ProviderAuthorizations {
+
+  /** The intent is captured or cancelled already. Only its status tells which. */
+  private static final String UNEXPECTED_STATE = "payment_intent_unexpected_state";
+
+  @Override
+  public Optional<Callback.Genuine> capture(AuthorizationRequest hold)
+      throws IOException, TimeoutException, InterruptedException {
+    PaymentIntentCaptureParams wish =
+        PaymentIntentCaptureParams.builder()
+            .setAmountToCapture(StripeAmount.of(hold.captureMinor(), hold.currency()))
+            .build();
+    RequestOptions options =
+        RequestOptions.builder().setIdempotencyKey(provider.keys().ofCapture(hold)).build();
+    try {
+      PaymentIntent made =
+          StripeHttp.answer(
+              () -> client.v1().paymentIntents().capture(hold.providerRef(), wish, options));
+      JsonObject intent = StrictJson.object(made.getLastResponse().body());
+      return Optional.of(intent)
+          .filter(one -> one.getString("status").equals("succeeded"))
+          .map(
+              one ->
+                  StripeEvent.found(
+                      StripeEvent.SUCCEEDED, one, Map.of("paymentId", hold.paymentId())));
+    } catch (RefusedByProviderException e) {
+      if (e.reason().equals(UNEXPECTED_STATE)) {
+        throw new IOException("The payment intent cannot be captured in its status.", e);
+      }
+      throw e;
+    } catch (StrictJson.Malformed e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void release(AuthorizationRequest hold)
+      throws IOException, TimeoutException, InterruptedException {
+    try {
+      StripeHttp.answer(() -> client.v1().paymentIntents().cancel(hold.providerRef()));
+    } catch (RefusedByProviderException e) {
+      if (!e.reason().equals(UNEXPECTED_STATE)) {
+        throw e;
+      }
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package org.justonce.it.payments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Billed;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * Captures, releases and invoices through each channel. Their rules are tested without a server.
+ */
+@ExtendWith(TestBedExtension.class)
+class CaptureIT {
+
+  private static final String ORDERS = "justonce.orders";
+
+  private final ProviderProcess provider;
+  private final Site site;
+  private final Api shop;
+  private final Api operator;
+  private final Billed orders;
+
+  CaptureIT(TestBed bed) {
+    provider = bed.provider();
+    site = bed.onPostgres();
+    shop = site.acme();
+    operator = site.as(Api.OPERATOR);
+    orders = new Billed(site, shop);
+  }
+
+  private static Answer post(Api caller, String order, String action, String body) {
+    return caller.post(Api.ORDERS + "/" + order + "/" + action, body).send();
+  }
+
+  @Test
+  void aCaptureByHttpIsMadeOnce() {
+    String order = orders.held();
+    assertThat(post(site.globex(), order, "capture", "{}").status()).isEqualTo(404);
+    assertThat(post(shop, order, "capture", "{\"amountMinor\":10001}").text())
+        .contains("capture-too-high");
+    assertThat(post(shop, order, "capture", "{\"amountMinor\":0}").text())
+        .contains("validation-failed");
+
+    assertThat(post(shop, order, "capture", "{\"amountMinor\":9000}").status()).isEqualTo(202);
+
+    assertThat(orders.awaitAuthorization(order, "CAPTURED").getInt("paidMinor")).isEqualTo(9000);
+    assertThat(post(shop, order, "capture", "{\"amountMinor\":9000}").status()).isEqualTo(200);
+    assertThat(post(shop, order, "capture", "{}").status()).isEqualTo(409);
+    assertThat(provider.asked(order)).isOne();
+  }
+
+  @Test
+  void ordersAreCapturedExtendedAndReleasedByMessage() {
+    String captured = orders.held();
+    String released = orders.held();
+    String invoice = orders.overdue();
+    String message = "{\"type\":\"%s\",\"tenant\":\"%s\",\"orderId\":\"%s\"%s}";
+    try (MessagePartner partner = MessagePartner.of(site)) {
+      assertThat(
+              Stream.of(
+                      message.formatted("capture", "globex", captured, ""),
+                      message.formatted("capture", "acme", captured, ""),
+                      message.formatted("capture", "acme", captured, ""),
+                      message.formatted("cancellation", "acme", released, ""),
+                      message.formatted(
+                          "extension", "acme", invoice, ",\"dueAt\":\"2099-01-01T00:00:00Z\""),
+                      message.formatted("shipment", "acme", captured, ""))
+                  .map(body -> partner.ask(ORDERS, UUID.randomUUID().toString(), body).status()))
+          .containsExactly(404, 202, 200, 200, 200, 422);
+    }
+
+    assertThat(orders.awaitAuthorization(captured, "CAPTURED").getString("status"))
+        .isEqualTo("PAID");
+    assertThat(orders.awaitAuthorization(released, "RELEASED").getString("status"))
+        .isEqualTo("CANCELLED");
+    assertThat(orders.read(invoice).getBoolean("overdue")).isFalse();
+  }
+
+  @Test
+  void operatorsAreWarnedOfALapseAndCaptureOrCancelInTheConsole() {
+    String captured = orders.held();
+    String released = orders.held();
+    ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
+    assertThat(console.read("index.xhtml")).contains("lapsing authorization");
+    assertThat(console.open("orders.xhtml?status=LAPSING").text()).contains(captured, released);
+
+    console.submit(
+        "order.xhtml?id=" + captured,
+        "capture",
+        "do",
+        Map.of("capture:captureAmount", "90.50", "capture:reason", "one is missing"));
+    console.submit(
+        "order.xhtml?id=" + released,
+        "cancellation",
+        "do",
+        Map.of("cancellation:reason", "sold out"));
+
+    assertThat(orders.awaitAuthorization(captured, "CAPTURED").getInt("paidMinor")).isEqualTo(9050);
+    orders.awaitAuthorization(released, "RELEASED");
+    assertThat(console.read("order.xhtml?id=" + captured))
+        .contains("Capture of €90.50 requested", "one is missing");
+  }
+
+  @Test
+  void operatorsCaptureCancelAndAcceptADifferenceByApi() {
+    String held = orders.held();
+    String voided = orders.overdue();
+    String discounted = orders.overdue();
+    String admin = "/api/v1/admin/orders/";
+    assertThat(operator.get("/api/v1/admin/orders?overdue=true").send().text())
+        .contains(voided)
+        .doesNotContain(held);
+    assertThat(shop.get(Api.ORDERS + "?overdue=true").send().text())
+        .contains(voided)
+        .doesNotContain(held);
+
+    operator.post(admin + held + "/capture", "{\"reason\":\"shipped\"}").send();
+    operator.post(admin + voided + "/cancellation", "{\"reason\":\"credited\"}").send();
+    operator
+        .post(
+            admin + discounted + "/payments",
+            """
+        {"provider":"bank","providerRef":"%s","amountMinor":9800,"currency":"EUR","acceptDifference":true,"reason":"discount"}"""
+                .formatted(discounted))
+        .send();
+
+    orders.awaitAuthorization(held, "CAPTURED");
+    assertThat(Stream.of(voided, discounted).map(order -> orders.read(order).getString("status")))
+        .containsExactly("CANCELLED", "PAID");
+  }
+
+  @Test
+  void aTransferIsSplitInTheConsoleAndItsRemainderByApi() {
+    String first = orders.overdue();
+    String second = orders.overdue();
+    String third = orders.overdue();
+    String event =
+        "{\"type\":\"payment.settled\",\"data\":{\"orderId\":\"INV-1\",\"providerRef\":\"%s\",\"amountMinor\":29800,\"currency\":\"EUR\"}}";
+    site.webhooks().as("test-pay").deliver(first, event.formatted(first)).send();
+    String transfer =
+        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", first).get(0);
+    ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
+
+    console.submit(
+        "payment.xhtml?id=" + transfer,
+        "split",
+        "do",
+        Map.of(
+            "shareOrder1",
+            first,
+            "shareAmount1",
+            "100",
+            "shareOrder3",
+            second,
+            "shareAmount3",
+            "98.00",
+            "shareAccepted3",
+            "true",
+            "split:reason",
+            "advice"));
+    String rest =
+        site.rows()
+            .run("SELECT id FROM payment WHERE shared_ref = ? AND status = 'UNAPPLIED'", first)
+            .get(0);
+    operator
+        .post(
+            "/api/v1/admin/payments/" + rest + "/resolution",
+            "{\"action\":\"split\",\"note\":\"advice\",\"shares\":[{\"orderId\":\"%s\",\"amountMinor\":10000}]}"
+                .formatted(third))
+        .send();
+
+    assertThat(Stream.of(first, second, third).map(order -> orders.read(order).getString("status")))
+        .containsOnly("PAID");
+    assertThat(console.read("payment.xhtml?id=" + transfer)).contains("Split", "€98.00");
+  }
+}

@@ -1,0 +1,148 @@
+package org.justonce.provider.reconcile;
+
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.justonce.order.ChangeResult;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.stripe.StripeApi.Fault;
+
+/**
+ * Orders that are captured manually, at Stripe, at the generic provider {@code asked}, or at {@code
+ * plain}, which has no lookups. Webhooks are lost unless a test delivers them.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class HeldOrderContract {
+
+  TestedShop shop;
+  String provider;
+  String order;
+  String page;
+  String ref;
+
+  /** Null at Stripe. */
+  GenericAccount account;
+
+  @BeforeAll
+  void wire(DataSource empty) {
+    shop = new TestedShop(empty);
+  }
+
+  @AfterAll
+  void close() {
+    shop.close();
+  }
+
+  /** The customer has authorized the payment, and nobody knows yet. */
+  void authorize(String at) {
+    shop.reset(List.of(at));
+    provider = at;
+    account = shop.generic.get(at);
+    order = shop.placeManual();
+    authorizeAgain();
+  }
+
+  void authorizeAgain() {
+    page = shop.open(order, provider).orElseThrow();
+    ref = account == null ? shop.stripe.pay(page) : account.pay(page);
+  }
+
+  /** The same with its webhooks. */
+  void hold(String at) {
+    authorize(at);
+    shop.deliverAll();
+    work();
+  }
+
+  void work() {
+    shop.pass(1, Duration.ofSeconds(5));
+  }
+
+  /** Of the calls that capture; the first ones first, and then none. */
+  void failCaptures(Fault... faults) {
+    Queue<Fault> next = new ArrayDeque<>(List.of(faults));
+    Function<String, Fault> chosen =
+        call -> call.endsWith("/capture") && !next.isEmpty() ? next.remove() : Fault.NONE;
+    shop.api.behave(chosen);
+    if (account != null) {
+      account.behave(() -> chosen.apply(account.calls.get(account.calls.size() - 1)));
+    }
+  }
+
+  /** The keys of the captures that are sent from now on. */
+  List<String> watchKeys() {
+    List<String> keys = new ArrayList<>();
+    shop.watch(
+        (request, response) -> {
+          if (request.uri().getPath().endsWith("/capture")) {
+            keys.add(request.headers().get("Idempotency-Key"));
+          }
+        });
+    return keys;
+  }
+
+  void captureByStaff(int amount) {
+    if (account == null) {
+      shop.stripe.holds.capture(ref, amount);
+    } else {
+      account.captureByStaff(page, amount);
+    }
+  }
+
+  void cancelByStaff() {
+    if (account == null) {
+      shop.stripe.holds.cancel(ref);
+    } else {
+      account.cancelByStaff(page);
+    }
+  }
+
+  boolean isOnTheCard() {
+    return account == null ? shop.stripe.holds.isHeld(ref) : account.heldPages().contains(page);
+  }
+
+  /** What the provider has taken. */
+  List<Long> taken() {
+    return account == null
+        ? shop.stripe.all("payment_intent", "status", "succeeded").stream()
+            .map(intent -> (long) intent.getInt("amount_received"))
+            .toList()
+        : account.payments.stream().map(GenericAccount.Paid::amount).toList();
+  }
+
+  JsonObject authorization() {
+    return shop.books.order(order).getJsonObject("authorization");
+  }
+
+  /** The order's status, its authorization's, and what is paid. */
+  String state() {
+    JsonObject json = shop.books.order(order);
+    return "%s %s %d"
+        .formatted(
+            json.getString("status"),
+            json.isNull("authorization") ? "none" : authorization().getString("status"),
+            json.getInt("paidMinor"));
+  }
+
+  /** After {@code order.placed}, without the prefix. */
+  List<String> events() {
+    return shop.books.events(order).stream()
+        .skip(1)
+        .map(type -> type.replace("order.", ""))
+        .toList();
+  }
+
+  static String outcome(ChangeResult result) {
+    return result instanceof ChangeResult.Changed changed
+        ? changed.isRepeat() ? "repeated" : "done"
+        : ((ChangeResult.Refused) result).refusal().problem().code();
+  }
+}

@@ -1,0 +1,132 @@
+package org.justonce.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.provider.reconcile.TestedShop;
+
+/**
+ * Who captures and releases, and the invariant of holds: each ends captured once or released, and
+ * none is left on a card for an order that has ended.
+ */
+final class Holds {
+
+  /** Generic providers fail a capture of 300, and Stripe one of 40. */
+  static final List<Long> AMOUNTS = List.of(1300L, 1300L, 900L, 600L, 300L, 40L);
+
+  /** Money that a provider holds. */
+  private record Held(String provider, String id, String order) {}
+
+  private final World world;
+
+  Holds(World world) {
+    this.world = world;
+    world.shop.stripe.holds.makeRefundObjects(world.oneIn(2));
+    world.shop.stripe.holds.turnSessionsPaid(world.oneIn(2));
+    world.shop.generic.values().forEach(account -> account.renamesMoney = world.oneIn(3));
+  }
+
+  private List<Held> held() {
+    List<Held> held = new ArrayList<>();
+    world.shop.api.catchUp();
+    for (JsonObject intent :
+        world.shop.stripe.all("payment_intent", "status", "requires_capture")) {
+      held.add(
+          new Held(
+              "stripe",
+              intent.getString("id"),
+              intent.getJsonObject("metadata").getString("orderId")));
+    }
+    world.shop.generic.forEach(
+        (name, account) -> {
+          account.catchUp();
+          account
+              .heldPages()
+              .forEach(page -> held.add(new Held(name, page, account.orderOf(page))));
+        });
+    return held;
+  }
+
+  void theShopCaptures() {
+    long amount = world.oneOf(AMOUNTS);
+    world
+        .heldOrder()
+        .ifPresent(
+            order ->
+                world.note(
+                    "the shop captures %d of %s: %s"
+                        .formatted(
+                            amount,
+                            order,
+                            world.shop.capture(order, amount).getClass().getSimpleName())));
+  }
+
+  void staffEndAHold() {
+    world.shop.generic.values().forEach(GenericAccount::endPendingCaptures);
+    int amount = world.oneOf(List.of(0, 0, 900, TestedShop.TOTAL));
+    world
+        .any(held())
+        .ifPresent(
+            hold -> {
+              world.note("staff capture %d of %s".formatted(amount, hold));
+              GenericAccount account = world.shop.generic.get(hold.provider());
+              if (account == null && amount == 0) {
+                world.shop.stripe.holds.cancel(hold.id());
+              } else if (account == null) {
+                world.shop.stripe.holds.capture(hold.id(), amount);
+              } else if (amount == 0) {
+                account.cancelByStaff(hold.id());
+              } else {
+                account.captureByStaff(hold.id(), amount);
+              }
+            });
+  }
+
+  /** After each step. */
+  void check() {
+    world
+        .shop
+        .generic
+        .values()
+        .forEach(
+            account ->
+                assertThat(account.capturedTwice)
+                    .as("hold: pages that were captured twice")
+                    .isEmpty());
+    assertThat(
+            world.rows(
+                "SELECT id FROM customer_order WHERE status = 'EXPIRED' AND authorization_status IN ('HELD', 'CAPTURING')"))
+        .as("hold: orders that have expired while they were held")
+        .isEmpty();
+  }
+
+  /** When the providers have been asked and heard. One that is dead can release nothing. */
+  void checkAtTheEnd() {
+    List<Held> held = held().stream().filter(hold -> !hold.provider().equals("dead")).toList();
+    List<String> known = world.rows("SELECT id FROM customer_order");
+    assertThat(held.stream().map(Held::order).filter(known::contains))
+        .as("hold: the orders with money on hold, beside those that show it")
+        .containsExactlyInAnyOrderElementsOf(
+            world.rows(
+                """
+            SELECT id FROM customer_order WHERE status = 'INVENTORY_RESERVED' AND authorization_status = 'HELD'
+            AND authorization_json::json ->> 'provider' <> 'dead'"""));
+    assertThat(
+            world.rows(
+                "SELECT provider_ref FROM payment_authorization WHERE status IN ('CAPTURING', 'RELEASING') AND provider <> 'dead'"))
+        .as("hold: those that have not come to rest")
+        .isEmpty();
+    assertThat(
+            world.rows(
+                """
+            SELECT h.provider_ref FROM payment_authorization h JOIN customer_order o ON o.id = h.order_id
+            LEFT JOIN payment p ON p.provider = h.provider AND p.provider_ref = h.payment_ref
+            WHERE (h.status = 'CAPTURED') <> (p.id IS NOT NULL)
+              OR p.status = 'UNAPPLIED' AND p.reason = 'amount-mismatch' AND o.status = 'INVENTORY_RESERVED'"""))
+        .as("hold: those whose status or order does not follow their money")
+        .isEmpty();
+  }
+}
