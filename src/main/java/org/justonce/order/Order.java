@@ -27,10 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.justonce.order.authorization.OrderAuthorization;
 import org.justonce.order.authorization.PaymentAuthorization;
 import org.justonce.order.value.Adjustment;
-import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.Deadlines;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.OrderProblem;
@@ -81,16 +80,7 @@ public class Order {
 
   @Embedded private Deadlines deadlines;
 
-  @Column(name = "manual_capture")
-  private int manualCapture;
-
-  /** Null for none, as its JSON. */
-  @Column(name = "authorization_status")
-  @Enumerated(EnumType.STRING)
-  private AuthorizationStatus authorizationStatus;
-
-  @Column(name = "authorization_json")
-  private String authorization;
+  @Embedded private OrderAuthorization authorization;
 
   private String reference;
 
@@ -133,7 +123,7 @@ public class Order {
     this.status = OrderStatus.INVENTORY_RESERVED;
     this.createdAt = createdAt;
     this.deadlines = new Deadlines(expiresAt, details.dueAt());
-    this.manualCapture = details.manualCapture() ? 1 : 0;
+    this.authorization = new OrderAuthorization(details.manualCapture());
   }
 
   /** A copy of its row, without its lines, for reading only. */
@@ -146,12 +136,7 @@ public class Order {
     version = row.getInt("version");
     createdAt = row.getTimestamp("created_at").toInstant();
     deadlines = new Deadlines(row);
-    manualCapture = row.getInt("manual_capture");
-    authorization = row.getString("authorization_json");
-    authorizationStatus =
-        Optional.ofNullable(row.getString("authorization_status"))
-            .map(AuthorizationStatus::valueOf)
-            .orElse(null);
+    authorization = new OrderAuthorization(row);
     reference = row.getString("reference");
     metadata = row.getString("metadata");
     adjustments = row.getString("adjustments");
@@ -183,7 +168,7 @@ public class Order {
             currency(),
             totalMinor(),
             balance.takesParts() ? 1 : 0,
-            manualCapture,
+            isManualCapture() ? 1 : 0,
             dueAt,
             dueAt));
     lines.forEach(line -> inserts.add(line.insert(id)));
@@ -233,34 +218,31 @@ public class Order {
   }
 
   boolean isManualCapture() {
-    return manualCapture == 1;
+    return authorization.isManual();
   }
 
   /** Whether it waits, and a provider holds money that it can still get. */
   boolean isHeld() {
-    return isWaiting() && authorizationStatus != null && authorizationStatus.securesOrder();
+    return isWaiting() && authorization.securesOrder();
   }
 
   boolean isCapturing() {
-    return isHeld() && authorizationStatus == AuthorizationStatus.CAPTURING;
+    return isWaiting() && authorization.isCapturing();
   }
 
   /** Makes it the order's authorization, or takes its change. */
   void show(PaymentAuthorization hold) {
-    authorizationStatus = hold.status();
-    authorization = hold.json().toString();
+    authorization.copy(hold);
     deadlines.suspend(isHeld());
   }
 
   boolean shows(PaymentAuthorization hold) {
-    return authorization() instanceof JsonObject shown
-        && Stream.of("provider", "providerRef")
-            .allMatch(field -> shown.get(field).equals(hold.json().get(field)));
+    return authorization.isCopyOf(hold);
   }
 
   /** JSON's null for none. */
   JsonValue authorization() {
-    return authorization == null ? JsonValue.NULL : stored(authorization);
+    return authorization.json();
   }
 
   /**

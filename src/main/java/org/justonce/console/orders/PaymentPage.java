@@ -64,11 +64,6 @@ public class PaymentPage {
     }
   }
 
-  /** The shares into which it was split. */
-  public List<JsonObject> getShares() {
-    return isSplit() ? payments.sharesOf(id).stream().map(PaymentView::json).toList() : List.of();
-  }
-
   /** Null when there is none. */
   public JsonObject getFound() {
     return payment;
@@ -112,13 +107,6 @@ public class PaymentPage {
   /** Whether it waits, and came under the reference of another payment. */
   public boolean isShare() {
     return isUnapplied() && !payment.isNull("bookedRef") && !payment.containsKey("splitFrom");
-  }
-
-  /** Whether its money stands in its shares. */
-  public boolean isSplit() {
-    return payment != null
-        && payment.get("resolution") instanceof JsonObject resolution
-        && resolution.getString("action").equals("split");
   }
 
   /** Whether it can pay an order: reference, amount and currency are known. */

@@ -3,6 +3,7 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import jakarta.json.JsonObject;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.stream.IntStream;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.inquiry.OrderList;
+import org.justonce.order.PaymentView;
+import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredText;
@@ -25,7 +28,15 @@ public class SplitForm {
   private static final int ROWS = 6;
 
   @Inject private PaymentPage payment;
+  @Inject private PaymentQueries payments;
   @Inject private OrderList orders;
+
+  /** The shares into which the payment was split; none if it was not. */
+  public List<JsonObject> getShares() {
+    return payment.getFound() == null
+        ? List.of()
+        : payments.sharesOf(payment.getId()).stream().map(PaymentView::json).toList();
+  }
 
   /** The numbers of its rows. */
   public List<Integer> getRows() {

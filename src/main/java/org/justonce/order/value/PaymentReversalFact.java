@@ -172,6 +172,11 @@ public record PaymentReversalFact(
         details);
   }
 
+  /** The same, naming no order. */
+  public PaymentReversalFact withoutOrder() {
+    return new PaymentReversalFact(change, payment.withoutOrder(), reference, refundId, details);
+  }
+
   /** The same about the refund that has this id here. */
   public PaymentReversalFact withRefundId(String id) {
     return new PaymentReversalFact(change, payment, reference, id, details);

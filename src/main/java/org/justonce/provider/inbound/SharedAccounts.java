@@ -107,7 +107,8 @@ public class SharedAccounts {
             .or(() -> all.stream().filter(one -> hasRefunds(one, ref)).findFirst())
             .orElse(fact.payment().provider());
     gather(ref, owner, all);
-    return fact.at(owner, ref);
+    // its event's id has the provider, so its order hears of it only when the payment tells that
+    return (holder(ref, all).isEmpty() ? fact.withoutOrder() : fact).at(owner, ref);
   }
 
   private List<String> marking() {

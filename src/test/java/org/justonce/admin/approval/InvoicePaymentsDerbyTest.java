@@ -3,4 +3,4 @@ package org.justonce.admin.approval;
 import org.justonce.platform.OnDerby;
 
 @OnDerby
-class InvoicesDerbyTest extends InvoicesContract {}
+class InvoicePaymentsDerbyTest extends InvoicePaymentsContract {}

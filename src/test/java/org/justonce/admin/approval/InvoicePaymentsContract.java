@@ -56,7 +56,7 @@ import org.justonce.security.Roles;
 
 /** Invoices of 13.00 EUR, and what operators decide about them above a threshold of 5.00. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class InvoicesContract {
+abstract class InvoicePaymentsContract {
 
   private static final ApiClient ANN =
       new ApiClient("ann", null, Set.of(Roles.FINANCE), "ann", "test");

@@ -3,4 +3,4 @@ package org.justonce.admin.approval;
 import org.justonce.platform.OnPostgres;
 
 @OnPostgres
-class InvoicesPostgresTest extends InvoicesContract {}
+class InvoicePaymentsPostgresTest extends InvoicePaymentsContract {}
