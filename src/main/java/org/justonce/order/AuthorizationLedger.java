@@ -14,9 +14,9 @@ import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ProviderWorkDue;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
@@ -85,27 +85,33 @@ class AuthorizationLedger {
   }
 
   /**
-   * After the order has ended, releases what it does not need. A hold that the shop or an operator
-   * has reported as its payment is captured instead, so that the report becomes true.
-   *
-   * <p>A capture that was sent for an order that is paid otherwise goes on until its outcome is
-   * known: it may be that very payment under another reference.
+   * After the order has ended, releases what it does not need. A capture that was sent goes on
+   * until its outcome is known, unless an operator has booked its money.
    */
   void follow(Order order) {
     for (PaymentAuthorization hold :
         order.isWaiting() ? List.<PaymentAuthorization>of() : of(order)) {
       Optional<Payment> paid = payment(hold).filter(payment -> payment.isAppliedTo(order));
-      boolean isUnknown = hold.wasSent() && order.status() == OrderStatus.PAID;
-      if (paid.isPresent()) {
-        if (hold.is(AuthorizationStatus.HELD)) {
-          long minor = Math.min(paid.get().amountMinor(), hold.money().amountMinor());
-          capture(order, hold, minor, Arrival.byNobody());
-        }
-        order.show(hold);
-      } else if (hold.status().securesOrder() && !isUnknown) {
+      if (hold.isCaptureSent()) {
+        paid.ifPresent(payment -> captured(order, hold, payment.factFor(order)));
+      } else if (hold.status().securesOrder()) {
         release(order, hold, "order-ended");
       }
+      paid.ifPresent(payment -> order.show(hold));
     }
+  }
+
+  /** Money that is only held pays no order, whoever takes it for a payment. */
+  Optional<Refusal> refusalToBook(Order order, PaymentFact fact, Door door) {
+    return of(order).stream()
+        .filter(hold -> hold.isOf(fact) && hold.status().securesOrder())
+        .filter(hold -> door != Door.OPERATOR || !hold.isCaptureSent())
+        .findFirst()
+        .map(
+            hold ->
+                new Refusal(
+                    OrderProblem.ORDER_STATE_CONFLICT,
+                    "This payment is only authorized. Capture it to pay the order."));
   }
 
   /** The payment with the hold's reference, whoever has reported it. */
@@ -114,18 +120,15 @@ class AuthorizationLedger {
   }
 
   /**
-   * Takes a payment before it is booked. Only its provider's report ends a hold.
+   * Takes a provider's report of a payment, before that is booked.
    *
-   * @return whether it pays the order though it is less than the total. On an operator's word it
-   *     does not: they accept a difference through the gate
+   * @return whether it is a capture that pays the order though it is less than the total
    */
-  boolean takePayment(Order order, PaymentFact fact, Door door) {
+  boolean takeReport(Order order, PaymentFact fact) {
     Optional<PaymentAuthorization> source =
         of(order).stream().filter(hold -> hold.isOf(fact)).findFirst();
-    if (door.keepsRefused()) {
-      source.ifPresent(hold -> captured(order, hold, fact));
-    }
-    return door != Door.OPERATOR && source.filter(hold -> settles(order, hold, fact)).isPresent();
+    source.ifPresent(hold -> captured(order, hold, fact));
+    return source.filter(hold -> settles(order, hold, fact)).isPresent();
   }
 
   static boolean settles(Order order, PaymentAuthorization hold, PaymentFact captured) {
@@ -135,7 +138,6 @@ class AuthorizationLedger {
 
   void captured(Order order, PaymentAuthorization hold, PaymentFact money) {
     if (!hold.is(AuthorizationStatus.CAPTURED)) {
-      hold.isPaidAs(money.providerRef());
       hold.captured(money.amountMinor(), StoredInstant.now());
       store.forgetRelease(hold);
       show(order, hold);

@@ -71,12 +71,19 @@ public class AuthorizationService {
         .filter(order -> store.orderOf(money).orElse(order.id()).equals(order.id()));
   }
 
+  /**
+   * By its reference, else by its page, on which a customer may pay again after a hold has ended.
+   */
   private List<PaymentAuthorization> meant(Order order, AuthorizationFact fact) {
-    return ledger.of(order).stream()
-        .filter(
-            hold ->
-                hold.isOf(fact.money()) || hold.isOnPage(fact.money().provider(), fact.pageId()))
-        .toList();
+    List<PaymentAuthorization> all = ledger.of(order);
+    List<PaymentAuthorization> named =
+        all.stream().filter(hold -> hold.isOf(fact.money())).toList();
+    return !named.isEmpty()
+        ? named
+        : all.stream()
+            .filter(hold -> hold.status().isLive() || hold.is(AuthorizationStatus.CAPTURED))
+            .filter(hold -> hold.isOnPage(fact.money().provider(), fact.pageId()))
+            .toList();
   }
 
   /**
@@ -126,10 +133,12 @@ public class AuthorizationService {
    * Ties a payment to the hold on its page, before it goes to {@link OrderService#markPaid} or is
    * found to be booked. For an order that {@link #takesHolds}.
    *
+   * @param pageId null when the payment does not name it
+   * @param capturedAt null when the provider does not say
    * @param isOwnPage whether the page was opened for the order, and so has held its total even if
    *     nobody has reported that
    */
-  public void noteCapture(PaymentFact money, String pageId, boolean isOwnPage) {
+  public void noteCapture(PaymentFact money, String pageId, Instant capturedAt, boolean isOwnPage) {
     Order order = lock(money).orElseThrow();
     List<PaymentAuthorization> holds = meant(order, new AuthorizationFact(money, pageId, null));
     if (holds.isEmpty() && isOwnPage) {
@@ -144,7 +153,7 @@ public class AuthorizationService {
     }
     for (PaymentAuthorization hold : holds) {
       if (!hold.is(AuthorizationStatus.CAPTURED)) {
-        hold.isPaidAs(money.providerRef());
+        hold.isPaidAs(money.providerRef(), capturedAt);
         ledger.payment(hold).ifPresent(payment -> collect(order, hold, payment));
       }
     }
@@ -173,10 +182,10 @@ public class AuthorizationService {
   }
 
   /** As {@link AuthorizationStore#isRelease}; such a refund moves no money. */
-  public boolean isRelease(PaymentReversalFact refund, Instant madeAt) {
-    return holdOf(refund.payment())
-        .filter(hold -> store.isRelease(hold, refund, madeAt))
-        .isPresent();
+  public boolean isRelease(PaymentReversalFact refund) {
+    return !refund.change().isOfDispute()
+        && refund.details().occurredAt() != null
+        && holdOf(refund.payment()).filter(hold -> store.isRelease(hold, refund)).isPresent();
   }
 
   /** Whether this money is an authorization whose end is not known yet. */

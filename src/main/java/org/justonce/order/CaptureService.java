@@ -133,9 +133,8 @@ public class CaptureService {
     if (hold.is(AuthorizationStatus.HELD) && hasLapsed(hold)) {
       ledger.release(order, hold, PaymentAuthorization.EXPIRED);
     } else if (hold.is(AuthorizationStatus.CAPTURING)
-        && isStillHeld
-        && !order.isWaiting()
-        && ledger.payment(hold).isEmpty()) {
+        && (isStillHeld || hasLapsed(hold))
+        && !order.isWaiting()) {
       ledger.release(order, hold, "order-ended");
     }
     if (hold.is(AuthorizationStatus.CAPTURING) || hold.is(AuthorizationStatus.RELEASING)) {

@@ -49,11 +49,12 @@ class OrderSettlement {
   /** The insert of the payment decides whether the fact is new; only otherwise is it looked for. */
   PaymentResult settle(
       Order order, PaymentFact fact, Arrival arrival, boolean acceptsDifference, Instant now) {
-    boolean isCapture = authorizations.takePayment(order, fact, arrival.door());
+    boolean isCapture = arrival.door().keepsRefused() && authorizations.takeReport(order, fact);
     boolean isAccepted = (isCapture || acceptsDifference) && order.canAccept(fact);
     Optional<Refusal> refusal =
         accounts
             .refusal(fact.provider(), order.tenant())
+            .or(() -> authorizations.refusalToBook(order, fact, arrival.door()))
             .or(() -> isAccepted ? Optional.empty() : order.refusalToPay(fact));
     Optional<PaymentLedger.Recorded> recorded =
         refusal.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();

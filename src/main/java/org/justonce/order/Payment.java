@@ -48,6 +48,9 @@ public class Payment {
   /** The reason of an unapplied payment that belongs to somebody else on the same account. */
   public static final String OTHER_APPLICATION = "other-application";
 
+  /** The reason of a share that a split applies at once, having checked the whole payment. */
+  static final String SHARE = "split";
+
   /** The reason of the share that a split has left over. */
   static final String REMAINDER = "split-remainder";
 

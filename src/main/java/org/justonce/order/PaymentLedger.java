@@ -18,6 +18,7 @@ import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
+import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.Database;
@@ -273,10 +274,10 @@ public class PaymentLedger {
   }
 
   boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, String reason) {
-    String tenant =
+    boolean isOfOthers =
         reason.equals(Payment.OTHER_APPLICATION)
-            ? null
-            : accounts.sole(fact.provider()).orElse(null);
+            || reason.equals(OrderProblem.PROVIDER_NOT_ALLOWED.code());
+    String tenant = isOfOthers ? null : accounts.sole(fact.provider()).orElse(null);
     SqlChange insert = PaymentInserts.unapplied(fact, reason, arrival, now, tenant);
     return !isKnownInAnotherForm(fact)
         && database.insertIfAbsent(insert.sql(), insert.values().toArray());

@@ -187,6 +187,10 @@ public class PaymentReversalService {
       return PaymentReversalResult.TAKEN;
     }
     boolean isGivenBack = ledger.endIfRefunded(payment.get(), now);
+    if (payment.get().isRemainder() && ledger.isOverdrawn(payment.get())) {
+      // the rest is gone of orders, and only an operator can find out of which
+      return PaymentReversalResult.OTHER_AMOUNT;
+    }
     return result(fact.change() == PaymentReversalFact.Change.REFUNDED && isGivenBack);
   }
 

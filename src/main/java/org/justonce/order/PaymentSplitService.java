@@ -31,8 +31,6 @@ import org.justonce.platform.StoredInstant;
 @Transactional
 public class PaymentSplitService {
 
-  private static final String SHARE = "split";
-
   private OrderStore orders;
   private PaymentLedger payments;
   private Refundables refundables;
@@ -75,8 +73,12 @@ public class PaymentSplitService {
     whole.end(ResolutionAction.SPLIT, decision, StoredInstant.now());
     orders.flush();
     long left = whole.amountMinor();
+    int number = payments.shared().sharesOf(whole.provider(), whole.reportedRef()).size() + 2;
     for (PaymentShare share : shares) {
-      String id = payments.shared().carve(whole, share.orderId(), share.amountMinor(), SHARE);
+      String id =
+          payments
+              .shared()
+              .carve(whole, number++, share.orderId(), share.amountMinor(), Payment.SHARE);
       if (!(resolutions.apply(id, share.orderId(), null, share.acceptDifference(), decision)
           instanceof ResolutionResult.Resolved)) {
         throw new IllegalStateException("a share that was checked cannot be applied");
@@ -84,7 +86,7 @@ public class PaymentSplitService {
       left -= share.amountMinor();
     }
     if (left > 0) {
-      payments.shared().carve(whole, whole.claimedOrderId(), left, Payment.REMAINDER);
+      payments.shared().carve(whole, number, whole.claimedOrderId(), left, Payment.REMAINDER);
     }
     return new ResolutionResult.Resolved(PaymentView.of(whole), false);
   }

@@ -94,7 +94,10 @@ class Refundables {
 
   /** How much of a payment is gone, or may be; of a share, also what overdraws the others. */
   long missing(Payment payment) {
-    return ledger.missing(payment) + (payment.isShare() ? overdraftBeside(payment) : 0);
+    return ledger.missing(payment)
+        + (payment.isShare() && !Payment.SHARE.equals(payment.reason())
+            ? overdraftBeside(payment)
+            : 0);
   }
 
   /** Whether a refund of it was asked for, here or at its provider, and has not ended. */

@@ -39,11 +39,12 @@ record SharedReferences(PaymentLedger payments, Database database) {
    * Records an unapplied share of a payment that is split. It has the payment's time, so that the
    * sums of that day stay as they were.
    *
+   * @param from the number from which a free one is sought
    * @return its id
    */
-  String carve(Payment whole, String orderId, long amountMinor, String reason) {
+  String carve(Payment whole, int from, String orderId, long amountMinor, String reason) {
     String id = Identifiers.next();
-    int number = sharesOf(whole.provider(), whole.reportedRef()).size() + 2;
+    int number = from;
     while (!database.insertIfAbsent(
         """
         INSERT INTO payment (id, provider, provider_ref, shared_ref, split_id, status, claimed_order_id, amount_minor,

@@ -175,13 +175,13 @@ public class Stakes {
                     Math.max(fact.amountMinor(), acceptsDifference ? order.dueMinor() : 0)));
   }
 
-  /** Of {@link OrderService#cancel}: what is no longer owed. */
+  /** Of {@link OrderService#cancel}: what is no longer owed, and the parts that it takes off. */
   public Optional<Stake> ofCancellation(String orderId) {
     reservations.lockBeforeOrder(orderId);
     return orders
         .lock(TenantScope.ALL, orderId)
         .filter(Order::isWaiting)
-        .map(order -> into(order, order.dueMinor(), order.dueMinor()));
+        .map(order -> into(order, order.totalMinor(), order.totalMinor()));
   }
 
   /** Of {@link CaptureService#capture}: what is given up. The customer has authorized the rest. */

@@ -39,7 +39,7 @@ public final class PaymentEventReader {
   public static final String AUTHORIZED = "payment.authorized";
   public static final String AUTHORIZATION_ENDED = "payment.authorization-ended";
 
-  /** The field of a refund's data that says when it was made, if it may only release a hold. */
+  /** The field that says when a capture was made, or a refund that may only release its rest. */
   public static final String MADE_AT = "justonceMadeAt";
 
   private static final String PROCESSING = "payment.processing";
@@ -148,7 +148,7 @@ public final class PaymentEventReader {
       JsonObject event, PaymentReversalFact.Change change) {
     JsonObject data = data(event);
     return new PaymentReversalFact.Details(
-        change.isOfDispute() ? time(event, "timestamp") : null,
+        change.isOfDispute() ? time(event, "timestamp") : time(data, MADE_AT),
         time(data, "dueBy"),
         code(data.getString("reason", null)));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 
@@ -103,20 +104,39 @@ final class Holds {
         .isEmpty();
   }
 
-  /** When the providers have been asked and heard. One that is dead can release nothing. */
+  /**
+   * The orders with a page at which every call fails for good, so that nothing can end its hold.
+   */
+  private List<String> beyondHelp() {
+    return world.shop.generic.entrySet().stream()
+        .flatMap(
+            named ->
+                world
+                    .rows(
+                        "SELECT page_id FROM payment_authorization WHERE provider = ?",
+                        named.getKey())
+                    .stream()
+                    .filter(
+                        page ->
+                            named.getKey().equals("dead") || named.getValue().odd.containsKey(page))
+                    .map(named.getValue()::orderOf))
+        .toList();
+  }
+
+  /** When the providers have been asked and heard. */
   void checkAtTheEnd() {
-    List<Held> held = held().stream().filter(hold -> !hold.provider().equals("dead")).toList();
-    List<String> known = world.rows("SELECT id FROM customer_order");
-    assertThat(held.stream().map(Held::order).filter(known::contains))
+    List<String> orders = new ArrayList<>(world.rows("SELECT id FROM customer_order"));
+    orders.removeAll(beyondHelp());
+    Function<String, List<String>> among =
+        query -> world.rows(query).stream().filter(orders::contains).toList();
+    assertThat(held().stream().map(Held::order).filter(orders::contains))
         .as("hold: the orders with money on hold, beside those that show it")
         .containsExactlyInAnyOrderElementsOf(
-            world.rows(
-                """
-            SELECT id FROM customer_order WHERE status = 'INVENTORY_RESERVED' AND authorization_status = 'HELD'
-            AND authorization_json::json ->> 'provider' <> 'dead'"""));
+            among.apply(
+                "SELECT id FROM customer_order WHERE status = 'INVENTORY_RESERVED' AND authorization_status = 'HELD'"));
     assertThat(
-            world.rows(
-                "SELECT provider_ref FROM payment_authorization WHERE status IN ('CAPTURING', 'RELEASING') AND provider <> 'dead'"))
+            among.apply(
+                "SELECT order_id FROM payment_authorization WHERE status IN ('CAPTURING', 'RELEASING')"))
         .as("hold: those that have not come to rest")
         .isEmpty();
     assertThat(

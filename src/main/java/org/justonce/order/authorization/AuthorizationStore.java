@@ -15,6 +15,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StoredInstant;
 
 /**
  * The authorization rows. All methods join the caller's transaction, which has locked the order.
@@ -22,8 +23,8 @@ import org.justonce.platform.SqlQuery;
 @ApplicationScoped
 public class AuthorizationStore {
 
-  /** How far a provider's clock may be ahead of ours. */
-  private static final Duration SKEW = Duration.ofSeconds(30);
+  /** How far apart a capture and the release of its rest may be dated. */
+  public static final Duration AT_ONCE = Duration.ofSeconds(30);
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -74,44 +75,49 @@ public class AuthorizationStore {
    * Whether a refund only stands for the part of an ended hold that was not captured. Before API
    * version 2025-03-31, Stripe makes one for that part, at the moment when the hold ends.
    */
-  public boolean isRelease(PaymentAuthorization hold, PaymentReversalFact refund, Instant madeAt) {
-    if (hold.releaseRef() == null
-        && refund.payment().amountMinor() == hold.releasedMinor()
-        && madeAt.isBefore(hold.endedAt().plus(SKEW))) {
-      hold.isReleasedAs(refund.reference());
-    }
+  public boolean isRelease(PaymentAuthorization hold, PaymentReversalFact refund) {
+    take(hold, refund.reference(), refund.payment().amountMinor(), refund.details().occurredAt());
     return refund.reference().equals(hold.releaseRef());
+  }
+
+  /** A refund of more than was captured cannot be real, whenever it was made. */
+  private static void take(
+      PaymentAuthorization hold, String reference, long minor, Instant madeAt) {
+    boolean isRest = hold.releaseRef() == null && minor == hold.releasedMinor();
+    if (isRest
+        && (minor > hold.money().amountMinor() - minor
+            || Duration.between(madeAt, hold.endedAt()).abs().compareTo(AT_ONCE) <= 0)) {
+      hold.isReleasedAs(reference);
+    }
   }
 
   /** Deletes such a refund if it came before the end of its hold, and so belongs to no order. */
   public void forgetRelease(PaymentAuthorization hold) {
     PaymentFact money = hold.money();
-    if (hold.releaseRef() != null || !money.providerRef().startsWith("pi_")) {
-      return;
-    }
-    String rows = "provider = ? AND provider_ref = ? AND amount_minor = ? AND refund_id IS NULL";
     String early =
-        "SELECT back_ref FROM money_back WHERE %s AND kind = 'REFUND' AND order_id IS NULL ORDER BY told_at"
-            .formatted(rows);
+        """
+        SELECT back_ref, amount_minor, provider_time FROM money_back
+        WHERE provider = ? AND provider_ref = ? AND kind = 'REFUND' AND order_id IS NULL AND provider_time IS NOT NULL
+        ORDER BY provider_time""";
     database
         .read(
-            new SqlQuery<>(early + database.withoutWaiting(), row -> row.getString(1)),
+            new SqlQuery<>(
+                early + database.withoutWaiting(),
+                row ->
+                    new EarlyRefund(
+                        row.getString(1), row.getLong(2), StoredInstant.of(row.getTimestamp(3)))),
             money.provider(),
-            money.providerRef(),
-            hold.releasedMinor())
-        .stream()
-        .findFirst()
-        .ifPresent(
-            reference -> {
-              hold.isReleasedAs(reference);
-              for (String table : List.of("money_back", "pending_refund")) {
-                database.execute(
-                    "DELETE FROM %s WHERE %s AND back_ref = ?".formatted(table, rows),
-                    money.provider(),
-                    money.providerRef(),
-                    hold.releasedMinor(),
-                    reference);
-              }
-            });
+            money.providerRef())
+        .forEach(refund -> take(hold, refund.reference(), refund.minor(), refund.madeAt()));
+    for (String table :
+        hold.releaseRef() == null ? List.<String>of() : List.of("money_back", "pending_refund")) {
+      database.execute(
+          "DELETE FROM " + table + " WHERE provider = ? AND provider_ref = ? AND back_ref = ?",
+          money.provider(),
+          money.providerRef(),
+          hold.releaseRef());
+    }
   }
+
+  private record EarlyRefund(String reference, long minor, Instant madeAt) {}
 }

@@ -169,14 +169,15 @@ public class PaymentAuthorization {
     dueAt = is(AuthorizationStatus.HELD) && lapsesAt().isBefore(time) ? lapsesAt() : time;
   }
 
-  /** Some providers give captured money a reference of its own. */
-  public void isPaidAs(String reference) {
+  /** Some providers give captured money a reference of its own. The time is null if unknown. */
+  public void isPaidAs(String reference, Instant capturedAt) {
     paymentRef = reference;
+    endedAt = capturedAt;
   }
 
   public void captured(long minor, Instant now) {
     captureMinor = minor;
-    end(AuthorizationStatus.CAPTURED, null, now);
+    end(AuthorizationStatus.CAPTURED, null, Objects.requireNonNullElse(endedAt, now));
   }
 
   /** Without money. A release that was begun keeps its reason. */
@@ -221,7 +222,7 @@ public class PaymentAuthorization {
 
   /** Whether it waits to be released only because its order had another one. */
   public boolean isSpare() {
-    return SECOND.equals(reason) && is(AuthorizationStatus.RELEASING) && !wasSent();
+    return SECOND.equals(reason) && is(AuthorizationStatus.RELEASING) && sentAt == null;
   }
 
   /** Whether no other work has been begun since the request was made. */
@@ -233,8 +234,9 @@ public class PaymentAuthorization {
     return announced == 1;
   }
 
-  public boolean wasSent() {
-    return sentAt != null;
+  /** Whether the provider may have captured it by now. */
+  public boolean isCaptureSent() {
+    return is(AuthorizationStatus.CAPTURING) && sentAt != null;
   }
 
   public Instant lapsesAt() {

@@ -33,7 +33,7 @@ public record PaymentReversalFact(
   /**
    * Each is null when the provider does not say it in a readable form.
    *
-   * @param occurredAt by the provider's clock; of a dispute only
+   * @param occurredAt by the provider's clock; of a refund only if it may be the release of a hold
    * @param dueBy when the evidence for a dispute must be there
    * @param reason the code of a dispute's reason or a refund's failure, up to 64 characters
    */

@@ -169,13 +169,15 @@ public class CheckoutSessionStore {
 
   /**
    * Ends the attempt of a page that has brought a hold, so that the customer gets a new page if the
-   * hold ends. A page that is watched is looked up once more. Transaction: mandatory.
+   * hold ends. From now on the hold is looked up, and not its page. Transaction: mandatory.
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public void noteAuthorized(String orderId, String provider, String page) {
-    lock(orderId, provider, page)
+    Optional<PaymentAttempt> opener = lock(orderId, provider, page);
+    opener
         .filter(attempt -> !attempt.isEnded())
         .ifPresent(attempt -> store.end(attempt, page, "authorized"));
+    opener.ifPresent(attempt -> watch(attempt, false));
   }
 
   private void watch(PaymentAttempt attempt, boolean goesOn) {

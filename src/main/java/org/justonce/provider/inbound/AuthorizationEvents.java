@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.justonce.order.AuthorizationService;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationFact;
@@ -69,24 +70,29 @@ public class AuthorizationEvents {
         .ifPresent(page -> pages.noteAuthorized(money.orderId(), money.provider(), page));
   }
 
-  /** Before a payment is booked: if it names its page, it may be the capture of a hold there. */
-  void noteCapture(PaymentEvent event, String body) {
-    if (event instanceof PaymentEvent.Settled settled && body.contains("paymentId")) {
+  /**
+   * Before a payment is booked: it may be the capture of a hold if it names its page or the time of
+   * its capture. Others cost no query here.
+   *
+   * @param hasOurMark whether it is marked as opened by this installation
+   */
+  void noteCapture(PaymentEvent event, String body, BooleanSupplier hasOurMark) {
+    if (event instanceof PaymentEvent.Settled settled
+        && (body.contains("paymentId") || body.contains(PaymentEventReader.MADE_AT))
+        && isTaken(settled.fact())) {
       PaymentFact money = settled.fact();
-      PaymentEventReader.page(body)
-          .filter(page -> isTaken(money))
-          .ifPresent(
-              page ->
-                  authorizations.noteCapture(
-                      money, page, pages.idsOf(money.orderId(), money.provider()).contains(page)));
+      String page = PaymentEventReader.page(body).orElse(null);
+      boolean isOwn =
+          page == null
+              ? hasOurMark.getAsBoolean()
+              : pages.idsOf(money.orderId(), money.provider()).contains(page);
+      authorizations.noteCapture(money, page, PaymentEventReader.madeAt(body).orElse(null), isOwn);
     }
   }
 
   /** Whether a refund only stands for what was not captured of a hold. */
-  boolean isRelease(PaymentReversalFact refund, String body) {
-    return PaymentEventReader.madeAt(body)
-        .filter(time -> authorizations.isRelease(refund, time))
-        .isPresent();
+  boolean isRelease(PaymentReversalFact refund) {
+    return authorizations.isRelease(refund);
   }
 
   /** Whether the money is a hold whose end is not known yet. */

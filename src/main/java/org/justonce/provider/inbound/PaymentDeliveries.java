@@ -124,7 +124,7 @@ public class PaymentDeliveries {
   public void receiveFound(String provider, Callback.Genuine found, boolean wasDue) {
     Delivery delivery = found.from(provider);
     PaymentEvent event = PaymentEventReader.ofCallback(provider, found.event());
-    holds.noteCapture(event, found.event());
+    holds.noteCapture(event, found.event(), () -> accounts.hasOurMark(provider, found.event()));
     if (!events.isKnown(delivery) && !isRecorded(event)) {
       inbox.once(
           delivery,
@@ -163,7 +163,8 @@ public class PaymentDeliveries {
   private DeliveryOutcome apply(String provider, PaymentEvent event, Delivery delivery, Door door) {
     Arrival arrival = arrival(delivery, door);
     if (event instanceof PaymentEvent.Settled settled) {
-      holds.noteCapture(event, delivery.body());
+      holds.noteCapture(
+          event, delivery.body(), () -> accounts.hasOurMark(provider, delivery.body()));
       return settle(settled.fact(), isOfOtherApplication(provider, delivery, door), arrival);
     }
     if (event instanceof PaymentEvent.OfHold hold) {
@@ -252,7 +253,7 @@ public class PaymentDeliveries {
   }
 
   private DeliveryOutcome giveBack(PaymentReversalFact fact, Delivery delivery, Arrival arrival) {
-    if (holds.isRelease(fact, delivery.body())) {
+    if (holds.isRelease(fact)) {
       return DeliveryOutcome.NOTHING_NEW;
     }
     ProviderEvents.Reason doubt =

@@ -52,6 +52,10 @@ public class SharedAccounts {
             .equals(Optional.of(accounts.installation(provider)));
   }
 
+  boolean hasOurMark(String provider, String body) {
+    return marking().contains(provider) && !lacksOurMark(provider, body);
+  }
+
   /**
    * The webhook's event as it is to be booked. Money goes to the provider that has its payment.
    *

@@ -31,6 +31,9 @@ class AuthorizationSender {
 
   private static final Duration LONGEST_CHECK = Duration.ofHours(1);
 
+  /** So long after its lapse, a release is given up: the webhooks of a capture are over too. */
+  private static final Duration AFTER_LAPSE = Duration.ofDays(3);
+
   /** A hold is looked up again after this part of its age. */
   private static final int AGE_PER_CHECK = 10;
 
@@ -176,8 +179,10 @@ class AuthorizationSender {
   private ProviderOutcome<?> release(PaymentProvider provider, AuthorizationRequest hold) {
     ProviderOutcome<Boolean> sent = provider.release(hold);
     ProviderOutcome<ProviderLookups.Page> after = lookUp(provider, hold);
-    if (after instanceof ProviderOutcome.NotDone
-        && (sent.done().isPresent() || hold.lapsesAt().isBefore(StoredInstant.now()))) {
+    boolean isReleased = after instanceof ProviderOutcome.NotDone && sent.done().isPresent();
+    if (isReleased
+        || (after.done().isEmpty()
+            && hold.lapsesAt().plus(AFTER_LAPSE).isBefore(StoredInstant.now()))) {
       deliveries.receiveFound(provider.name(), Callback.Genuine.ended(hold, true), false);
     } else if (!is(PageState.PAID, after) && !is(PageState.ENDED, after)) {
       return sent.done().isEmpty()

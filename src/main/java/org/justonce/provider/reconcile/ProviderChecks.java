@@ -89,6 +89,12 @@ class ProviderChecks {
       done.result()
           .event()
           .ifPresent(event -> deliveries.receiveFound(provider.name(), event, true));
+      if (done.result().state() == PageState.AUTHORIZED
+          && pages.watched(page.orderId(), page.provider()).stream()
+              .anyMatch(one -> one.paymentId().equals(page.paymentId()))) {
+        return new ProviderOutcome.Unknown<>(
+            ProviderOutcome.Cause.OF_ITEM, "holds money that is not to be captured from here");
+      }
       pages.checked(page, done.result().state());
     }
     return found;

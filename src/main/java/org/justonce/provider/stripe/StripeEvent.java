@@ -1,13 +1,16 @@
 package org.justonce.provider.stripe;
 
 import static org.justonce.platform.SharedJson.JSON;
+import static org.justonce.provider.stripe.StripeFields.hasLapsed;
+import static org.justonce.provider.stripe.StripeFields.isOfLapse;
+import static org.justonce.provider.stripe.StripeFields.object;
+import static org.justonce.provider.stripe.StripeFields.text;
+import static org.justonce.provider.stripe.StripeFields.time;
 
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,6 +35,10 @@ final class StripeEvent {
   static final String SUCCEEDED = "payment_intent.succeeded";
   static final String CAPTURABLE = "payment_intent.amount_capturable_updated";
   private static final String CANCELED = "payment_intent.canceled";
+
+  /** No type of Stripe's: a lookup has found the intent of a session unfinished. */
+  static final String PROCESSING = "lookup.processing";
+
   static final String COMPLETED = "checkout.session.completed";
   static final String EXPIRED = "checkout.session.expired";
   static final String FAILED = "checkout.session.async_payment_failed";
@@ -141,6 +148,7 @@ final class StripeEvent {
       case CANCELED -> hold(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
       case SUCCEEDED -> settled(text(subject, "id"), "amount_received");
       case COMPLETED, "checkout.session.async_payment_succeeded" -> completed();
+      case PROCESSING -> end("payment.processing");
       case EXPIRED -> end("payment.expired");
       case FAILED -> end("payment.failed");
       case "refund.created", "refund.updated", "refund.failed", "charge.refund.updated" ->
@@ -166,11 +174,17 @@ final class StripeEvent {
   }
 
   private Callback settled(String intent, String amountName) {
-    return tell("payment.settled", money(intent, subject.get(amountName)));
+    JsonObjectBuilder data = money(intent, subject.get(amountName));
+    add(data, PaymentEventReader.MADE_AT, isManual() ? time(event, "created", 0) : null);
+    return tell("payment.settled", data);
+  }
+
+  private boolean isManual() {
+    return "manual".equals(text(subject, "capture_method"));
   }
 
   private Callback hold(String type, String amountName) {
-    if (orderId() == null || !"manual".equals(text(subject, "capture_method"))) {
+    if (orderId() == null || !isManual()) {
       return new Callback.NothingNew();
     }
     JsonObjectBuilder data = money(text(subject, "id"), subject.get(amountName));
@@ -181,21 +195,11 @@ final class StripeEvent {
             : data.add("reason", hasLapsed(subject) ? "expired" : "cancelled"));
   }
 
-  /** Of an intent that is cancelled. API versions differ in the word. */
-  static boolean hasLapsed(JsonObject intent) {
-    return Set.of("automatic", "expired").contains(intent.getString("cancellation_reason", ""));
-  }
-
   /** A session of somebody else has no order, and has brought no money. */
   private Callback end(String type) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
     add(data, "providerRef", text(subject, "id"));
     return orderId() == null ? new Callback.NothingNew() : tell(type, data);
-  }
-
-  /** Whether a refund object only stands for a hold that has lapsed. */
-  static boolean isOfLapse(JsonObject refund) {
-    return "expired_uncaptured_charge".equals(text(refund, "reason"));
   }
 
   private Callback refund() {
@@ -224,15 +228,6 @@ final class StripeEvent {
     JsonObjectBuilder told = JSON.createObjectBuilder().add("type", dispute.change().type());
     add(told, "timestamp", time(event, "created", StripeDispute.rank(subject)));
     return genuine(told.add("data", data).build());
-  }
-
-  /** Stripe writes 0 for a time that there is not. */
-  static String time(JsonObject parent, String name, int moreMs) {
-    return parent.get(name) instanceof JsonNumber second
-            && second.longValue() > 0
-            && second.longValue() < Instant.MAX.getEpochSecond()
-        ? Instant.ofEpochSecond(second.longValue()).plusMillis(moreMs).toString()
-        : null;
   }
 
   /** The payment that a refund or dispute is about; old ones have a charge only. */
@@ -289,13 +284,5 @@ final class StripeEvent {
     if (value != null) {
       data.add(name, value);
     }
-  }
-
-  static JsonObject object(JsonObject parent, String name) {
-    return parent.get(name) instanceof JsonObject child ? child : JsonValue.EMPTY_JSON_OBJECT;
-  }
-
-  private static String text(JsonObject parent, String name) {
-    return parent.get(name) instanceof JsonString text ? text.getString() : null;
   }
 }

@@ -12,11 +12,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.platform.StrictJson;
 import org.justonce.provider.Callback;
+import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderLookups.PageState;
@@ -54,7 +57,7 @@ final class StripeLookups implements ProviderLookups {
       case "open" -> Page.OPEN;
       case "expired" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
       case "complete" ->
-          StripeEvent.object(session, "metadata").containsKey(StripeSession.MANUAL)
+          StripeFields.object(session, "metadata").containsKey(StripeSession.MANUAL)
               ? held(paymentId, session)
               : completed(session);
       default -> throw new IOException("The session has an unknown status.");
@@ -80,7 +83,7 @@ final class StripeLookups implements ProviderLookups {
       case "canceled" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
       case "requires_payment_method" ->
           new Page(PageState.ENDED, StripeEvent.found(StripeEvent.FAILED, session));
-      default -> Page.PENDING;
+      default -> new Page(PageState.PROCESSING, StripeEvent.found(StripeEvent.PROCESSING, session));
     };
   }
 
@@ -92,7 +95,7 @@ final class StripeLookups implements ProviderLookups {
       case "requires_capture", "succeeded" ->
           money(intent, hold.paymentId(), hold.hold().captureBefore() == null);
       case "canceled" ->
-          new Page(PageState.ENDED, Callback.Genuine.ended(hold, !StripeEvent.hasLapsed(intent)));
+          new Page(PageState.ENDED, Callback.Genuine.ended(hold, !StripeFields.hasLapsed(intent)));
       default -> Page.PENDING;
     };
   }
@@ -101,10 +104,12 @@ final class StripeLookups implements ProviderLookups {
       throws IOException, TimeoutException, InterruptedException {
     Map<String, String> known = new HashMap<>(Map.of("paymentId", paymentId));
     if (intent.getString("status").equals("succeeded")) {
+      ifPermitted(() -> timeOfCapture(intent))
+          .ifPresent(time -> known.put(PaymentEventReader.MADE_AT, time));
       return new Page(PageState.PAID, StripeEvent.found(StripeEvent.SUCCEEDED, intent, known));
     }
     if (needsDeadline) {
-      deadline(intent).ifPresent(time -> known.put("captureBefore", time));
+      ifPermitted(() -> deadline(intent)).ifPresent(time -> known.put("captureBefore", time));
     }
     return new Page(PageState.AUTHORIZED, StripeEvent.found(StripeEvent.CAPTURABLE, intent, known));
   }
@@ -115,13 +120,58 @@ final class StripeLookups implements ProviderLookups {
     if (!(intent.get("latest_charge") instanceof JsonString charge)) {
       return Optional.empty();
     }
+    JsonObject details =
+        StripeFields.object(
+            get("/v1/charges/" + ProviderHttp.encoded(charge.getString())),
+            "payment_method_details");
+    return Optional.ofNullable(
+        StripeFields.time(StripeFields.object(details, "card"), "capture_before", 0));
+  }
+
+  /**
+   * Only an event has it. It matters if a refund has just the amount that was not captured, and
+   * could be real: then its event is sought beside that refund. If it is not there, the capture was
+   * earlier.
+   */
+  private Optional<String> timeOfCapture(JsonObject intent)
+      throws IOException, TimeoutException, InterruptedException {
+    long received = intent.getJsonNumber("amount_received").longValue();
+    long rest = intent.getJsonNumber("amount").longValue() - received;
+    List<JsonObject> refunds =
+        rest == 0 || rest > received ? List.of() : refundsOf(intent.getString("id"));
+    if (refunds.isEmpty() || refunds.get(0).getJsonNumber("amount").longValue() != rest) {
+      return Optional.empty();
+    }
+    long made = refunds.get(0).getJsonNumber("created").longValue();
+    String around =
+        "/v1/events?types%%5B%%5D=%s&created%%5Bgte%%5D=%d&created%%5Blte%%5D=%d"
+            .formatted(
+                StripeEvent.SUCCEEDED,
+                made - AuthorizationStore.AT_ONCE.toSeconds(),
+                made + AuthorizationStore.AT_ONCE.toSeconds());
+    JsonObject timed =
+        all(around).stream()
+            .filter(
+                event ->
+                    intent
+                        .get("id")
+                        .equals(
+                            StripeFields.object(StripeFields.object(event, "data"), "object")
+                                .get("id")))
+            .findFirst()
+            .orElse(intent);
+    return Optional.ofNullable(StripeFields.time(timed, "created", 0));
+  }
+
+  private interface Detail {
+    Optional<String> ask() throws IOException, TimeoutException, InterruptedException;
+  }
+
+  /** Empty if the API key may not read it. */
+  private static Optional<String> ifPermitted(Detail detail)
+      throws IOException, TimeoutException, InterruptedException {
     try {
-      JsonObject details =
-          StripeEvent.object(
-              get("/v1/charges/" + ProviderHttp.encoded(charge.getString())),
-              "payment_method_details");
-      return Optional.ofNullable(
-          StripeEvent.time(StripeEvent.object(details, "card"), "capture_before", 0));
+      return detail.ask();
     } catch (ProviderStatusException e) {
       if (e.isForbidden()) {
         return Optional.empty();
@@ -133,15 +183,10 @@ final class StripeLookups implements ProviderLookups {
   /** A session whose debit has failed looks like one whose debit is on its way. */
   private boolean hasFailed(String intent)
       throws IOException, TimeoutException, InterruptedException {
-    try {
-      String status = get(INTENTS + ProviderHttp.encoded(intent)).getString("status");
-      return status.equals("requires_payment_method") || status.equals("canceled");
-    } catch (ProviderStatusException e) {
-      if (e.isForbidden()) {
-        return false;
-      }
-      throw e;
-    }
+    return ifPermitted(
+            () -> Optional.of(get(INTENTS + ProviderHttp.encoded(intent)).getString("status")))
+        .filter(Set.of("requires_payment_method", "canceled")::contains)
+        .isPresent();
   }
 
   @Override
@@ -158,17 +203,28 @@ final class StripeLookups implements ProviderLookups {
   @Override
   public List<Callback.Genuine> refunds(String providerRef)
       throws IOException, TimeoutException, InterruptedException {
-    List<Callback.Genuine> events = new ArrayList<>();
+    return refundsOf(providerRef).stream()
+        .filter(refund -> !StripeFields.isOfLapse(refund))
+        .map(refund -> StripeEvent.found("refund.updated", refund))
+        .toList();
+  }
+
+  private List<JsonObject> refundsOf(String intent)
+      throws IOException, TimeoutException, InterruptedException {
+    return all("/v1/refunds?payment_intent=" + ProviderHttp.encoded(intent));
+  }
+
+  /** The items of all pages, the oldest first. */
+  private List<JsonObject> all(String query)
+      throws IOException, TimeoutException, InterruptedException {
+    List<JsonObject> all = new ArrayList<>();
     String after = "";
     do {
-      JsonObject page =
-          list("/v1/refunds?payment_intent=" + ProviderHttp.encoded(providerRef), after);
-      items(page).stream()
-          .filter(refund -> !StripeEvent.isOfLapse(refund))
-          .forEach(refund -> events.add(0, StripeEvent.found("refund.updated", refund)));
+      JsonObject page = list(query, after);
+      items(page).forEach(item -> all.add(0, item));
       after = next(page);
     } while (!after.isEmpty());
-    return events;
+    return all;
   }
 
   @Override

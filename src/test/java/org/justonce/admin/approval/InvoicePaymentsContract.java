@@ -201,7 +201,7 @@ abstract class InvoicePaymentsContract {
   void voidingItNeedsASecondPersonAndLeavesItsPartsToFinance() {
     arrive(invoice, 300);
 
-    approve(1000, () -> gate.money().cancel(invoice, WHY));
+    approve(1300, () -> gate.money().cancel(invoice, WHY));
 
     assertThat(state(invoice)).isEqualTo("CANCELLED 0");
     assertThat(shop.books.strings("SELECT reason FROM payment WHERE status = 'UNAPPLIED'"))
@@ -324,6 +324,8 @@ abstract class InvoicePaymentsContract {
     shop.deliverAll();
 
     assertThat(shop.books.strings("SELECT id FROM payment WHERE status = 'UNAPPLIED'")).isEmpty();
+    assertThat(shop.books.strings("SELECT reason FROM provider_event"))
+        .hasSize(back == 200 ? 0 : 1);
     assertThat(shop.refund(invoice, left + 1, "R-1", null))
         .isInstanceOf(RefundResult.Refused.class);
     assertThat(shop.refund(invoice, left, "R-2", null)).isInstanceOf(RefundResult.Asked.class);

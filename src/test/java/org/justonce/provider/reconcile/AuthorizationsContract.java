@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.justonce.order.value.Arrival;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Rivals;
 import org.justonce.provider.generic.GenericAccount;
+import org.justonce.stripe.StripeApi.Fault;
 
 /** Holds, beside what {@link CaptureFailuresContract} covers. */
 abstract class AuthorizationsContract extends HeldOrderContract {
@@ -132,17 +134,87 @@ abstract class AuthorizationsContract extends HeldOrderContract {
   }
 
   @Test
-  void aHoldThatTheShopReportsAsPaidIsCapturedButAnOperatorCannotSoGiveUpAPart() {
-    hold("asked");
-    PaymentFact part = new PaymentFact("asked", ref, order, 900, "EUR");
-    assertThat(shop.books.orders.markPaid(TenantScope.ALL, part, Arrival.byOperator("ann")))
-        .isInstanceOf(PaymentResult.Refused.class);
-
-    shop.books.orders.markPaid(TenantScope.ALL, part, Arrival.byApi());
+  void aHoldIsNoPaymentButAnOperatorCanBookACaptureThatIsUnknown() {
+    hold("plain");
+    PaymentFact held = new PaymentFact("plain", ref, order, 1300, "EUR");
+    assertThat(
+            Stream.of(Arrival.byApi(), Arrival.byOperator("ann"))
+                .map(by -> shop.books.orders.markPaid(TenantScope.ALL, held, by)))
+        .hasOnlyElementsOfType(PaymentResult.Refused.class);
+    failCaptures(Fault.LOST, Fault.LOST);
+    shop.capture(order, null);
     work();
 
-    assertThat(taken()).containsExactly(900L);
-    assertThat(state()).isEqualTo("PAID CAPTURED 900");
+    shop.books.orders.markPaid(TenantScope.ALL, held, Arrival.byOperator("ann"));
+
+    assertThat(state()).isEqualTo("PAID CAPTURED 1300");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"plain,LOST,CAPTURED", "asked,FAILED_BEFORE,RELEASED"})
+  void anOperatorsCancellationDoesNotLoseACaptureThatWasSent(String at, Fault fault, String end) {
+    hold(at);
+    failCaptures(fault);
+    shop.capture(order, null);
+    work();
+
+    shop.books.orders.cancel(TenantScope.ALL, order, Arrival.byOperator("ann"));
+    shop.passMinutes(2);
+
+    assertThat(state()).isEqualTo("CANCELLED " + end + " 0");
+    assertThat(shop.books.strings("SELECT status FROM payment WHERE status = 'UNAPPLIED'"))
+        .hasSameSizeAs(taken());
+  }
+
+  @Test
+  void aCustomerMayPayAgainOnThePageOfAHoldThatHasEnded() {
+    hold("plain");
+    cancelByStaff();
+    shop.deliverAll();
+    String event =
+        "{'type':'payment.authorized','data':{'orderId':'%s','providerRef':'again','paymentId':'%s','amountMinor':1300,'currency':'EUR'}}";
+
+    shop.deliver(
+        "plain",
+        new GenericAccount.Event("again", TestedOrders.json(event.formatted(order, page))));
+
+    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+  }
+
+  @Test
+  void aReleaseThatAlwaysFailsEndsSomeDaysAfterTheLapse() {
+    hold("asked");
+    account.behave(() -> Fault.FAILED_BEFORE);
+    shop.cancel(order);
+
+    shop.pass(9, Duration.ofDays(1));
+    assertThat(state()).isEqualTo("CANCELLED RELEASING 0");
+    shop.pass(2, Duration.ofDays(1));
+
+    assertThat(state()).isEqualTo("CANCELLED RELEASED 0");
+  }
+
+  /** Half is captured, and a day later refunded; we hear of both only then. */
+  @ParameterizedTest
+  @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+  void aRefundIsToldFromAReleaseOfTheSameAmountByStripesOwnTimes(
+      boolean isOldVersion, boolean isLookedUp) {
+    hold("stripe");
+    shop.stripe.holds.makeRefundObjects(isOldVersion);
+    shop.clock.advance(Duration.ofHours(1));
+    captureByStaff(650);
+    shop.clock.advance(Duration.ofDays(1));
+    String refund = shop.stripe.refund(ref, 650, "succeeded", Map.of());
+    List<JsonObject> events = new ArrayList<>(shop.stripe.takeWebhooks());
+    Collections.reverse(events);
+
+    if (isLookedUp) {
+      shop.operator.askAbout(order);
+    }
+    events.forEach(shop::deliver);
+
+    assertThat(shop.books.strings("SELECT back_ref FROM money_back")).containsExactly(refund);
+    assertThat(shop.books.order(order).getInt("refundedMinor")).isEqualTo(650);
   }
 
   @ParameterizedTest
