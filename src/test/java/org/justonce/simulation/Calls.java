@@ -32,7 +32,7 @@ final class Calls {
 
   Calls(World world) {
     this.world = world;
-    world.shop.api.behave(call -> fault(call.equals("POST /v1/refunds")));
+    world.shop.api.behave(call -> fault(movesMoney(call)));
     world.shop.generic.forEach(
         (name, account) ->
             account.behave(
@@ -40,7 +40,7 @@ final class Calls {
                   String call = account.calls.get(account.calls.size() - 1);
                   return name.equals("dead") && !call.equals("POST /payments")
                       ? Fault.FAILED_BEFORE
-                      : fault(call.equals("POST /refunds"));
+                      : fault(movesMoney(call));
                 }));
     world.shop.generic.values().forEach(account -> account.rejected.addAll(List.of(202, 300)));
     world.shop.watch(this::check);
@@ -51,8 +51,12 @@ final class Calls {
     isCalm = calm;
   }
 
-  private Fault fault(boolean isRefund) {
-    if (isRefund && world.oneIn(3)) {
+  private static boolean movesMoney(String call) {
+    return call.matches("POST .*/(refunds|capture)");
+  }
+
+  private Fault fault(boolean movesMoney) {
+    if (movesMoney && world.oneIn(3)) {
       return Fault.SLOW;
     }
     if (isCalm) {
@@ -62,10 +66,10 @@ final class Calls {
       world.note("  the node crashes");
       throw new Crash();
     }
-    if (!isRefund && world.oneIn(40)) {
+    if (!movesMoney && world.oneIn(40)) {
       return Fault.FORBIDDEN;
     }
-    return world.oneIn(isRefund ? 2 : 8) ? world.oneOf(FAULTS) : Fault.NONE;
+    return world.oneIn(movesMoney ? 2 : 8) ? world.oneOf(FAULTS) : Fault.NONE;
   }
 
   private void check(OutboundRequest request, Response response) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
+import org.justonce.stripe.StripeApi;
 
 /**
  * Who captures and releases, and the invariant of holds: each ends captured once or released, and
@@ -53,6 +54,11 @@ final class Holds {
 
   void theShopCaptures() {
     long amount = world.oneOf(AMOUNTS);
+    if (!world.shop.stripe.all("payment_intent", "status", "requires_capture").isEmpty()
+        && world.oneIn(3)) {
+      world.note("Stripe will store an error for its next request");
+      world.shop.api.failNext(StripeApi.Fault.FAILED_BEFORE);
+    }
     world
         .heldOrder()
         .ifPresent(

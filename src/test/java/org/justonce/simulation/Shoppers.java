@@ -62,7 +62,7 @@ final class Shoppers {
       world.manualOrders.add(order);
     }
     world.note("the shop places " + order + ", " + kind);
-    if (!world.oneIn(4)) {
+    if (!world.oneIn(4) || world.manualOrders.contains(order)) {
       checkOut(order);
     }
   }

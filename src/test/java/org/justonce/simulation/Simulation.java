@@ -52,7 +52,7 @@ final class Simulation {
               new Action(1, run -> run.shoppers.payAPart()),
               new Action(1, run -> run.shoppers.cancel()),
               new Action(1, run -> run.shoppers.extend()),
-              new Action(4, run -> run.holds.theShopCaptures()),
+              new Action(7, run -> run.holds.theShopCaptures()),
               new Action(1, run -> run.holds.staffEndAHold()),
               new Action(1, run -> run.billing.capture()),
               new Action(1, run -> run.billing.cancel()),

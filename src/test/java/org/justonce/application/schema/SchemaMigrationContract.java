@@ -171,7 +171,7 @@ abstract class SchemaMigrationContract {
     SchemaMigration.migrate(dataSource, false);
     try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
         EntityManager entityManager = unit.createEntityManager()) {
-      assertThat(entityManager.getMetamodel().getEntities()).hasSize(22);
+      assertThat(entityManager.getMetamodel().getEntities()).hasSize(23);
       assertThatCode(() -> SchemaMigration.checkEntities(entityManager)).doesNotThrowAnyException();
     }
   }

@@ -15,7 +15,7 @@ import org.justonce.stripe.StripeApi.Fault;
 /** Every webhook is lost, and each capture that works is answered with an error. */
 @OnPostgres
 @Tag("proof")
-class ThousandHoldsTest extends HeldOrderContract {
+class ThousandHoldsIT extends HeldOrderContract {
 
   /** All of 1,000 are captured, and a tenth as many more are cancelled. */
   private static final int CAPTURED = 1000;
