@@ -157,12 +157,13 @@ public class OrderResource {
   @Path("{id}/extension")
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response extend(@PathParam("id") String id, RequestDocument body) {
-    ExtendOrder command = ExtendOrder.read(body);
+  public Response extend(@PathParam("id") String id, byte[] body) {
+    TenantScope tenant = tenant();
+    ExtendOrder command = ExtendOrder.read(RequestDocumentReader.required(body));
     // an early expiry would cancel the order
     thresholds.keepOperatorsOut();
     return Changes.toResponse(
-        deadlines.extend(tenant(), id, command, Arrival.byApi()),
+        deadlines.extend(tenant, id, command, Arrival.byApi()),
         Response.Status.OK,
         OrderView::json);
   }
@@ -173,10 +174,11 @@ public class OrderResource {
   @Idempotent
   @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response capture(@PathParam("id") String id, byte[] body) {
+    TenantScope tenant = tenant();
     CapturePayment command = CapturePayment.read(RequestDocumentReader.optional(body));
     thresholds.keepOperatorsOut();
     return Changes.toResponse(
-        captures.capture(tenant(), id, command, Arrival.byApi()),
+        captures.capture(tenant, id, command, Arrival.byApi()),
         Response.Status.ACCEPTED,
         OrderView::json);
   }

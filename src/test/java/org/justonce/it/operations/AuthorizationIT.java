@@ -48,14 +48,26 @@ class AuthorizationIT {
   /** What the operations of tenants read as their command; no other one does. */
   private static final Map<String, String> COMMANDS =
       Map.of(
-          "/api/v1/orders", Api.orderBody(TestArchive.sku(0), 1),
-          "/api/v1/orders/{id}/cancellation", "{}",
-          "/api/v1/orders/{id}/payments", Settlement.of("any").asRequest(),
-          "/api/v1/orders/{id}/payment-requests", Api.paymentRequestBody("test-pay"),
-          "/api/v1/orders/{id}/refunds", "{\"amountMinor\":1}",
-          "/api/v1/webhook-endpoints", "{}",
-          "/api/v1/webhook-endpoints/{id}", "{}",
-          "/api/v1/webhook-endpoints/{id}/resends", "{}");
+          "/api/v1/orders/{id}/capture",
+          "{}",
+          "/api/v1/orders/{id}/extension",
+          "{\"expiresAt\":\"2099-01-01T00:00:00Z\"}",
+          "/api/v1/orders",
+          Api.orderBody(TestArchive.sku(0), 1),
+          "/api/v1/orders/{id}/cancellation",
+          "{}",
+          "/api/v1/orders/{id}/payments",
+          Settlement.of("any").asRequest(),
+          "/api/v1/orders/{id}/payment-requests",
+          Api.paymentRequestBody("test-pay"),
+          "/api/v1/orders/{id}/refunds",
+          "{\"amountMinor\":1}",
+          "/api/v1/webhook-endpoints",
+          "{}",
+          "/api/v1/webhook-endpoints/{id}",
+          "{}",
+          "/api/v1/webhook-endpoints/{id}/resends",
+          "{}");
 
   private static final String NO_COMMAND = "[]";
 
