@@ -16,8 +16,9 @@ public record CapturePayment(@Min(1) Long amountMinor) {
    * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
    */
   public static CapturePayment read(RequestDocument document) {
+    // null is rejected: it may be a shop's missing value, and must not capture all
     CapturePayment command =
-        new CapturePayment(document.isAbsent("amountMinor") ? null : document.int64("amountMinor"));
+        new CapturePayment(document.has("amountMinor") ? document.int64("amountMinor") : null);
     document.check(command);
     document.refuseUnknownMembers();
     document.throwIfInvalid();

@@ -49,7 +49,7 @@ class CaptureIT {
     assertThat(post(site.globex(), order, "capture", "{}").status()).isEqualTo(404);
     assertThat(post(shop, order, "capture", "{\"amountMinor\":10001}").text())
         .contains("capture-too-high");
-    assertThat(post(shop, order, "capture", "{\"amountMinor\":0}").text())
+    assertThat(post(shop, order, "capture", "{\"amountMinor\":null}").text())
         .contains("validation-failed");
 
     assertThat(post(shop, order, "capture", "{\"amountMinor\":9000}").status()).isEqualTo(202);
