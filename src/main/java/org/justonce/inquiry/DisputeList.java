@@ -7,11 +7,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.justonce.application.TenantScope;
 import org.justonce.order.report.Movements;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
+import org.justonce.security.CurrentCaller;
 
 /** The disputes at all providers as rows of a list. */
 @ApplicationScoped
@@ -56,29 +58,39 @@ public class DisputeList {
 
   /** A page of them; the state is null for any. Transaction: required. */
   public List<Row> page(TenantScope tenant, State state, Span span, Paging page) {
-    return new Selection(SELECT, "told_at", "amount_minor")
-        .and(Owned.MONEY_BACK.condition(), tenant.only())
-        .and("kind = 'DISPUTE' AND " + Movements.isOurs("money_back"))
-        .and("state = ?", state)
-        .within(span)
-        .read(database, page, DisputeList::row);
+    return visible(
+        tenant,
+        page,
+        () ->
+            all()
+                .and("kind = 'DISPUTE' AND " + Movements.isOurs("money_back"))
+                .and("state = ?", state)
+                .within(span));
   }
 
   /** Those of an order, the first ones first. Transaction: required. */
   public List<Row> ofOrder(String orderId) {
-    return all()
-        .and("kind = 'DISPUTE'")
-        .and(
-            """
+    return visible(
+        CurrentCaller.scope(),
+        new Paging(Sort.OLDEST, null, MOST_OF_AN_ORDER),
+        () ->
+            all()
+                .and("kind = 'DISPUTE'")
+                .and(
+                    """
             id IN (SELECT d.id FROM money_back d WHERE d.order_id = ?
               UNION SELECT d.id FROM payment p, money_back d
                 WHERE p.order_id = ? AND d.provider = p.provider AND d.provider_ref = p.provider_ref)""",
-            orderId)
-        .read(database, new Paging(Sort.OLDEST, null, MOST_OF_AN_ORDER), DisputeList::row);
+                    orderId));
   }
 
   private static Selection all() {
-    return new Selection(SELECT, "told_at", "amount_minor").visible(Owned.MONEY_BACK);
+    return new Selection(SELECT, "told_at", "amount_minor");
+  }
+
+  private List<Row> visible(TenantScope tenant, Paging page, Supplier<Selection> wanted) {
+    return Selection.readVisible(
+        Owned.MONEY_BACK, tenant, wanted, database, page, DisputeList::row);
   }
 
   private static Row row(ResultSet row) throws SQLException {

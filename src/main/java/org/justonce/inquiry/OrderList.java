@@ -225,7 +225,8 @@ public class OrderList {
 
   /** A sort by amount must not walk the index of totals, which has the orders of all time. */
   private static Selection all() {
-    return new Selection(SELECT, "created_at", "total_minor + 0").visible(Owned.CUSTOMER_ORDER);
+    return new Selection(SELECT, "created_at", "total_minor + 0")
+        .and("tenant = ?", CurrentCaller.scope().only());
   }
 
   private static Row row(ResultSet row) throws SQLException {

@@ -1,9 +1,9 @@
 package org.justonce.inquiry;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.order.report.Movements;
 
 /**
  * The tables whose rows belong to a tenant, by their order. Money that names no order belongs to
@@ -12,10 +12,10 @@ import org.justonce.order.report.Movements;
 public enum Owned {
   CUSTOMER_ORDER("tenant = ?"),
   APPROVAL("tenant = ?"),
-  PAYMENT(Movements.tenantOfPayment("payment") + " = ?"),
+  PAYMENT(byOrder("COALESCE(payment.order_id, payment.claimed_order_id)")),
   PAYMENT_ATTEMPT(byOrder("payment_attempt.order_id")),
-  REFUND(Movements.tenantOf("refund") + " = ?"),
-  MONEY_BACK(Movements.tenantOf("money_back") + " = ?");
+  REFUND(byOrderOrPayment("refund")),
+  MONEY_BACK(byOrderOrPayment("money_back"));
 
   private final String condition;
 
@@ -23,13 +23,34 @@ public enum Owned {
     this.condition = condition;
   }
 
-  static String byOrder(String id) {
+  private static String byOrder(String id) {
     return "EXISTS (SELECT 1 FROM customer_order own WHERE own.id = " + id + " AND own.tenant = ?)";
   }
 
-  /** SQL with one question mark, for the tenant. */
-  String condition() {
-    return condition;
+  private static String byOrderOrPayment(String table) {
+    return byOrder(
+        """
+        COALESCE(%1$s.order_id, (SELECT COALESCE(its.order_id, its.claimed_order_id) FROM payment its
+          WHERE its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref))"""
+            .formatted(table));
+  }
+
+  /**
+   * SQL with one question mark each, for the tenant; a row is the tenant's if it meets one. Ask
+   * them one by one: joined by OR, they keep PostgreSQL from beginning at the tenant's orders.
+   */
+  List<String> conditions() {
+    return switch (this) {
+      case PAYMENT -> List.of(condition, "tenant = ? AND order_id IS NULL");
+      case REFUND, MONEY_BACK ->
+          List.of(
+              condition,
+              """
+          EXISTS (SELECT 1 FROM payment its WHERE its.tenant = ? AND its.order_id IS NULL
+            AND its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref)"""
+                  .formatted(table()));
+      default -> List.of(condition);
+    };
   }
 
   String table() {

@@ -28,12 +28,16 @@ public class Ownership {
       return true;
     }
     String stored = Identifiers.inSmallLetters(id);
-    String sql =
-        "SELECT id FROM %s WHERE id = ? AND %s%s"
-            .formatted(kind.table(), kind.condition(), database.withoutWaiting());
     return Identifiers.isWellFormed(stored)
-        && !database
-            .read(new SqlQuery<>(sql, row -> row.getString(1)), stored, tenant.only().orElseThrow())
-            .isEmpty();
+        && kind.conditions().stream()
+            .map(
+                condition ->
+                    "SELECT id FROM %s WHERE id = ? AND %s%s"
+                        .formatted(kind.table(), condition, database.withoutWaiting()))
+            .anyMatch(
+                sql ->
+                    !database
+                        .read(new SqlQuery<>(sql, row -> true), stored, tenant.only().orElseThrow())
+                        .isEmpty());
   }
 }

@@ -8,9 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
+import java.util.function.Supplier;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.Payment;
 import org.justonce.platform.Database;
@@ -76,8 +74,9 @@ public class PaymentList {
   public List<Row> page(Filter filter, Paging page) {
     return visible(
         page,
-        all ->
-            all.and("status = ?", filter.status())
+        () ->
+            all()
+                .and("status = ?", filter.status())
                 .and("reason = ?", filter.isOfOthers() ? Payment.OTHER_APPLICATION : null)
                 .and(
                     filter.status() == Payment.Status.UNAPPLIED && !filter.isOfOthers()
@@ -107,30 +106,22 @@ public class PaymentList {
   public List<Row> unapplied(long amountMinor, String currency, Span span, int limit) {
     return visible(
         new Paging(Sort.NEWEST, null, limit),
-        all ->
-            all.and(WAITING)
+        () ->
+            all()
+                .and(WAITING)
                 .and("reason = ?", "order-not-found")
                 .and("currency = ?", currency)
                 .and("amount_minor = ?", amountMinor)
                 .within(span));
   }
 
-  /** Two queries for a tenant: for one with OR, PostgreSQL cannot begin at its orders. */
-  private List<Row> visible(Paging page, UnaryOperator<Selection> filter) {
-    TenantScope tenant = CurrentCaller.scope();
-    return Stream.of(
-            Owned.byOrder("COALESCE(payment.order_id, payment.claimed_order_id)"),
-            "tenant = ? AND order_id IS NULL")
-        .limit(tenant.isAll() ? 1 : 2)
-        .map(
-            ofTenant ->
-                new Selection(SELECT, "recorded_at", "COALESCE(amount_minor, -1)")
-                    .and(ofTenant, tenant.only()))
-        .flatMap(all -> filter.apply(all).read(database, page, PaymentList::row).stream())
-        .distinct()
-        .sorted(page.sort().comparator())
-        .limit(page.limit())
-        .toList();
+  private static Selection all() {
+    return new Selection(SELECT, "recorded_at", "COALESCE(amount_minor, -1)");
+  }
+
+  private List<Row> visible(Paging page, Supplier<Selection> wanted) {
+    return Selection.readVisible(
+        Owned.PAYMENT, CurrentCaller.scope(), wanted, database, page, PaymentList::row);
   }
 
   private static Row row(ResultSet row) throws SQLException {

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -202,7 +203,7 @@ public class Search {
         .flatMap(
             condition ->
                 forms.stream()
-                    .flatMap(form -> read(table, visible(table) + " AND " + condition, form)));
+                    .flatMap(form -> read(table, rows -> rows + " AND " + condition, form)));
   }
 
   private static boolean isBeginningOfAnId(String text) {
@@ -216,7 +217,7 @@ public class Search {
     return table.whole().contains(Searched.BY_ID)
         ? read(
             table,
-            visible(table) + " AND id >= ? AND id <= ?",
+            rows -> rows + " AND id >= ? AND id <= ?",
             text + LOWEST_ID.substring(text.length()),
             text + HIGHEST_ID.substring(text.length()))
         : Stream.empty();
@@ -224,29 +225,34 @@ public class Search {
 
   private Stream<Hit> part(Searched table, String text) {
     String pattern = "%" + text.replaceAll("[!%_]", "!$0") + "%";
-    String rows =
-        "(SELECT %s FROM %s ORDER BY %s DESC FETCH FIRST %s ROWS ONLY) newest WHERE %s"
-            .formatted(
-                table.names(),
-                visible(table),
-                table.newest(),
-                NEWEST_ROWS,
-                table.parts().stream()
-                    .map("LOWER(%s) LIKE ? ESCAPE '!'"::formatted)
-                    .collect(Collectors.joining(" OR ")));
+    UnaryOperator<String> rows =
+        visible ->
+            "(SELECT %s FROM %s ORDER BY %s DESC FETCH FIRST %s ROWS ONLY) newest WHERE %s"
+                .formatted(
+                    table.names(),
+                    visible,
+                    table.newest(),
+                    NEWEST_ROWS,
+                    table.parts().stream()
+                        .map("LOWER(%s) LIKE ? ESCAPE '!'"::formatted)
+                        .collect(Collectors.joining(" OR ")));
     return read(table, rows, Collections.nCopies(table.parts().size(), pattern).toArray());
   }
 
-  /** The table and a first condition; {@link #read} gives that its tenant. */
-  private static String visible(Searched table) {
-    return table.table()
-        + " WHERE "
-        + (CurrentCaller.scope().isAll()
-            ? "1 = 1"
-            : Owned.ofTable(table.table()).orElseThrow().condition());
+  /** The table with a first condition, for each way in which a row can be the caller's. */
+  private static Stream<String> visible(Searched table) {
+    List<String> conditions =
+        CurrentCaller.scope().isAll()
+            ? List.of("1 = 1")
+            : Owned.ofTable(table.table()).orElseThrow().conditions();
+    return conditions.stream().map(condition -> table.table() + " WHERE " + condition);
   }
 
-  private Stream<Hit> read(Searched table, String rows, Object... values) {
+  private Stream<Hit> read(Searched table, UnaryOperator<String> narrowing, Object... values) {
+    return visible(table).flatMap(rows -> query(table, narrowing.apply(rows), values));
+  }
+
+  private Stream<Hit> query(Searched table, String rows, Object... values) {
     String sql =
         "SELECT %s FROM %s FETCH FIRST %s ROWS ONLY%s"
             .formatted(table.columns(), rows, MOST_HITS, database.withoutWaiting());

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.order.search.MetadataIndex;
@@ -17,7 +19,6 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.SqlQuery;
-import org.justonce.security.CurrentCaller;
 
 /** A {@link ListQuery} of one table, with the filters and sort orders of the console's lists. */
 final class Selection {
@@ -106,9 +107,26 @@ final class Selection {
     return this;
   }
 
-  /** Narrows it to what the current caller may see. */
-  Selection visible(Owned rows) {
-    return and(rows.condition(), CurrentCaller.scope().only());
+  /**
+   * As {@link #read}, of the rows that the tenant may see, in a selection that is made for each
+   * query.
+   */
+  static <T extends Sort.Row> List<T> readVisible(
+      Owned rows,
+      TenantScope tenant,
+      Supplier<Selection> wanted,
+      Database database,
+      Paging page,
+      SqlQuery.RowReader<T> reader) {
+    return rows.conditions().stream()
+        .limit(tenant.isAll() ? 1 : Long.MAX_VALUE)
+        .flatMap(
+            condition ->
+                wanted.get().and(condition, tenant.only()).read(database, page, reader).stream())
+        .distinct()
+        .sorted(page.sort().comparator())
+        .limit(page.limit())
+        .toList();
   }
 
   Selection within(Span span) {

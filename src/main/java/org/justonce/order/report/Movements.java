@@ -124,7 +124,7 @@ public final class Movements {
   /**
    * The tenant of a refund or dispute in this table: that of its order, else that of its payment.
    */
-  public static String tenantOf(String table) {
+  private static String tenantOf(String table) {
     return """
         COALESCE((SELECT own.tenant FROM customer_order own WHERE own.id = %1$s.order_id),
           (SELECT %2$s FROM payment its WHERE its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref))"""
@@ -134,7 +134,7 @@ public final class Movements {
   /**
    * The tenant of the order that a payment in this table has paid or names, else of its provider.
    */
-  public static String tenantOfPayment(String table) {
+  private static String tenantOfPayment(String table) {
     return "COALESCE((SELECT own.tenant FROM customer_order own WHERE own.id = COALESCE(%1$s.order_id, %1$s.claimed_order_id)), %1$s.tenant)"
         .formatted(table);
   }

@@ -65,8 +65,8 @@ class GrowthIT {
   private static final int SPARE_CALLS = 200;
 
   /**
-   * A known limit: a payment has no tenant, so these read all payments with the status until they
-   * have a page of the tenant's, and in this shop it has none.
+   * A known limit: a payment mostly has no tenant, so these read all payments with the status until
+   * they have a page of the tenant's, and in this shop it has none.
    */
   private static final Pattern WITHOUT_AN_INDEX =
       Pattern.compile("GET /api/v1/admin/payments\\?status=(REFUNDED|UNAPPLIED) +by acme-viewer");

@@ -199,7 +199,8 @@ final class Tour {
       return () -> session.open(address.substring(CONSOLE.length()));
     }
     if (address.startsWith("/api/v1/webhooks/")) {
-      return site.webhooks().deliver(key, body)::send;
+      return site.webhooks().as(address.substring(address.lastIndexOf('/') + 1)).deliver(key, body)
+          ::send;
     }
     byte[] bytes = body.isEmpty() ? null : body.replace("\\n", "\n").getBytes(UTF_8);
     Call call = site.as(caller).call(request.method(), address, bytes).key(key);

@@ -2,6 +2,7 @@ package org.justonce.it.payments;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Billed;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
@@ -183,5 +185,33 @@ class CaptureIT {
     assertThat(Stream.of(first, second, third).map(order -> orders.read(order).getString("status")))
         .containsOnly("PAID");
     assertThat(console.read("payment.xhtml?id=" + transfer)).contains("Split", "€98.00");
+  }
+
+  @Test
+  void aTenantsFinanceFindsMoneyThatItsOwnProviderHasReportedForNoOrder() {
+    String reference = UUID.randomUUID().toString();
+    String event =
+        "{\"type\":\"payment.settled\",\"data\":{\"orderId\":\"INV-1\",\"providerRef\":\"%s\",\"amountMinor\":700,\"currency\":\"EUR\"}}";
+    site.webhooks().as("globex-bank").deliver(reference, event.formatted(reference)).send();
+    String payment =
+        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", reference).get(0);
+
+    for (String tenant : List.of("globex", "acme")) {
+      String key = (tenant + reference).substring(0, 36);
+      ApiKeys.add(site.rows(), key, tenant, "finance");
+      ConsolePages console = ConsolePages.of(site, key);
+      assertThat(
+              Stream.of(
+                      "payments.xhtml?providerRef=" + reference,
+                      "search.xhtml?q=" + reference.substring(9),
+                      "payment.xhtml?id=" + payment)
+                  .map(console::open)
+                  .map(
+                      page ->
+                          page.status() == 302
+                              || (page.status() == 200 && page.text().contains(payment))))
+          .as(tenant)
+          .containsOnly(tenant.equals("globex"));
+    }
   }
 }

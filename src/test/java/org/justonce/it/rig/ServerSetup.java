@@ -127,6 +127,8 @@ public record ServerSetup(
         .with(prefix + "gone-pay.url", "http://127.0.0.1:1")
         .with(prefix + "test-pay.webhook-secrets", WEBHOOK_SECRET + "," + OLD_WEBHOOK_SECRET)
         .with(prefix + "acme-pay.webhook-secrets", WEBHOOK_SECRET + ", " + OLD_WEBHOOK_SECRET)
+        .with(prefix + "globex-bank.webhook-secrets", WEBHOOK_SECRET)
+        .with(prefix + "globex-bank.tenants", "globex")
         .with(prefix + "other-pay.webhook-secrets", WEBHOOK_SECRET);
   }
 
