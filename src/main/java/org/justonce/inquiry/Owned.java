@@ -42,12 +42,13 @@ public enum Owned {
   List<String> conditions() {
     return switch (this) {
       case PAYMENT -> List.of(condition, "tenant = ? AND order_id IS NULL");
+      // with DISTINCT, PostgreSQL begins at these few payments
       case REFUND, MONEY_BACK ->
           List.of(
               condition,
               """
-          EXISTS (SELECT 1 FROM payment its WHERE its.tenant = ? AND its.order_id IS NULL
-            AND its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref)"""
+          id IN (SELECT DISTINCT b.id FROM payment its, %s b WHERE its.tenant = ? AND its.order_id IS NULL
+                AND b.provider = its.provider AND b.provider_ref = its.provider_ref)"""
                   .formatted(table()));
       default -> List.of(condition);
     };

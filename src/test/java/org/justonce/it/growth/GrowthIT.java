@@ -82,6 +82,15 @@ class GrowthIT {
 
   private static final int PAGES_OF_A_DAY = 10 * YOUNG / DAYS_OF_THE_YOUNG;
 
+  /**
+   * The same for the refunds of the tenant that has one order in 11: a page of 26 probes 11 orders
+   * for each, at up to 6 pages.
+   */
+  private static final Pattern OF_A_SMALL_TENANT =
+      Pattern.compile("GET /admin/refunds.xhtml\\?tenant=initech .*");
+
+  private static final int PAGES_OF_A_SMALL_TENANT = 26 * 11 * 6;
+
   private static final String JOBS = "all periodic jobs";
   private static final Pattern PARTIAL_SEARCH = Pattern.compile(".*? FROM (\\w+) .*\\) newest .*");
 
@@ -155,6 +164,8 @@ class GrowthIT {
             WITHOUT_AN_INDEX.matcher(request).matches()
                 || OF_ALL_TIME.matcher(request).matches()
                 || (OF_A_DAY.matcher(after.sql()).matches() && after.perCall() <= PAGES_OF_A_DAY)
+                || (OF_A_SMALL_TENANT.matcher(request).matches()
+                    && after.perCall() <= PAGES_OF_A_SMALL_TENANT)
                 || (search.matches() && belowTheSearchLimit.contains(search.group(1)));
         boolean hasGrown =
             after.perCall() > 2 * before.perCall() + SPARE_PAGES
