@@ -119,7 +119,7 @@ final class Selection {
       Paging page,
       SqlQuery.RowReader<T> reader) {
     return rows.conditions().stream()
-        .limit(tenant.isAll() ? 1 : Long.MAX_VALUE)
+        .limit(hasMoneyWithoutOrder(tenant, database) ? Long.MAX_VALUE : 1)
         .flatMap(
             condition ->
                 wanted.get().and(condition, tenant.only()).read(database, page, reader).stream())
@@ -127,6 +127,15 @@ final class Selection {
         .sorted(page.sort().comparator())
         .limit(page.limit())
         .toList();
+  }
+
+  /** Few tenants have; for the others, a list would read its whole span a second time in vain. */
+  private static boolean hasMoneyWithoutOrder(TenantScope tenant, Database database) {
+    String sql =
+        "SELECT 1 FROM payment WHERE tenant = ? AND order_id IS NULL FETCH FIRST ROW ONLY"
+            + database.withoutWaiting();
+    return tenant.only().stream()
+        .anyMatch(name -> !database.read(new SqlQuery<>(sql, row -> true), name).isEmpty());
   }
 
   Selection within(Span span) {

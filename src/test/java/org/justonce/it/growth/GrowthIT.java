@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
@@ -288,7 +289,9 @@ class GrowthIT {
     rows.run("ALTER SYSTEM SET autovacuum_vacuum_cost_delay = 0");
     rows.run("SELECT pg_reload_conf()");
 
+    // the expiry leaves out the looks that follow a slow one
     await()
+        .ignoreException(NoSuchElementException.class)
         .atMost(Duration.ofMinutes(3))
         .pollInterval(Duration.ofSeconds(1))
         .until(() -> pagesOf(this::runJobs, "held_until"), found -> found > 0 && found < 20);
