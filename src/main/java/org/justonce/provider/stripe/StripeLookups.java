@@ -104,8 +104,7 @@ final class StripeLookups implements ProviderLookups {
       throws IOException, TimeoutException, InterruptedException {
     Map<String, String> known = new HashMap<>(Map.of("paymentId", paymentId));
     if (intent.getString("status").equals("succeeded")) {
-      ifPermitted(() -> timeOfCapture(intent))
-          .ifPresent(time -> known.put(PaymentEventReader.MADE_AT, time));
+      timeOfCapture(intent).ifPresent(time -> known.put(PaymentEventReader.MADE_AT, time));
       return new Page(PageState.PAID, StripeEvent.found(StripeEvent.SUCCEEDED, intent, known));
     }
     if (needsDeadline) {

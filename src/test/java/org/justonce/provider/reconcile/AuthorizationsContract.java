@@ -256,6 +256,22 @@ abstract class AuthorizationsContract extends HeldOrderContract {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/v1/events", "/v1/refunds"})
+  void theTimeOfACaptureIsNotGuessedWhileStripeForbidsReadingIt(String path) {
+    hold("stripe");
+    shop.stripe.holds.makeRefundObjects(true);
+    captureByStaff(900);
+    shop.clock.advance(Duration.ofHours(1));
+    shop.api.behave(call -> call.contains(path) ? Fault.FORBIDDEN : Fault.NONE);
+    shop.operator.askAbout(order);
+
+    shop.deliverAll();
+
+    assertThat(state()).isEqualTo("PAID CAPTURED 900");
+    assertThat(shop.books.strings("SELECT back_ref FROM money_back")).isEmpty();
+  }
+
   @Test
   void aLaterRefundOfJustWhatWasNotCapturedIsReal() {
     hold("stripe");
