@@ -92,6 +92,21 @@ final class Holds {
             });
   }
 
+  /** A capture that cannot be looked up is not sent once its key is old, and is left to staff. */
+  void staffCancelWhatIsStuck() {
+    List<String> stuck =
+        world.rows(
+            """
+            SELECT h.page_id FROM payment_authorization h JOIN work_item w ON w.subject = h.order_id
+            WHERE h.provider = 'plain' AND w.failure LIKE '%may have forgotten the key%'""");
+    for (Held hold : held()) {
+      if (stuck.contains(hold.id())) {
+        world.note("staff cancel " + hold + ", whose capture is stuck");
+        world.shop.generic.get(hold.provider()).cancelByStaff(hold.id());
+      }
+    }
+  }
+
   /** After each step. */
   void check() {
     world

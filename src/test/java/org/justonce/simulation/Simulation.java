@@ -155,6 +155,7 @@ final class Simulation {
     for (int i = 0; i < 3; i++) {
       world.shop.pass(1, Duration.ofMinutes(17));
       world.shop.generic.values().forEach(GenericAccount::endPendingCaptures);
+      holds.staffCancelWhatIsStuck();
       webhooks.resendAll();
     }
     world.shop.pass(1, Duration.ofMinutes(17));
