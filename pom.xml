@@ -32,6 +32,7 @@
     <uuid-generator.version>5.2.0</uuid-generator.version>
     <metrics-api.version>5.1.1</metrics-api.version>
     <!-- tests -->
+    <camel.version>4.22.3</camel.version>
     <selenium.version>4.52.0</selenium.version>
 
     <!-- files that Error Prone does not check yet -->
@@ -177,6 +178,13 @@
         <exclusion><groupId>commons-logging</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.jspecify</groupId><artifactId>*</artifactId></exclusion>
       </exclusions></dependency>
+    <dependency><groupId>org.apache.camel</groupId><artifactId>camel-jms</artifactId><version>${camel.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>jakarta.jms</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.apache.camel</groupId><artifactId>camel-core-engine</artifactId><version>${camel.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.camel</groupId><artifactId>camel-core-languages</artifactId><version>${camel.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.camel</groupId><artifactId>camel-direct</artifactId><version>${camel.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.ibm.mq</groupId><artifactId>com.ibm.mq.jakarta.client</artifactId><version>9.4.5.1</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.qpid</groupId><artifactId>protonj2-client</artifactId><version>1.1.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-stomp</artifactId><version>4.5.36</version><scope>test</scope>

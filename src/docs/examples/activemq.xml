@@ -17,6 +17,10 @@
           </policyEntry>
           <!-- so many dead letters can be seen and sent again; the others move up -->
           <policyEntry queue="DLQ.>" maxPageSize="10000" maxBrowsePageSize="10000"/>
+          <!-- a selector sees only one page of a queue. A reply that has expired is no dead letter -->
+          <policyEntry queue="answers.>" maxPageSize="10000" maxExpirePageSize="10000">
+            <deadLetterStrategy><sharedDeadLetterStrategy processExpired="false"/></deadLetterStrategy>
+          </policyEntry>
         </policyEntries>
       </policyMap>
     </destinationPolicy>
@@ -49,7 +53,7 @@
               <authorizationEntry queue="justonce.orders" read="justonce" write="justonce,order-partners" admin="justonce"/>
               <authorizationEntry queue="justonce.stock-movements" read="justonce" write="justonce,warehouses" admin="justonce"/>
               <authorizationEntry queue="DLQ.>" read="justonce" write="justonce" admin="justonce"/>
-              <authorizationEntry queue="answers.>" read="order-partners,warehouses" write="justonce" admin="order-partners,warehouses"/>
+              <authorizationEntry queue="answers.>" read="payment-gateways,order-partners,warehouses" write="justonce" admin="payment-gateways,order-partners,warehouses"/>
               <authorizationEntry topic="justonce.order-events" read="order-subscribers" write="justonce" admin="justonce"/>
               <!-- clients ask for these by default -->
               <authorizationEntry topic="ActiveMQ.Advisory.>" read="justonce" write="all" admin="all"/>

@@ -17,6 +17,8 @@
     <queue id="justonce.stock-movements" exceptionDestination="DLQ" failedDeliveryPolicy="SEND_TO_EXCEPTION_DESTINATION"
            maxRedeliveryCount="10"/>
     <queue id="DLQ"/>
+    <!-- one for each sender that wants its replies on a fixed queue -->
+    <queue id="answers.partner"/>
   </messagingEngine>
   <!-- no listener for clients outside this server -->
   <wasJmsEndpoint id="InboundJmsCommsEndpoint" enabled="false"/>

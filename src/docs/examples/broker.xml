@@ -43,11 +43,11 @@
       </security-setting>
       <!-- temporary queues for replies, whose names are random and have no dot -->
       <security-setting match="*">
-        <permission type="createAddress" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
-        <permission type="deleteAddress" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
-        <permission type="createNonDurableQueue" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
-        <permission type="deleteNonDurableQueue" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
-        <permission type="consume" roles="justonce,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="createAddress" roles="justonce,payment-gateways,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="deleteAddress" roles="justonce,payment-gateways,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="createNonDurableQueue" roles="justonce,payment-gateways,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="deleteNonDurableQueue" roles="justonce,payment-gateways,order-partners,warehouses,acme,globex,amq"/>
+        <permission type="consume" roles="justonce,payment-gateways,order-partners,warehouses,acme,globex,amq"/>
         <permission type="send" roles="justonce,amq"/>
         <permission type="createDurableQueue" roles="amq"/>
         <permission type="deleteDurableQueue" roles="amq"/>
@@ -83,13 +83,13 @@
         <permission type="browse" roles="justonce,amq"/>
         <permission type="send" roles="justonce,warehouses"/>
       </security-setting>
-      <!-- where partners and warehouses wait for answers; their clients make these queues when they first use them -->
+      <!-- where senders wait for answers; their clients make these queues when they first use them -->
       <security-setting match="answers.#">
         <permission type="send" roles="justonce"/>
-        <permission type="createAddress" roles="order-partners,warehouses"/>
-        <permission type="createDurableQueue" roles="order-partners,warehouses"/>
-        <permission type="consume" roles="order-partners,warehouses"/>
-        <permission type="browse" roles="order-partners,warehouses,amq"/>
+        <permission type="createAddress" roles="payment-gateways,order-partners,warehouses"/>
+        <permission type="createDurableQueue" roles="payment-gateways,order-partners,warehouses"/>
+        <permission type="consume" roles="payment-gateways,order-partners,warehouses"/>
+        <permission type="browse" roles="payment-gateways,order-partners,warehouses,amq"/>
         <permission type="deleteDurableQueue" roles="amq"/>
         <permission type="deleteAddress" roles="amq"/>
       </security-setting>
@@ -160,6 +160,8 @@
         <send-to-dla-on-no-route>true</send-to-dla-on-no-route>
       </address-setting>
       <address-setting match="answers.#">
+        <!-- a reply that has expired is no dead letter -->
+        <expiry-address/>
         <auto-create-queues>true</auto-create-queues>
         <auto-create-addresses>true</auto-create-addresses>
         <auto-delete-queues>false</auto-delete-queues>

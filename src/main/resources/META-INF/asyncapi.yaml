@@ -2,7 +2,7 @@ asyncapi: 3.0.0
 info:
   title: Justonce messages
   version: "1"
-  description: JSON in text messages, or as UTF-8 bytes. Amounts are integers in minor units. Replies and events may get more fields.
+  description: JSON in text messages, or as bytes in UTF-8 or a declared encoding. Amounts are integers in minor units. Replies and events may get more fields.
   license: {name: Apache-2.0}
 defaultContentType: application/json
 channels:
@@ -34,6 +34,7 @@ channels:
     messages:
       OrderReply: {$ref: "#/components/messages/OrderReply"}
       MovementReply: {$ref: "#/components/messages/MovementReply"}
+      PaymentReply: {$ref: "#/components/messages/PaymentReply"}
       Problem: {$ref: "#/components/messages/Problem"}
   orderEvents:
     address: "${topic}"
@@ -57,6 +58,12 @@ operations:
     action: receive
     summary: Apply what a payment provider reports
     channel: {$ref: "#/channels/paymentResults"}
+    reply:
+      address: {location: "$message.header#/JMSReplyTo"}
+      channel: {$ref: "#/channels/replies"}
+      messages:
+        - $ref: "#/channels/replies/messages/PaymentReply"
+        - $ref: "#/channels/replies/messages/Problem"
   receiveOrder:
     action: receive
     summary: Place, capture, extend or cancel an order
@@ -177,6 +184,17 @@ components:
       headers: {$ref: "#/components/schemas/ReplyHeaders"}
       payload: {$ref: "#/components/schemas/MovementReply"}
       correlationId: {location: "$message.header#/JMSCorrelationID"}
+    PaymentReply:
+      summary: Status 200, as the response to a webhook
+      headers: {$ref: "#/components/schemas/ReplyHeaders"}
+      payload:
+        type: object
+        required: [outcome, reason]
+        properties:
+          outcome: {enum: [APPLIED, ALREADY_PAID, DUPLICATE_DELIVERY, UNAPPLIED, NOTED, IGNORED]}
+          reason: {type: [string, "null"]}
+          detail: {type: string}
+      correlationId: {location: "$message.header#/JMSCorrelationID"}
     Problem:
       summary: Status 4xx, as RFC 9457 has it
       headers: {$ref: "#/components/schemas/ReplyHeaders"}
@@ -286,14 +304,17 @@ components:
       properties:
         messageId: {type: string, maxLength: 255, description: "the same on every retry; without it AMQP's message-id, or JMSMessageID"}
         JMSReplyTo: {type: string}
-        JMSCorrelationID: {type: string, maxLength: 255}
+        JMSCorrelationID: {type: string, description: or bytes}
+        correlateBy: {enum: [JMSMessageID, messageId], description: the id that the reply carries as its JMSCorrelationID}
+        charset: {type: string, description: of a bytes message that is not in UTF-8}
         traceparent: {type: string}
     ReplyHeaders:
       type: object
       required: [status]
       properties:
         status: {type: integer, description: of HTTP}
-        JMSCorrelationID: {type: string, description: "that of the request, else its message id"}
+        JMSCorrelationID: {type: string, description: "as correlateBy says, else that of the request, else its JMSMessageID; a request with a messageId that does not expire first gets a reply under that"}
+        messageId: {type: string, description: that of the request}
         traceparent: {type: string}
     EventHeaders:
       type: object

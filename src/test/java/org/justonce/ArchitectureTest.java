@@ -96,6 +96,7 @@ class ArchitectureTest {
           entry(
               "provider",
               Set.of(
+                  "reply",
                   "setting",
                   "outbound",
                   "order",

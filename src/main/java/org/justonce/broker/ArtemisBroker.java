@@ -179,6 +179,7 @@ final class ArtemisBroker {
         .setAutoCreateQueues(true)
         .setAutoDeleteAddresses(false)
         .setAutoDeleteQueues(false)
+        .setExpiryAddress(SimpleString.of("")) // a reply that has expired is no dead letter
         .setDefaultAddressRoutingType(RoutingType.ANYCAST)
         .setDefaultQueueRoutingType(RoutingType.ANYCAST);
   }

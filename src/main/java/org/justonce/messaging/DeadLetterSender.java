@@ -4,6 +4,7 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.Identifiers;
@@ -53,7 +55,9 @@ class DeadLetterSender {
     }
   }
 
-  /** Leaves what the sender has said, and makes sure that the message keeps its id. */
+  /**
+   * Leaves what the sender has said, and makes sure that the message keeps its ids and encoding.
+   */
   private void prepare(Message message) throws JMSException {
     Map<String, Object> kept = sendersProperties(message);
     String brokersId = message.getJMSMessageID();
@@ -61,6 +65,13 @@ class DeadLetterSender {
       kept.putIfAbsent(
           IdempotentReceiver.MESSAGE_ID,
           brokersId != null ? brokersId : "redriven-" + Identifiers.next());
+    }
+    if (message.getJMSReplyTo() != null) {
+      kept.put(MessageOrigin.FIRST_ID, Objects.toString(MessageOrigin.nativeId(message), ""));
+    }
+    if (message instanceof BytesMessage) {
+      DeclaredCharset.of(message)
+          .ifPresent(charset -> kept.put(DeclaredCharset.PROPERTY, charset.name()));
     }
     message.clearProperties();
     for (Map.Entry<String, Object> property : kept.entrySet()) {

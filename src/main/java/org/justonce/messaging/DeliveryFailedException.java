@@ -12,11 +12,14 @@ public class DeliveryFailedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
+  private final transient Exception failure;
+
   /**
    * @param delivery as far as the broker knows, from 1
    * @param reason the kind of the failure, no text of a sender
    */
-  DeliveryFailedException(String consumer, String messageId, int delivery, String reason) {
+  DeliveryFailedException(
+      String consumer, String messageId, int delivery, String reason, Exception failure) {
     super(
         Log.line(
             "Delivery %d of message %s to %s failed: %s"
@@ -24,5 +27,14 @@ public class DeliveryFailedException extends RuntimeException {
         null,
         false,
         false);
+    this.failure = failure;
+  }
+
+  /**
+   * What made the delivery fail. It is not the cause, since it may quote the sender and causes are
+   * logged.
+   */
+  public Exception failure() {
+    return failure;
   }
 }

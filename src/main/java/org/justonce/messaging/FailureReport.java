@@ -23,7 +23,8 @@ record FailureReport(MessageFailures failures, Outcomes outcomes) {
             consumer,
             failed.name(),
             deliveryCount,
-            innermostCause(failure).getClass().getSimpleName());
+            innermostCause(failure).getClass().getSimpleName(),
+            failure);
     // other reasons may quote the sender
     LOG.warn(
         told.getMessage()

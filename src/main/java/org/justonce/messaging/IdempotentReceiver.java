@@ -87,8 +87,8 @@ public class IdempotentReceiver {
   }
 
   /**
-   * Takes a text message, or one of UTF-8 bytes, in the trace that its properties {@code
-   * traceparent} and {@code tracestate} tell of.
+   * Takes a text message, or one of bytes in UTF-8 or a declared encoding, in the trace that its
+   * properties {@code traceparent} and {@code tracestate} tell of.
    *
    * <p>A delivery of the same message that comes meanwhile waits for this one: it is a duplicate if
    * this one commits, and takes its place if this one rolls back.

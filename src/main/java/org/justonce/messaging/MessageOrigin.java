@@ -2,6 +2,7 @@ package org.justonce.messaging;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import java.util.List;
 
 /**
  * Who has sent a message, and under which id.
@@ -14,6 +15,9 @@ public record MessageOrigin(String sender, String id, String correlationId) {
 
   /** Where Artemis keeps the {@code message-id} of AMQP, with its type in front. */
   static final String AMQP_ID = "NATIVE_MESSAGE_ID";
+
+  /** Where a redriven request keeps its first {@code JMSMessageID}. */
+  static final String FIRST_ID = "justonceFirstMessageId";
 
   /**
    * The id is the property {@link IdempotentReceiver#MESSAGE_ID}, else that of AMQP, else {@code
@@ -30,6 +34,21 @@ public record MessageOrigin(String sender, String id, String correlationId) {
     }
     String id = own != null ? own : message.getJMSMessageID();
     return new MessageOrigin(sender, id, id);
+  }
+
+  /**
+   * The id by which its sender's client knows it, whatever the property {@link
+   * IdempotentReceiver#MESSAGE_ID} says: AMQP's, else the {@code JMSMessageID} that it had before
+   * any redrive. Null for none.
+   */
+  public static String nativeId(Message message) throws JMSException {
+    for (String property : List.of(AMQP_ID, FIRST_ID)) {
+      if (message.propertyExists(property)) {
+        return message.getStringProperty(property);
+      }
+    }
+    // Artemis makes one up for an AMQP message without an id
+    return message.propertyExists("JMS_AMQP_ORIGINAL_ENCODING") ? null : message.getJMSMessageID();
   }
 
   /** Its id in the inbox, where those of different senders differ; null for none. */

@@ -28,9 +28,7 @@ final class MessageValidator {
   }
 
   static String text(Message message) throws JMSException {
-    String text =
-        MessageText.of(message)
-            .orElseThrow(() -> new UnusableMessageException("The message is not a text message."));
+    String text = MessageText.read(message);
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
       throw new UnusableMessageException("The message's text contains broken Unicode.");
     }

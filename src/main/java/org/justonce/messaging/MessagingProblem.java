@@ -5,7 +5,9 @@ import java.util.List;
 import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
 
-/** Why dead letters and events of the outbox cannot be shown or changed. */
+/**
+ * Why a message is rejected, or dead letters and events of the outbox cannot be shown or changed.
+ */
 public enum MessagingProblem implements ProblemType {
   BROKER_UNAVAILABLE(
       "broker-unavailable",
@@ -24,6 +26,13 @@ public enum MessagingProblem implements ProblemType {
           + " sent.",
       "Check the id in the list of dead letters. A message gets a new id each time it becomes a"
           + " dead letter."),
+  MESSAGE_ID_REUSED(
+      "message-id-reused",
+      409,
+      "The message id was already used for another body",
+      "An earlier message or webhook had the same id but another body. The first one counts; this one had no"
+          + " effect.",
+      "Give each message its own id. When you repeat one, send exactly the same body."),
   OUTBOX_EVENT_NOT_FOUND(
       "outbox-event-not-found",
       404,

@@ -1,5 +1,7 @@
 package org.justonce.messaging;
 
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -7,6 +9,8 @@ import java.util.Map;
  *
  * @param duplicateId the same whenever it is sent again
  * @param correlationId null for none
+ * @param correlationBytes a correlation id of bytes, in place of the string; null for none
+ * @param timeToLive zero for a message that never expires
  */
 public record OutgoingMessage(
     String destination,
@@ -14,4 +18,17 @@ public record OutgoingMessage(
     String duplicateId,
     String correlationId,
     Map<String, ?> properties,
-    String body) {}
+    String body,
+    ByteBuffer correlationBytes,
+    Duration timeToLive) {
+  /** One that never expires, and has no correlation id of bytes. */
+  public OutgoingMessage(
+      String destination,
+      boolean isTopic,
+      String duplicateId,
+      String correlationId,
+      Map<String, ?> properties,
+      String body) {
+    this(destination, isTopic, duplicateId, correlationId, properties, body, null, Duration.ZERO);
+  }
+}

@@ -66,6 +66,7 @@ final class SendingSession {
   private Optional<Exception> send(List<OutgoingMessage> messages) throws JMSException {
     List<Confirmation> confirmations = new ArrayList<>();
     for (OutgoingMessage one : messages) {
+      producer.setTimeToLive(one.timeToLive().toMillis());
       if (isTransacted && isArtemis) {
         Confirmation confirmation = new Confirmation();
         confirmations.add(confirmation);
@@ -117,7 +118,13 @@ final class SendingSession {
 
   private Message message(OutgoingMessage outgoing) throws JMSException {
     Message message = session.createTextMessage(outgoing.body());
-    message.setJMSCorrelationID(outgoing.correlationId());
+    if (outgoing.correlationBytes() == null) {
+      message.setJMSCorrelationID(outgoing.correlationId());
+    } else {
+      byte[] bytes = new byte[outgoing.correlationBytes().remaining()];
+      outgoing.correlationBytes().duplicate().get(bytes);
+      message.setJMSCorrelationIDAsBytes(bytes);
+    }
     for (Map.Entry<String, ?> property : outgoing.properties().entrySet()) {
       message.setObjectProperty(property.getKey(), property.getValue());
     }

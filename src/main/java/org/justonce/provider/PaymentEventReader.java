@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.json.TimeMember;
+import org.justonce.messaging.UnusableMessageException;
 import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
@@ -58,7 +59,7 @@ public final class PaymentEventReader {
   private PaymentEventReader() {}
 
   /** The event cannot be understood; the message says why. */
-  public static final class Unreadable extends RuntimeException {
+  public static final class Unreadable extends UnusableMessageException {
     private static final long serialVersionUID = 1L;
 
     Unreadable(String message) {

@@ -8,28 +8,30 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.jms.Message;
-import java.nio.charset.StandardCharsets;
+import jakarta.json.JsonObject;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.justonce.application.Configured;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.messaging.Delivery;
+import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.Destinations;
 import org.justonce.messaging.IdempotentReceiver;
-import org.justonce.messaging.OutgoingMessage;
+import org.justonce.messaging.MessageIdReusedException;
+import org.justonce.messaging.MessagingProblem;
 import org.justonce.messaging.QueueReader;
-import org.justonce.messaging.TransactedSender;
 import org.justonce.messaging.UnusableMessageException;
-import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
-import org.justonce.platform.Identifiers;
 import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StrictJson;
+import org.justonce.setting.Setting;
 
 /**
  * What the API does with a request, for one that comes by message: its effect, its answer and the
@@ -42,18 +44,28 @@ import org.justonce.platform.StrictJson;
 public class MessageRequests {
 
   private static final Log LOG = Log.of(MessageRequests.class);
-  private static final String NO_CONTEXT_PATH = "";
+  private static final int OK = 200;
+
+  /** Only the embedded broker rejects longer ones by itself. */
+  private static final int MOST_CHARACTERS = 1 << 20;
 
   @Inject private IdempotentReceiver receiver;
   @Inject private Replies replies;
   @Inject @Any private Instance<QueueReader> readers;
   @Resource private ManagedScheduledExecutorService timer;
 
+  @Inject
+  @Configured(Setting.CORRELATE_BY)
+  private String correlateBy;
+
+  private DirectReplies direct;
+
   /** The destinations of this application. */
   private final Set<String> own = new HashSet<>();
 
   @PostConstruct
   void begin() {
+    direct = new DirectReplies(timer);
     Destinations names = Destinations.configured();
     names.topic().ifPresent(own::add);
     for (QueueReader reader : readers) {
@@ -74,50 +86,120 @@ public class MessageRequests {
       Message message,
       Function<RequestDocument, C> reading,
       Function<C, Answer> effect) {
+    // the inbox cannot take such a message; if its sender cannot be told, it becomes a dead letter
     if (IdempotentReceiver.faultOf(message)
-        .filter(fault -> rejectAtOnce(message, fault))
+        .filter(fault -> reject(message, Problem.of(CommonProblem.MALFORMED_REQUEST, fault)))
         .isPresent()) {
       return;
     }
-    receiver.receive(
+    take(
         consumer,
         message,
-        delivery -> answer(delivery, ReplyAddress.of(message, own), reading, effect),
-        delivery -> repeat(delivery, message, reading));
+        delivery -> answer(delivery, address(message), reading, effect),
+        delivery -> {
+          Optional<Reply> stored = replies.lock(delivery);
+          // a sender that may not make a request does not get its success either
+          if (stored.filter(Reply::isSuccess).isPresent() && isForbidden(delivery, reading)) {
+            throw new ProblemException(
+                CommonProblem.FORBIDDEN,
+                "The message repeats a request that its sender may not make.");
+          }
+          return address(message).flatMap(to -> repeat(delivery, stored, to));
+        });
   }
 
   /**
-   * For a message that the inbox cannot take. False if no reply could be sent: it then becomes a
-   * dead letter.
+   * Takes a message that reports a fact. It takes effect even if its reply address cannot be used,
+   * and becomes a dead letter when it is rejected, even if its sender is told.
+   *
+   * @param effect returns the body of the reply; it rejects the message with an {@link
+   *     UnusableMessageException}
+   * @param onDuplicate the same for a message that has taken effect; its body counts if no reply
+   *     was stored then
    */
-  private boolean rejectAtOnce(Message message, String fault) {
+  public void receiveFact(
+      String consumer,
+      Message message,
+      Function<Delivery, JsonObject> effect,
+      Function<Delivery, JsonObject> onDuplicate) {
+    Optional<ReplyAddress> sender = usableAddress(message);
+    take(
+        consumer,
+        message,
+        delivery -> {
+          requireWithinLimit(delivery.body());
+          JsonObject body = effect.apply(delivery);
+          if (sender.isPresent()) {
+            replies.add(delivery, sender, OK, body.toString());
+          }
+        },
+        delivery -> {
+          JsonObject body = onDuplicate.apply(delivery);
+          if (sender.isEmpty()) {
+            return Optional.empty();
+          }
+          Optional<Reply> stored = replies.lock(delivery);
+          if (stored.isEmpty()) {
+            replies.add(delivery, sender, OK, body.toString());
+            return Optional.empty();
+          }
+          return repeat(delivery, stored, sender.get());
+        });
+  }
+
+  /** For a duplicate, the function returns the reply that an earlier requester still waits for. */
+  private void take(
+      String consumer,
+      Message message,
+      Consumer<Delivery> effect,
+      Function<Delivery, Optional<Reply>> onDuplicate) {
+    AtomicReference<Optional<Reply>> displaced = new AtomicReference<>(Optional.empty());
     try {
-      return ReplyAddress.of(message, own)
-          .filter(to -> send(to, Problem.of(CommonProblem.MALFORMED_REQUEST, fault)))
-          .isPresent();
+      receiver.receive(
+          consumer, message, effect, delivery -> displaced.set(onDuplicate.apply(delivery)));
+    } catch (DeliveryFailedException e) {
+      rejection(e.failure()).ifPresent(problem -> reject(message, problem));
+      throw e;
+    }
+    displaced.get().ifPresent(reply -> direct.send(reply.messages()));
+  }
+
+  private Optional<Reply> repeat(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {
+    replies.repeat(delivery, to);
+    return stored.filter(reply -> reply.isOwedToAnotherThan(to));
+  }
+
+  /** Empty for a failure that a later delivery may not have. */
+  private static Optional<Problem> rejection(Exception failure) {
+    if (failure instanceof MessageIdReusedException) {
+      return Optional.of(Problem.of(MessagingProblem.MESSAGE_ID_REUSED, failure.getMessage()));
+    }
+    if (failure instanceof UnusableMessageException) {
+      return Optional.of(Problem.of(CommonProblem.MALFORMED_REQUEST, failure.getMessage()));
+    }
+    return failure instanceof ProblemException thrown
+            && !thrown.problem().type().retryable()
+            && thrown.problem().status() < 500
+        ? Optional.of(thrown.problem())
+        : Optional.empty();
+  }
+
+  /** Returns whether the sender has been told. */
+  private boolean reject(Message message, Problem problem) {
+    return usableAddress(message).filter(to -> direct.reject(message, to, problem)).isPresent();
+  }
+
+  private Optional<ReplyAddress> address(Message message) {
+    return ReplyAddress.of(message, own, correlateBy);
+  }
+
+  private Optional<ReplyAddress> usableAddress(Message message) {
+    try {
+      return address(message);
     } catch (RuntimeException e) {
-      LOG.trace("Cannot reply to an unusable message", e);
-      return false;
+      LOG.trace("Cannot reply to a message", e);
+      return Optional.empty();
     }
-  }
-
-  private boolean send(ReplyAddress to, Problem problem) {
-    OutgoingMessage reply =
-        to.message(
-            Identifiers.next(), problem.status(), json(problem), CallContext.current().trace());
-    return !TransactedSender.configured()
-        .sendWithin(ReplyRelay.LONGEST_SEND, timer, List.of(reply), Function.identity())
-        .sent()
-        .isEmpty();
-  }
-
-  /** A sender that may not make a request does not get its success either. */
-  private void repeat(Delivery delivery, Message message, Function<RequestDocument, ?> reading) {
-    if (isForbidden(delivery, reading) && replies.isSuccess(delivery)) {
-      throw new UnusableMessageException(
-          "The message repeats a request that its sender may not make.");
-    }
-    ReplyAddress.of(message, own).ifPresent(to -> replies.repeat(delivery, to));
   }
 
   private static boolean isForbidden(Delivery delivery, Function<RequestDocument, ?> reading) {
@@ -127,10 +209,6 @@ public class MessageRequests {
     } catch (ProblemException e) {
       return e.problem().type() == CommonProblem.FORBIDDEN;
     }
-  }
-
-  private static String json(Problem problem) {
-    return new String(problem.toBytes(NO_CONTEXT_PATH), StandardCharsets.UTF_8);
   }
 
   private <C> void answer(
@@ -153,7 +231,16 @@ public class MessageRequests {
     }
   }
 
+  private static void requireWithinLimit(String body) {
+    if (body.length() > MOST_CHARACTERS) {
+      throw new ProblemException(
+          CommonProblem.PAYLOAD_TOO_LARGE,
+          "The message has more than " + MOST_CHARACTERS + " characters.");
+    }
+  }
+
   private static RequestDocument document(String body) {
+    requireWithinLimit(body);
     try {
       return new RequestDocument(StrictJson.object(body));
     } catch (StrictJson.Malformed e) {
@@ -169,7 +256,7 @@ public class MessageRequests {
     if (sender.isEmpty()) {
       throw new UnusableMessageException(words(problem));
     }
-    replies.add(delivery, sender, problem.status(), json(problem));
+    replies.add(delivery, sender, problem.status(), DirectReplies.json(problem));
   }
 
   private static String words(Problem problem) {

@@ -58,8 +58,8 @@ class Replies {
     database.execute(
         """
         INSERT INTO reply (id, consumer, message_id, status, body, trace_context,
-          destination, topic, correlation_id, asked, asked_at, due_at)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, %s, %s)"""
+          destination, topic, correlation_id, correlation, correlation_asked, asked, asked_at, due_at)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, %s, %s)"""
             .formatted(database.now(), to.isPresent() ? database.now() : "NULL"),
         Identifiers.next(),
         delivery.consumer(),
@@ -69,7 +69,9 @@ class Replies {
         CallContext.current().trace().stored(),
         to.map(ReplyAddress::destination).orElse(null),
         to.filter(ReplyAddress::isTopic).isPresent() ? 1 : 0,
-        to.map(ReplyAddress::correlationId).orElse(null),
+        to.map(ReplyAddress::correlation).map(Correlation::column).orElse(null),
+        to.map(ReplyAddress::correlation).orElse(Correlation.by(null)).json(),
+        1,
         to.isPresent() ? 1 : 0);
     if (to.isPresent()) {
       appended.fire(new ReplyAppended());
@@ -83,29 +85,38 @@ class Replies {
   void repeat(Delivery delivery, ReplyAddress to) {
     database.execute(
         """
-        UPDATE reply SET destination = ?, topic = ?, correlation_id = ?, asked = asked + 1,
-          asked_at = %1$s, due_at = %1$s, failure = NULL
+        UPDATE reply SET destination = ?, topic = ?, correlation_id = ?, correlation = ?,
+          correlation_asked = asked + 1, asked = asked + 1, asked_at = %1$s, due_at = %1$s, failure = NULL
         WHERE consumer = ? AND message_id = ?"""
             .formatted(database.now()),
         to.destination(),
         to.isTopic() ? 1 : 0,
-        to.correlationId(),
+        to.correlation().column(),
+        to.correlation().json(),
         delivery.consumer(),
         delivery.messageId());
     appended.fire(new ReplyAppended());
   }
 
-  /** Whether the stored answer to a message is a success. Transaction: mandatory. */
+  /**
+   * The stored reply to a message, which nobody else can ask for until the commit. Transaction:
+   * mandatory.
+   */
   @Transactional(Transactional.TxType.MANDATORY)
-  boolean isSuccess(Delivery delivery) {
-    return database
-        .read(
-            new SqlQuery<>(
-                "SELECT status FROM reply WHERE consumer = ? AND message_id = ?",
-                row -> row.getInt(1) / 100),
-            delivery.consumer(),
-            delivery.messageId())
-        .contains(2);
+  Optional<Reply> lock(Delivery delivery) {
+    database.execute(
+        "UPDATE reply SET asked = asked WHERE consumer = ? AND message_id = ?",
+        delivery.consumer(),
+        delivery.messageId());
+    return entityManager
+        .createQuery(
+            "SELECT r FROM Reply r WHERE r.consumer = :consumer AND r.messageId = :messageId",
+            Reply.class)
+        .setParameter("consumer", delivery.consumer())
+        .setParameter("messageId", delivery.messageId())
+        .getResultList()
+        .stream()
+        .findFirst();
   }
 
   /**

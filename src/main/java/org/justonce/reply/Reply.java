@@ -6,6 +6,8 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import org.justonce.messaging.OutgoingMessage;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TraceContext;
@@ -37,6 +39,12 @@ public class Reply {
   @Column(name = "correlation_id")
   private String correlationId;
 
+  /** As JSON. It counts in place of the id unless a node of 1.0.0 has asked for the reply since. */
+  private String correlation;
+
+  @Column(name = "correlation_asked")
+  private Integer correlationAsked;
+
   private int asked;
 
   @Column(name = "asked_at")
@@ -61,7 +69,12 @@ public class Reply {
   }
 
   ReplyAddress to() {
-    return new ReplyAddress(destination, topic == 1, correlationId);
+    return new ReplyAddress(
+        destination,
+        topic == 1,
+        Objects.equals(correlationAsked, asked)
+            ? Correlation.ofJson(correlation)
+            : Correlation.by(correlationId));
   }
 
   /** How often it was asked for, this time included: each time it is sent again. */
@@ -78,7 +91,16 @@ public class Reply {
     return failure != null;
   }
 
-  OutgoingMessage message() {
-    return to().message(id + "-" + asked, status, body, TraceContext.ofStored(traceContext));
+  boolean isSuccess() {
+    return status / 100 == 2;
+  }
+
+  /** Whether it has yet to be sent to another requester, which is not known to be gone. */
+  boolean isOwedToAnotherThan(ReplyAddress requester) {
+    return dueAt != null && !hasFailed() && !to().equals(requester);
+  }
+
+  List<OutgoingMessage> messages() {
+    return to().messages(id + "-" + asked, status, body, TraceContext.ofStored(traceContext));
   }
 }

@@ -1,18 +1,26 @@
 package org.justonce.reply;
 
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.MessageOrigin;
 import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.UnusableMessageException;
@@ -23,24 +31,10 @@ import org.justonce.platform.TraceContext;
  *
  * @param destination the name of the queue or topic
  * @param isTopic whether it is a topic
- * @param correlationId by which the sender knows what is answered: the message's own, or else the
- *     message's id
  */
-record ReplyAddress(String destination, boolean isTopic, String correlationId) {
-
-  private static final int MAX_LENGTH = 255;
-
-  /**
-   * Of the queues and topics of this application. It may send there, and its senders may not: an
-   * answer must not do it for them.
-   */
-  private static final String OWN = "justonce.";
-
-  /** ActiveMQ Classic reads a name as a list, with prefixes and wildcards. */
-  private static final Pattern MAY_REACH_OWN =
-      Pattern.compile("(^|,|://)[\\x00-\\x20]*(DLQ|justonce)\\.|(^|[.,/])[\\x00-\\x20]*[*>]");
-
-  private static final String ANSWERS = "answers.";
+record ReplyAddress(String destination, boolean isTopic, Correlation correlation) {
+  /** A sender that selects by the first id never consumes the second reply. */
+  private static final Duration LIFE_OF_A_SECOND_REPLY = Duration.ofMinutes(10);
 
   /** What is left of the type that a STOMP client has written before a name. */
   private static final Pattern QUEUE_PREFIX = Pattern.compile("^(queue//|/queue/)");
@@ -49,23 +43,22 @@ record ReplyAddress(String destination, boolean isTopic, String correlationId) {
    * The address on the message; empty when its sender wants no answer.
    *
    * @param own the destinations of this application
+   * @param correlateBy see {@link Correlation#of}
    * @throws UnusableMessageException when no answer can be sent there
    */
-  static Optional<ReplyAddress> of(Message message, Set<String> own) {
+  static Optional<ReplyAddress> of(Message message, Set<String> own, String correlateBy) {
     try {
       Destination to = message.getJMSReplyTo();
       if (to == null) {
         return Optional.empty();
       }
-      MessageOrigin origin = MessageOrigin.of(message);
-      String name = name(message, to);
-      check(name, origin.sender(), own);
-      String correlationId =
-          Optional.ofNullable(message.getJMSCorrelationID()).orElse(origin.correlationId());
-      if (correlationId != null && correlationId.length() > MAX_LENGTH) {
-        throw new UnusableMessageException("JMSCorrelationID has more than 255 characters.");
-      }
-      return Optional.of(new ReplyAddress(name, to instanceof Topic, correlationId));
+      String name =
+          ReplyQueueName.forSending(
+              Objects.toString(name(message, to), ""),
+              message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT);
+      ReplyQueueName.check(name, MessageOrigin.of(message).sender(), own);
+      return Optional.of(
+          new ReplyAddress(name, to instanceof Topic, Correlation.of(message, correlateBy)));
     } catch (JMSException e) {
       throw new UnusableMessageException("JMSReplyTo cannot be read.");
     }
@@ -84,31 +77,57 @@ record ReplyAddress(String destination, boolean isTopic, String correlationId) {
         .replaceFirst("");
   }
 
-  /** Throws unless this sender, null for any, may have replies sent there. */
-  static void check(String name, String sender, Set<String> own) {
-    if (name == null || name.isEmpty() || name.length() > MAX_LENGTH || name.startsWith(OWN)) {
-      throw new UnusableMessageException(
-          "JMSReplyTo names no queue for answers: it has 1 to 255 characters, and does not begin with justonce.");
-    }
-    List<String> parts = Stream.of(name.split("[,?]|://|::", -1)).map(String::trim).toList();
-    if (MAY_REACH_OWN.matcher(name).find() || parts.stream().anyMatch(own::contains)) {
-      throw new UnusableMessageException(
-          "JMSReplyTo must name one queue of the sender, without wildcards.");
-    }
-    if (sender != null
-        && parts.stream()
-            .anyMatch(
-                part -> part.contains(".") && !(part + ".").startsWith(ANSWERS + sender + "."))) {
-      throw new UnusableMessageException(
-          "JMSReplyTo must be " + ANSWERS + sender + ", a queue below it, or a temporary queue.");
-    }
-  }
-
-  /** A reply to this address. */
-  OutgoingMessage message(String duplicateId, int status, String body, TraceContext trace) {
+  /**
+   * A reply to this address, once for each id that it is correlated by.
+   *
+   * @param body a JSON object
+   */
+  List<OutgoingMessage> messages(String duplicateId, int status, String body, TraceContext trace) {
     Map<String, Object> properties = new HashMap<>();
     properties.put("status", status);
+    if (correlation.messageId() != null) {
+      properties.put(IdempotentReceiver.MESSAGE_ID, correlation.messageId());
+    }
     trace.passTo(properties::put);
-    return new OutgoingMessage(destination, isTopic, duplicateId, correlationId, properties, body);
+    String text = ReplyQueueName.dropsProperties(destination) ? withStatus(body, status) : body;
+    ByteBuffer bytes =
+        correlation.isBytes() ? ByteBuffer.wrap(HexFormat.of().parseHex(correlation.id())) : null;
+    OutgoingMessage first =
+        new OutgoingMessage(
+            destination,
+            isTopic,
+            duplicateId,
+            bytes == null ? correlation.id() : null,
+            properties,
+            text,
+            bytes,
+            Duration.ZERO);
+    return correlation.secondId() == null
+        ? List.of(first)
+        : List.of(
+            first,
+            new OutgoingMessage(
+                destination,
+                isTopic,
+                duplicateId + "-second",
+                correlation.secondId(),
+                properties,
+                text,
+                null,
+                LIFE_OF_A_SECOND_REPLY));
+  }
+
+  /**
+   * In front, where a program without a JSON parser finds it. An order has a {@code status} of its
+   * own.
+   */
+  private static String withStatus(String body, int status) {
+    try (JsonReader reader = JSON.createReader(new StringReader(body))) {
+      return JSON.createObjectBuilder()
+          .add("httpStatus", status)
+          .addAll(JSON.createObjectBuilder(reader.readObject()))
+          .build()
+          .toString();
+    }
   }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.justonce.application.Configured;
+import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.TransactedSender;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
@@ -127,21 +128,32 @@ public class ReplyRelay {
     }
   }
 
+  /** A reply is sent when all its messages are. */
+  private record Part(Reply reply, OutgoingMessage message) {}
+
   private void sendToOne(List<Reply> same) {
     if (same.get(0).age().compareTo(UNREPORTED) >= 0) {
       requireBroker();
     }
     long begin = System.nanoTime();
-    TransactedSender.Result<Reply> result =
-        TransactedSender.configured().sendWithin(LONGEST_SEND, timer, same, Reply::message);
-    replies.end(result.sent());
+    List<Part> parts =
+        same.stream()
+            .flatMap(reply -> reply.messages().stream().map(message -> new Part(reply, message)))
+            .toList();
+    TransactedSender.Result<Part> result =
+        TransactedSender.configured().sendWithin(LONGEST_SEND, timer, parts, Part::message);
+    int sent =
+        result.sent().size() == parts.size()
+            ? same.size()
+            : same.indexOf(parts.get(result.sent().size()).reply());
+    replies.end(same.subList(0, sent));
     // a send that was interrupted may have waited for its destination alone
     if (result.failure().isPresent() && System.nanoTime() - begin < LONGEST_SEND.toNanos()) {
       throw result.failure().get();
     }
-    if (result.sent().size() < same.size()) {
+    if (sent < same.size()) {
       fail(
-          same.subList(result.sent().size(), same.size()),
+          same.subList(sent, same.size()),
           Log.line(String.valueOf(result.cause().getMessage())),
           result.failure().isEmpty());
     }
@@ -154,7 +166,7 @@ public class ReplyRelay {
   private void requireBroker() {
     Optional<RuntimeException> failure =
         TransactedSender.configured()
-            .sendWithin(LONGEST_SEND, timer, List.of(), Reply::message)
+            .sendWithin(LONGEST_SEND, timer, List.of(), Part::message)
             .failure();
     if (failure.isPresent()) {
       throw failure.get();

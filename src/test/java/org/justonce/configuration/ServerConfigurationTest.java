@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.setting.Setting;
 import org.w3c.dom.Element;
 
@@ -138,9 +139,10 @@ class ServerConfigurationTest {
         .containsAll(used);
   }
 
-  @Test
-  void theExampleOfAnotherProviderDefinesWhatTheApplicationUsesOfABroker() {
-    XmlFile example = XmlFile.read("src/docs/examples/broker-liberty.xml");
+  @ParameterizedTest
+  @ValueSource(strings = {"liberty", "mq"})
+  void theExampleOfAnotherProviderDefinesWhatTheApplicationUsesOfABroker(String kind) {
+    XmlFile example = XmlFile.read("src/docs/examples/broker-" + kind + ".xml");
     assertThat(example.elements("jmsActivationSpec"))
         .extracting(element -> element.getAttribute("id"))
         .containsExactlyInAnyOrderElementsOf(

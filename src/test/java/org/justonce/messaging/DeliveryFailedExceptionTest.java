@@ -8,7 +8,9 @@ class DeliveryFailedExceptionTest {
 
   @Test
   void itIsOneLineWhateverASenderHasWritten() {
-    var failed = new DeliveryFailedException("queue", "id\n[forged]", 3, "SomeException");
+    var failed =
+        new DeliveryFailedException(
+            "queue", "id\n[forged]", 3, "SomeException", new IllegalStateException());
     assertThat(failed)
         .hasMessage("Delivery 3 of message id [forged] to queue failed: SomeException")
         .hasNoCause();

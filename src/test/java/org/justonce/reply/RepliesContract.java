@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.platform.TestDatabase;
@@ -16,7 +18,8 @@ import org.justonce.platform.Transactions;
 /** Replies wait in the database until a node claims them, on any database. */
 abstract class RepliesContract {
 
-  private static final ReplyAddress PARTNER = new ReplyAddress("answers.partner", false, "P-1");
+  private static final ReplyAddress PARTNER =
+      new ReplyAddress("answers.partner", false, Correlation.by("P-1"));
 
   private final Delivery delivery = new Delivery("orders", UUID.randomUUID().toString(), "{}");
   private Transactions transactions;
@@ -58,7 +61,7 @@ abstract class RepliesContract {
         .satisfies(
             reply -> {
               assertThat(reply.to()).isEqualTo(PARTNER);
-              assertThat(reply.message().body()).isEqualTo(body);
+              assertThat(reply.messages().get(0).body()).isEqualTo(body);
             });
     assertThat(claim()).isEmpty();
   }
@@ -68,11 +71,62 @@ abstract class RepliesContract {
     add(Optional.empty(), "{}");
     assertThat(claim()).isEmpty();
 
+    repeat(PARTNER);
+    assertThat(claim()).extracting(Reply::to).containsExactly(PARTNER);
+  }
+
+  static List<Correlation> correlations() {
+    return List.of(
+        Correlation.by("padded\0\0"),
+        Correlation.by("x".repeat(1_000)),
+        new Correlation("00ff80", true, null, null),
+        new Correlation("P-1", false, "ID:1", "P-1"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("correlations")
+  void anyCorrelationIsStoredAsItIs(Correlation correlation) {
+    ReplyAddress to = new ReplyAddress("answers.partner", false, correlation);
+    add(Optional.of(to), "{}");
+    assertThat(claim()).extracting(Reply::to).containsExactly(to);
+    repeat(PARTNER);
+    repeat(to);
+    assertThat(claim()).extracting(Reply::to).containsExactly(to);
+  }
+
+  @Test
+  void aRequestThatANodeOfAnEarlierReleaseRepeatsHasItsOwnCorrelation() {
+    add(
+        Optional.of(
+            new ReplyAddress("answers.partner", false, new Correlation("00", true, null, null))),
+        "{}");
+    transactions.commit(
+        () ->
+            transactions.database.execute(
+                "UPDATE reply SET correlation_id = 'P-1', asked = asked + 1 WHERE message_id = ?",
+                delivery.messageId()));
+    assertThat(claim()).extracting(Reply::to).containsExactly(PARTNER);
+  }
+
+  @Test
+  void aReplyIsOwedToItsFirstRequesterUntilItIsSent() {
+    ReplyAddress other = new ReplyAddress("answers.partner", false, Correlation.by("P-2"));
+    add(Optional.of(PARTNER), "{}");
+    assertThat(stored().isOwedToAnotherThan(PARTNER)).isFalse();
+    assertThat(stored().isOwedToAnotherThan(other)).isTrue();
+    replies.end(claim());
+    assertThat(stored().isOwedToAnotherThan(other)).isFalse();
+  }
+
+  private Reply stored() {
+    return transactions.commit(() -> replies.lock(delivery)).orElseThrow();
+  }
+
+  private void repeat(ReplyAddress to) {
     transactions.commit(
         () -> {
-          replies.repeat(delivery, PARTNER);
+          replies.repeat(delivery, to);
           return null;
         });
-    assertThat(claim()).extracting(Reply::to).containsExactly(PARTNER);
   }
 }

@@ -80,14 +80,14 @@ public class PaymentDeliveries {
    *     dead
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  void applyMessage(Delivery delivery) {
-    apply(OF_MESSAGES, PaymentEventReader.ofMessage(delivery.body()), delivery, Door.QUEUE);
+  DeliveryOutcome applyMessage(Delivery delivery) {
+    return apply(OF_MESSAGES, PaymentEventReader.ofMessage(delivery.body()), delivery, Door.QUEUE);
   }
 
   /** Notes that a message of the queue came once more. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
-  void noteDuplicateMessage(Delivery delivery) {
-    stop(PaymentEventReader.ofMessage(delivery.body()), arrival(delivery, Door.QUEUE));
+  DeliveryOutcome noteDuplicateMessage(Delivery delivery) {
+    return stop(PaymentEventReader.ofMessage(delivery.body()), arrival(delivery, Door.QUEUE));
   }
 
   /**

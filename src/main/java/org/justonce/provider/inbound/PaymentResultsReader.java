@@ -5,14 +5,14 @@ import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.Destinations;
-import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.QueueReader;
+import org.justonce.reply.MessageRequests;
 
 /** Applies the payment facts that come by message. */
 @ApplicationScoped
 class PaymentResultsReader implements QueueReader {
 
-  @Inject private IdempotentReceiver receiver;
+  @Inject private MessageRequests requests;
   @Inject private PaymentDeliveries deliveries;
 
   @Override
@@ -22,10 +22,10 @@ class PaymentResultsReader implements QueueReader {
 
   @Override
   public void take(Message message) {
-    receiver.receive(
+    requests.receiveFact(
         PaymentResultsListener.CONSUMER,
         message,
-        deliveries::applyMessage,
-        deliveries::noteDuplicateMessage);
+        delivery -> deliveries.applyMessage(delivery).json(),
+        delivery -> deliveries.noteDuplicateMessage(delivery).json());
   }
 }

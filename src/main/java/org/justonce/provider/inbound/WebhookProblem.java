@@ -19,13 +19,6 @@ public enum WebhookProblem implements ProblemType {
           + " timestamp is too far from the server's time. Nothing was stored.",
       "Sign the id, the current time and the raw body as Standard Webhooks 1.0 describes, with a"
           + " secret that this server knows. Check that both clocks are right."),
-  MESSAGE_ID_REUSED(
-      "message-id-reused",
-      409,
-      "The callback's id was already used for another body",
-      "An earlier callback had the same id but another body. The first one counts; this one had no"
-          + " effect.",
-      "Give each event its own id. When you repeat an event, send exactly the same body."),
   PROVIDER_EVENT_NOT_FOUND(
       "provider-event-not-found",
       404,

@@ -12,6 +12,7 @@ import org.justonce.application.Configured;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.MessageFailures;
 import org.justonce.messaging.MessageIdReusedException;
+import org.justonce.messaging.MessagingProblem;
 import org.justonce.platform.AnswerException;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
@@ -92,7 +93,9 @@ class WebhookService {
         return DeliveryOutcome.DUPLICATE;
       }
       failures.note(delivery, 1, e.getMessage());
-      throw WebhookProblem.MESSAGE_ID_REUSED.thrown();
+      throw new ProblemException(
+          MessagingProblem.MESSAGE_ID_REUSED,
+          MessagingProblem.MESSAGE_ID_REUSED.description().explanation());
     } finally {
       permits.release();
     }

@@ -17,8 +17,12 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.Objects;
+import java.util.UUID;
 
 /** Messages of a test, where no client outside the server reaches the broker. */
 @Path("/v1/test")
@@ -27,6 +31,7 @@ public class MessagesResource {
 
   private static final String EVENTS = "justonce.order-events";
   private static final long WAIT_MS = 500;
+  private static final long PATIENCE_MS = 25_000;
 
   @Resource(name = "jms/justonce")
   private ConnectionFactory broker;
@@ -39,6 +44,49 @@ public class MessagesResource {
       jms.createProducer()
           .setProperty("messageId", message.getString("messageId"))
           .send(jms.createQueue(queue), message.getString("text"));
+    }
+  }
+
+  /**
+   * Sends a request under an id, and returns the status and text of the reply that matches it.
+   *
+   * @param by JMSMessageID, messageId, text or bytes
+   * @param replies the name of a queue; null for a temporary one
+   */
+  @POST
+  @Path("requests/{queue}")
+  public JsonObject ask(
+      @PathParam("queue") String queue,
+      @QueryParam("by") String by,
+      @QueryParam("replies") String replies,
+      JsonObject message)
+      throws JMSException {
+    try (JMSContext jms = broker.createContext()) {
+      Message request = jms.createTextMessage(message.getString("text"));
+      request.setStringProperty("messageId", message.getString("messageId"));
+      request.setJMSReplyTo(
+          replies == null ? jms.createTemporaryQueue() : jms.createQueue(replies));
+      if (by.equals("text")) {
+        request.setJMSCorrelationID(UUID.randomUUID().toString());
+      } else if (by.equals("bytes")) {
+        request.setJMSCorrelationIDAsBytes(
+            ByteBuffer.allocate(10).putShort((short) 0xff).putLong(System.nanoTime()).array());
+      }
+      jms.createProducer().send(jms.createQueue(queue), request);
+      String id =
+          switch (by) {
+            case "JMSMessageID" -> request.getJMSMessageID();
+            case "messageId" -> message.getString("messageId");
+            default -> request.getJMSCorrelationID();
+          };
+      try (JMSConsumer consumer =
+          jms.createConsumer(request.getJMSReplyTo(), "JMSCorrelationID = '" + id + "'")) {
+        Message reply = Objects.requireNonNull(consumer.receive(PATIENCE_MS), "no reply");
+        return Json.createObjectBuilder()
+            .add("status", reply.getIntProperty("status"))
+            .add("text", reply.getBody(String.class))
+            .build();
+      }
     }
   }
 

@@ -45,8 +45,7 @@ import org.justonce.messaging.PausedRedrive;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")
-class ActiveMqClassicIT {
-  private static final long PATIENCE_MS = 60_000;
+class ActiveMqClassicIT implements RequestReplyContract {
   private static final String ORDERS = "justonce.orders";
   private static final String ORDER =
       Api.orderBody(TestArchive.sku(5), 1)
@@ -102,19 +101,19 @@ class ActiveMqClassicIT {
     }
   }
 
-  @Test
-  void anOrderByMessageIsAnsweredOnALastingAndOnATemporaryQueue() throws JMSException {
-    try (JMSContext jms = as("partner")) {
-      for (Queue answers :
-          List.of(jms.createQueue("answers.partner"), jms.createTemporaryQueue())) {
-        JMSConsumer consumer = jms.createConsumer(answers);
-        String id = order(jms, answers);
+  @Override
+  public Site site() {
+    return site;
+  }
 
-        Message answer = consumer.receive(PATIENCE_MS);
-        assertThat(answer.getIntProperty("status")).isEqualTo(201);
-        assertThat(answer.getJMSCorrelationID()).isEqualTo(id);
-      }
-    }
+  @Override
+  public ConnectionFactory broker(String user) {
+    return OtherClients.loggedIn(client, user);
+  }
+
+  @Test
+  void theLimitOfATextHolds() throws JMSException {
+    assertThatTheLimitOfATextHolds();
   }
 
   @ParameterizedTest

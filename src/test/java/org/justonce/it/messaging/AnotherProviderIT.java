@@ -4,22 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.json.Json;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
@@ -33,6 +39,8 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("proof")
 @Tag("not-per-server")
 class AnotherProviderIT {
+
+  private static final String FIXED = "replies=answers.partner&by=";
 
   private final Site site;
 
@@ -52,10 +60,35 @@ class AnotherProviderIT {
     site.server().close();
   }
 
+  private static String message(String messageId, String text) {
+    return Json.createObjectBuilder()
+        .add("messageId", messageId)
+        .add("text", text)
+        .build()
+        .toString();
+  }
+
+  private static String order(String reference, int quantity) {
+    return Api.orderBody(TestArchive.sku(5), quantity)
+        .replaceFirst("\\{", "{\"tenant\":\"acme\",\"reference\":\"" + reference + "\",");
+  }
+
+  private JsonObject ask(String queue, String convention, String messageId, String text) {
+    Answer answer =
+        operator()
+            .post(
+                "/api/v1/test/requests/justonce." + queue + "?" + convention,
+                message(messageId, text))
+            .send();
+    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    return answer.json();
+  }
+
   private void send(String messageId, String text) {
-    String message =
-        Json.createObjectBuilder().add("messageId", messageId).add("text", text).build().toString();
-    Answer answer = operator().post("/api/v1/test/queues/justonce.payment-results", message).send();
+    Answer answer =
+        operator()
+            .post("/api/v1/test/queues/justonce.payment-results", message(messageId, text))
+            .send();
     assertThat(answer.status()).as(answer.text()).isEqualTo(204);
   }
 
@@ -124,12 +157,76 @@ class AnotherProviderIT {
     assertThat(listed(id, "justonce.orders")).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"JMSMessageID", "messageId", "text", "bytes"})
+  void anOrderThatIsResentGetsTheSameReplyOnATemporaryAndOnAFixedQueue(String by) {
+    String id = UUID.randomUUID().toString();
+    JsonObject first = ask("orders", "by=" + by, id, order(id, 1));
+    assertThat(first.getInt("status")).isEqualTo(201);
+    assertThat(ask("orders", FIXED + by, id, order(id, 1))).isEqualTo(first);
+    assertThat(ask("orders", FIXED + by, id, order(id, 2)).getInt("status")).isEqualTo(409);
+    assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
+        .isOne();
+  }
+
+  @Test
+  void aRedrivenOrderIsPlacedWhenItsStockHasCome() {
+    String id = UUID.randomUUID().toString();
+    String order = order(id, 1).replace(TestArchive.sku(5), id);
+    operator().post("/api/v1/test/queues/justonce.orders", message(id, order)).send();
+    await("the dead letter").until(() -> listed(id, "justonce.orders") == 1);
+    operator()
+        .call(
+            "PUT",
+            "/api/v1/products/" + id,
+            "{\"name\":\"R\",\"currency\":\"EUR\",\"priceMinor\":1}"
+                .getBytes(StandardCharsets.UTF_8))
+        .header("Content-Type", "application/json")
+        .send();
+    String movement = "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"1\"}".formatted(id);
+    assertThat(ask("stock-movements", "by=text", id, movement).getInt("status")).isEqualTo(201);
+    String letter = letters(id, "justonce.orders").getJsonObject(0).getString("id");
+    assertThat(
+            operator()
+                .post(Api.DEAD_LETTERS + "/" + letter + "/redrive?queue=justonce.orders")
+                .send()
+                .text())
+        .contains("REDRIVEN");
+    await("the order")
+        .until(
+            () ->
+                site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id)
+                    == 1);
+    assertThat(listed(id, "justonce.orders")).isZero();
+  }
+
+  @Test
+  void paymentsThatWereSentJustBeforeAKillPayOnceAfterTheRestart() {
+    List<String> orders = Stream.generate(site.acme()::newOrder).limit(20).toList();
+    List<String> payments = orders.stream().map(order -> Settlement.of(order).asEvent()).toList();
+    for (int i = 0; i < orders.size(); i++) {
+      send(orders.get(i), payments.get(i));
+    }
+    site.server().kill();
+    site.server().restart();
+    for (int i = 0; i < orders.size(); i++) {
+      String order = orders.get(i);
+      await("paid " + order).until(() -> site.acme().statusOf(order).equals("PAID"));
+      assertThat(ask("payment-results", "by=text", order, payments.get(i)).getString("text"))
+          .contains("DUPLICATE_DELIVERY");
+      assertThat(site.rows().payments(order)).isOne();
+    }
+  }
+
   private int listed(String messageId, String queue) {
+    return letters(messageId, queue).size();
+  }
+
+  private JsonArray letters(String messageId, String queue) {
     return operator()
         .get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&queue=" + queue)
         .send()
         .json()
-        .getJsonArray("items")
-        .size();
+        .getJsonArray("items");
   }
 }

@@ -90,6 +90,8 @@ class AsyncApiIT {
       valid(
           "MovementReply",
           partner.ask("justonce.stock-movements", id, valid("MoveStock", movement)).body());
+      String payment = Settlement.of(site.acme().newOrder()).asEvent();
+      valid("PaymentReply", partner.ask(PaymentQueue.RESULTS, id, payment).body());
       valid("Problem", partner.ask("justonce.orders", id + "-2", wrong).body());
     }
     assertThat(faults("PlaceOrder", wrong)).hasSize(1);

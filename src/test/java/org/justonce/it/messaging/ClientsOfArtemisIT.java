@@ -3,8 +3,11 @@ package org.justonce.it.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.time.Duration;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -12,6 +15,8 @@ import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.BrokerUsers;
 import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StalledBroker;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
@@ -21,9 +26,25 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("proof")
 @Tag("not-per-server")
 @ExtendWith(TestBedExtension.class)
-class ClientsOfArtemisIT extends BrokerFaultsContract {
+class ClientsOfArtemisIT extends BrokerFaultsContract implements RequestReplyContract {
   ClientsOfArtemisIT(TestBed bed) {
     super(bed, "clients", BrokerProcess.start());
+    console.giveUpSoon(PaymentQueue.RESULTS);
+  }
+
+  @Override
+  public Site site() {
+    return site;
+  }
+
+  @Override
+  public ConnectionFactory broker(String user) {
+    return OtherClients.loggedIn(new ActiveMQConnectionFactory(broker.url()), user);
+  }
+
+  @Test
+  void theLimitOfATextHolds() throws JMSException {
+    assertThatTheLimitOfATextHolds();
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.vertx.ext.stomp.Frame;
 import io.vertx.ext.stomp.StompClient;
 import io.vertx.ext.stomp.StompClientConnection;
 import io.vertx.ext.stomp.StompClientOptions;
+import jakarta.jms.ConnectionFactory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import org.apache.qpid.protonj2.client.Receiver;
 import org.apache.qpid.protonj2.client.exceptions.ClientException;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.ServerSetup;
+import org.springframework.jms.connection.UserCredentialsConnectionFactoryAdapter;
 import org.springframework.jms.core.JmsTemplate;
 
 /**
@@ -28,6 +30,14 @@ import org.springframework.jms.core.JmsTemplate;
  */
 record OtherClients(BrokerProcess broker, String user) {
   private static final int PATIENCE_SECONDS = 60;
+
+  static ConnectionFactory loggedIn(ConnectionFactory client, String user) {
+    UserCredentialsConnectionFactoryAdapter factory = new UserCredentialsConnectionFactoryAdapter();
+    factory.setTargetConnectionFactory(client);
+    factory.setUsername(user);
+    factory.setPassword(ServerSetup.BROKER_PASSWORD);
+    return factory;
+  }
 
   <T> T spring(Function<JmsTemplate, T> work) {
     try (ActiveMQConnectionFactory factory =

@@ -7,11 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.vertx.ext.stomp.Frame;
 import jakarta.jms.JMSException;
 import jakarta.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.qpid.protonj2.client.Message;
 import org.apache.qpid.protonj2.client.exceptions.ClientException;
+import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.UnsignedLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +129,19 @@ abstract class RealClientsContract {
   }
 
   @Test
+  void anAmqpMessageHasBytesForItsCorrelationIdAndDeclaresItsEncoding() throws ClientException {
+    Binary correlationId = new Binary(new byte[] {0, -1, 7});
+    Message<byte[]> request =
+        Message.create(order("acme").getBytes(StandardCharsets.UTF_16LE))
+            .contentType("application/json;charset=UTF-16LE")
+            .messageId(id)
+            .correlationId(correlationId);
+    Message<String> reply = partner.askByAmqp(ORDERS, request);
+    assertThat(reply.property("status")).isEqualTo(201);
+    assertThat(reply.correlationId()).isEqualTo(correlationId);
+  }
+
+  @Test
   void aDeadAmqpMessageHasItsReasonAndKeepsItsIdWhenItIsSentAgain() throws ClientException {
     partner.sendByAmqp(ORDERS, Message.create(order("nobody")).messageId(id));
     JsonObject dead = deadLetter(id);
@@ -213,6 +228,7 @@ abstract class RealClientsContract {
 
       assertThat(acme.ask("orders.acme", id, order("acme"))).isEqualTo(first);
       globex.send("orders.globex", id, order("acme"));
+      assertThat(globex.receive().summary()).isEqualTo("403 forbidden");
       assertThat(deadLetter("globex/" + id).toString()).contains("may not make");
       assertThat(globex.ask("orders.globex", id, order("globex")).status()).isEqualTo(201);
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import jakarta.jms.ConnectionFactory;
 import jakarta.json.JsonObject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,12 +13,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
@@ -25,7 +28,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Orders and stock movements of partners that have no HTTP. */
 @ExtendWith(TestBedExtension.class)
-class RequestsByMessageIT {
+class RequestsByMessageIT implements RequestReplyContract {
 
   private static final String ORDERS = "justonce.orders";
   private static final String MOVEMENTS = "justonce.stock-movements";
@@ -45,6 +48,18 @@ class RequestsByMessageIT {
   @AfterEach
   void disconnect() {
     partner.close();
+  }
+
+  @Override
+  public Site site() {
+    return site;
+  }
+
+  /** The embedded broker has one user. */
+  @Override
+  public ConnectionFactory broker(String user) {
+    return OtherClients.loggedIn(
+        new ActiveMQConnectionFactory(site.server().setup().brokerUrl()), ServerSetup.BROKER_USER);
   }
 
   private String order(int quantity) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.messaging.UnusableMessageException;
 
-class ReplyAddressTest {
+class ReplyQueueNameTest {
   private static final Set<String> OWN = Set.of("test.orders", "DLQ");
 
   @ParameterizedTest
@@ -21,19 +21,29 @@ class ReplyAddressTest {
         "answers.a, test.orders",
         "queue://test.orders?x=1",
         "justonce.orders",
+        "queue://justonce.orders,QM1/answers.a",
+        "queue://answers.b./answers.a",
+        "topic://justonce%2Eorder-events",
+        "answers.a?queueName=test.orders",
         "answers.b",
         "orders.b",
         "answers.ab",
         "answers.a::answers.b"
       })
   void noReplyGoesToTheApplicationOrToAnotherPartner(String name) {
-    assertThatThrownBy(() -> ReplyAddress.check(name, "a", OWN))
+    assertThatThrownBy(() -> ReplyQueueName.check(name, "a", OWN))
         .isInstanceOf(UnusableMessageException.class);
   }
 
   @ParameterizedTest
-  @CsvSource({"answers.a, a", "answers.a.orders, a", "0b9f6c1e-temporary, a", "answers.b,"})
+  @CsvSource({
+    "answers.a, a",
+    "answers.a.orders, a",
+    "0b9f6c1e-temporary, a",
+    "ID:esb.example.org-40123-1-1:1:1, a",
+    "answers.b,"
+  })
   void othersArePermitted(String name, String sender) {
-    assertThatCode(() -> ReplyAddress.check(name, sender, OWN)).doesNotThrowAnyException();
+    assertThatCode(() -> ReplyQueueName.check(name, sender, OWN)).doesNotThrowAnyException();
   }
 }

@@ -1,0 +1,119 @@
+package org.justonce.reply;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.util.Arrays;
+import java.util.HexFormat;
+import org.justonce.application.json.NullableText;
+import org.justonce.messaging.Delivery;
+import org.justonce.messaging.IdempotentReceiver;
+import org.justonce.messaging.MessageOrigin;
+
+/**
+ * What tells a requester which of its requests a reply belongs to.
+ *
+ * <p>There are two conventions [1]: the reply repeats the request's correlation id, or carries its
+ * message id. A request with the property {@code messageId} has two message ids, and nothing in it
+ * shows which one its sender waits for. Unless it or the installation says so, each gets a reply.
+ * The exception is a request that expires, as Apache Camel's do: Camel waits for the JMSMessageID,
+ * and stops reading replies for five seconds at each one that it does not know.
+ *
+ * <p>Sources: [1] Hohpe, Woolf: Enterprise Integration Patterns, "Correlation Identifier".
+ *
+ * @param id for {@code JMSCorrelationID}; null for none
+ * @param isBytes whether the id is the hexadecimal form of bytes
+ * @param secondId for a second reply; null for none
+ * @param messageId the request's property of this name; null for none
+ */
+record Correlation(String id, boolean isBytes, String secondId, String messageId) {
+  /** The property in which a request names the id that its sender waits for. */
+  private static final String CORRELATE_BY = "correlateBy";
+
+  private static final String JMS_MESSAGE_ID = "JMSMessageID";
+
+  /** IBM MQ gives so many zeros for a message without a correlation id. */
+  private static final int MQ_ID_BYTES = 24;
+
+  /** By this string alone; null for none. */
+  static Correlation by(String id) {
+    return new Correlation(id, false, null, null);
+  }
+
+  /**
+   * As the request asks for it.
+   *
+   * @param byDefault {@code messageId}, {@code JMSMessageID} or {@code auto}, for one that does not
+   */
+  static Correlation of(Message request, String byDefault) throws JMSException {
+    String messageId = request.getStringProperty(IdempotentReceiver.MESSAGE_ID);
+    String by = request.getStringProperty(CORRELATE_BY);
+    if (!JMS_MESSAGE_ID.equalsIgnoreCase(by)
+        && !IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(by)) {
+      String given = request.getJMSCorrelationID();
+      if (given != null && !given.isEmpty()) {
+        return new Correlation(given, false, null, messageId);
+      }
+      byte[] bytes = bytes(request);
+      if (bytes != null && bytes.length > 0 && !Arrays.equals(bytes, new byte[MQ_ID_BYTES])) {
+        return new Correlation(HexFormat.of().formatHex(bytes), true, null, messageId);
+      }
+      by = byDefault;
+    }
+    String id = MessageOrigin.of(request).correlationId();
+    String nativeId = MessageOrigin.nativeId(request);
+    if (nativeId == null
+        || nativeId.isEmpty()
+        || nativeId.equals(id)
+        || IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(by)) {
+      return new Correlation(id, false, null, messageId);
+    }
+    return JMS_MESSAGE_ID.equalsIgnoreCase(by) || request.getJMSExpiration() != 0
+        ? new Correlation(nativeId, false, null, messageId)
+        : new Correlation(id, false, nativeId, messageId);
+  }
+
+  private static byte[] bytes(Message request) throws JMSException {
+    try {
+      return request.getJMSCorrelationIDAsBytes();
+    } catch (UnsupportedOperationException optionalInJms) {
+      return null;
+    }
+  }
+
+  /** Reads what {@link #json} wrote. */
+  static Correlation ofJson(String text) {
+    try (JsonReader reader = JSON.createReader(new StringReader(text))) {
+      JsonObject json = reader.readObject();
+      return new Correlation(
+          json.getString("id", null),
+          json.getBoolean("bytes"),
+          json.getString("secondId", null),
+          json.getString("messageId", null));
+    }
+  }
+
+  /** As it is stored; JSON escapes the characters that a database rejects. */
+  String json() {
+    return JSON.createObjectBuilder()
+        .add("id", NullableText.of(id))
+        .add("bytes", isBytes)
+        .add("secondId", NullableText.of(secondId))
+        .add("messageId", NullableText.of(messageId))
+        .build()
+        .toString();
+  }
+
+  /**
+   * For the column {@code correlation_id}, which nodes of 1.0.0 read; null if it cannot hold it.
+   */
+  String column() {
+    return id == null || isBytes || id.length() > Delivery.MAX_ID_LENGTH || id.indexOf(0) >= 0
+        ? null
+        : id;
+  }
+}

@@ -1,0 +1,83 @@
+package org.justonce.reply;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
+import org.justonce.messaging.OutgoingMessage;
+import org.justonce.messaging.TransactedSender;
+import org.justonce.platform.CallContext;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.Log;
+import org.justonce.platform.Problem;
+import org.justonce.platform.Sha256;
+
+/**
+ * Sends the replies that have no place in the database: a row belongs to one message id, and has
+ * one address at a time. Each gets one attempt for each delivery of its request.
+ */
+final class DirectReplies {
+  private static final Log LOG = Log.of(DirectReplies.class);
+  private static final String NO_CONTEXT_PATH = "";
+  private static final int MOST_REMEMBERED = 10_000;
+
+  private final ScheduledExecutorService timer;
+
+  /** Hashes of the rejections that this node has sent, so that redeliveries do not repeat them. */
+  private final Cache<String, Boolean> rejections =
+      Caffeine.newBuilder().maximumSize(MOST_REMEMBERED).executor(Runnable::run).build();
+
+  DirectReplies(ScheduledExecutorService timer) {
+    this.timer = timer;
+  }
+
+  static String json(Problem problem) {
+    return new String(problem.toBytes(NO_CONTEXT_PATH), StandardCharsets.UTF_8);
+  }
+
+  /** Returns whether the requester has been told. */
+  boolean reject(Message request, ReplyAddress to, Problem problem) {
+    String hash = Sha256.hex(to + problem.detail());
+    if (isRedelivered(request) && rejections.getIfPresent(hash) != null) {
+      return true;
+    }
+    rejections.invalidate(hash);
+    boolean isSent =
+        send(
+            to.messages(
+                Identifiers.next(),
+                problem.status(),
+                json(problem),
+                CallContext.current().trace()));
+    if (isSent) {
+      rejections.put(hash, true);
+    }
+    return isSent;
+  }
+
+  private static boolean isRedelivered(Message request) {
+    try {
+      return request.getJMSRedelivered();
+    } catch (JMSException e) {
+      return false;
+    }
+  }
+
+  /** Returns whether the broker has them all. */
+  boolean send(List<OutgoingMessage> messages) {
+    try {
+      return TransactedSender.configured()
+              .sendWithin(ReplyRelay.LONGEST_SEND, timer, messages, Function.identity())
+              .sent()
+              .size()
+          == messages.size();
+    } catch (RuntimeException e) {
+      LOG.trace("Cannot send a reply", e);
+      return false;
+    }
+  }
+}

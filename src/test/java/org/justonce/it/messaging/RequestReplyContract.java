@@ -1,0 +1,304 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
+import jakarta.json.JsonObject;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.apache.camel.Exchange;
+import org.apache.camel.component.jms.ReplyToType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.BrokerUsers;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.springframework.jms.core.JmsTemplate;
+import org.springframework.jms.core.MessageCreator;
+
+/** Request and reply by the usual conventions, with Apache Camel and Spring JMS, on any broker. */
+interface RequestReplyContract {
+  String QUEUE = "justonce.orders";
+  long PATIENCE_MS = 60_000;
+
+  Site site();
+
+  /** Logged in as this user of the documented broker. */
+  ConnectionFactory broker(String user);
+
+  private Requester requester(String user, String queue) {
+    JmsTemplate jms = new JmsTemplate(broker(user));
+    jms.setReceiveTimeout(PATIENCE_MS);
+    return new Requester(jms, queue, UUID.randomUUID().toString());
+  }
+
+  default Requester partner() {
+    return requester(BrokerUsers.PARTNER, QUEUE);
+  }
+
+  private static String summary(Message reply) throws JMSException {
+    int status = reply.getIntProperty("status");
+    return status < 300 ? String.valueOf(status) : status + " " + json(reply).getString("code");
+  }
+
+  private static JsonObject json(Message reply) throws JMSException {
+    return JSON.createReader(new StringReader(reply.getBody(String.class))).readObject();
+  }
+
+  private long orders(Requester partner) {
+    return site()
+        .rows()
+        .count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", partner.id());
+  }
+
+  /** Returns the id of the first. */
+  private String awaitDeadLetters(Requester sender, int count) {
+    return await("the dead letters")
+        .until(
+            () ->
+                site()
+                    .as(Api.OPERATOR)
+                    .get(
+                        Api.DEAD_LETTERS + "?queue=" + sender.queue() + "&messageId=" + sender.id())
+                    .send()
+                    .json()
+                    .getJsonArray("items"),
+            letters -> letters.size() == count)
+        .getJsonObject(0)
+        .getString("id");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Temporary, false",
+    "Shared, false",
+    "Exclusive, false",
+    "Temporary, true",
+    "Shared, true",
+    "Exclusive, true"
+  })
+  default void theCamelRouteOfTheManualLosesItsReplyAndGetsTheSameOrder(
+      ReplyToType type, boolean byMessageId, @TempDir Path folder) throws Exception {
+    Requester partner = partner();
+    AtomicReference<Message> lost = new AtomicReference<>();
+    try (CamelRoute route =
+        new CamelRoute(
+            folder,
+            broker(BrokerUsers.PARTNER),
+            jms -> {
+              jms.setUseMessageIDAsCorrelationID(byMessageId);
+              jms.setReplyToType(type);
+              jms.setReplyTo(
+                  type == ReplyToType.Temporary ? null : "answers.camel." + partner.id());
+            },
+            partner.jms().execute(partner::replies),
+            () -> lost.set(partner.next()))) {
+      Exchange placed = route.order(partner.id(), partner.order(1));
+      assertThat(placed.getException()).isNull();
+      assertThat(placed.getMessage().getHeader("status")).isEqualTo(201);
+      assertThat(placed.getMessage().getBody(String.class))
+          .isEqualTo(lost.get().getBody(String.class));
+      assertThat(orders(partner)).isOne();
+      assertThat(route.order("other-" + partner.id(), partner.order(2)).getException())
+          .hasMessageContaining("order-reference-used");
+    }
+    partner.assertThatNothingMoreCame();
+  }
+
+  @Test
+  default void springWaitsForItsJmsMessageIdAndResends() throws JMSException {
+    Requester partner = partner();
+    MessageCreator request =
+        session -> {
+          Message message = session.createTextMessage(partner.order(1));
+          message.setStringProperty("messageId", partner.id());
+          return message;
+        };
+    Message first = partner.next(partner.send(partner.order(1), any -> {}).getJMSMessageID());
+    Message second = partner.next(partner.send(partner.order(1), any -> {}).getJMSMessageID());
+    Message byTemporaryQueue = partner.jms().sendAndReceive(QUEUE, request);
+    for (Message reply : List.of(first, second, byTemporaryQueue)) {
+      assertThat(summary(reply)).isEqualTo("201");
+      assertThat(reply.getBody(String.class)).isEqualTo(first.getBody(String.class));
+      assertThat(reply.getStringProperty("messageId")).isEqualTo(partner.id());
+    }
+  }
+
+  @Test
+  default void whoCorrelatesByThePropertyGetsItsReplyFirstAndTheOtherExpires() throws JMSException {
+    Requester partner = partner();
+    Message request = partner.send(partner.order(1), any -> {});
+    Message reply = partner.next();
+    assertThat(reply.getJMSCorrelationID()).isEqualTo(partner.id());
+    assertThat(reply.getJMSExpiration()).isZero();
+    Message other = partner.next();
+    assertThat(other.getJMSCorrelationID()).isEqualTo(request.getJMSMessageID());
+    assertThat(other.getJMSExpiration()).isPositive();
+    partner.assertThatNothingMoreCame();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"messageId", "JMSMessageID"})
+  default void aRequestThatNamesItsConventionGetsOneReply(String by) throws JMSException {
+    Requester partner = partner();
+    Message request =
+        partner.send(
+            partner.order(1),
+            one -> {
+              one.setStringProperty("correlateBy", by);
+              one.setJMSCorrelationID("of an earlier hop");
+            });
+    assertThat(partner.next().getJMSCorrelationID())
+        .isEqualTo(by.equals("messageId") ? partner.id() : request.getJMSMessageID());
+    partner.assertThatNothingMoreCame();
+  }
+
+  @Test
+  default void aCorrelationIdOfBytesOrOfAnyLengthComesBack() throws JMSException {
+    Requester partner = partner();
+    for (byte[] id : List.of(new byte[] {0, 1, 2, 0}, new byte[] {-1, -128, 7})) {
+      Message request = partner.send(partner.order(1), one -> one.setJMSCorrelationIDAsBytes(id));
+      Message reply = partner.next();
+      assertThat(summary(reply)).isEqualTo("201");
+      assertThat(reply.getJMSCorrelationIDAsBytes())
+          .isNotEmpty()
+          .isEqualTo(request.getJMSCorrelationIDAsBytes());
+    }
+    partner.send(partner.order(1), one -> one.setJMSCorrelationID("x".repeat(1_000)));
+    assertThat(partner.next().getJMSCorrelationID()).isEqualTo("x".repeat(1_000));
+    assertThat(orders(partner)).isOne();
+  }
+
+  @Test
+  default void concurrentCopiesOfARequestEachGetTheirReply() throws JMSException {
+    Requester partner = partner();
+    List<String> copies = IntStream.range(0, 8).mapToObj(i -> "copy-" + i).toList();
+    partner
+        .jms()
+        .execute(
+            session -> {
+              Queue replies = partner.replies(session);
+              MessageProducer producer = session.createProducer(session.createQueue(QUEUE));
+              for (String copy : copies) {
+                Message request = session.createTextMessage(partner.order(1));
+                request.setStringProperty("messageId", partner.id());
+                request.setJMSCorrelationID(copy);
+                request.setJMSReplyTo(replies);
+                producer.send(request);
+              }
+              return null;
+            });
+    for (String copy : copies) {
+      assertThat(summary(partner.next(copy))).isEqualTo("201");
+    }
+  }
+
+  @Test
+  default void aSecondOrderUnderOneIdGetsOneRejectionAndIsADeadLetter() throws JMSException {
+    Requester partner = partner();
+    partner.send(partner.order(1), one -> one.setJMSCorrelationID("first"));
+    assertThat(summary(partner.next("first"))).isEqualTo("201");
+    for (int sent = 1; sent <= 2; sent++) {
+      partner.send(partner.order(2), one -> one.setJMSCorrelationID("second"));
+      assertThat(summary(partner.next("second"))).isEqualTo("409 message-id-reused");
+      awaitDeadLetters(partner, sent);
+    }
+    partner.assertThatNothingMoreCame();
+  }
+
+  @Test
+  default void bytesAreReadInTheirDeclaredEncodingAndNoneIsGuessed() throws JMSException {
+    Requester partner = partner();
+    byte[] latin = partner.order(1).getBytes(StandardCharsets.ISO_8859_1);
+    Message rejection = partner.next(partner.send(latin, any -> {}).getJMSMessageID());
+    assertThat(summary(rejection)).isEqualTo("400 malformed-request");
+    assertThat(rejection.getBody(String.class)).contains("not UTF-8", "charset");
+    Message request =
+        partner.send(
+            latin,
+            one -> one.setStringProperty("contentType", "application/json;charset=ISO-8859-1"));
+    assertThat(partner.next(request.getJMSMessageID()).getBody(String.class)).contains("Müller");
+  }
+
+  @Test
+  default void anIdThatIsTooLongIsRejectedUnderThatId() throws JMSException {
+    Requester partner = partner();
+    partner.send(partner.order(1), one -> one.setStringProperty("messageId", "x".repeat(300)));
+    assertThat(summary(partner.next("x".repeat(300)))).isEqualTo("400 malformed-request");
+  }
+
+  @Test
+  default void aPaymentResultGetsItsOutcomeAlsoIfOnlyItsCopyAsks() throws JMSException {
+    String order = site().acme().newOrder();
+    String payment = Settlement.of(order).asEvent();
+    Requester gateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
+    for (String copy : List.of("first", "second")) {
+      gateway.send(payment, one -> one.setJMSCorrelationID(copy));
+      Message reply = gateway.next(copy);
+      assertThat(summary(reply)).isEqualTo("200");
+      assertThat(reply.getBody(String.class)).contains("\"APPLIED\"");
+    }
+    Requester late = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
+    String other = site().acme().newOrder();
+    String otherPayment = Settlement.of(other).asEvent();
+    Queue forbidden = late.jms().execute(session -> session.createQueue(QUEUE));
+    late.send(otherPayment, one -> one.setJMSReplyTo(forbidden));
+    await("paid, whatever its reply address")
+        .until(() -> site().acme().statusOf(other).equals("PAID"));
+    late.send(otherPayment, any -> {});
+    assertThat(late.next().getBody(String.class)).contains("\"DUPLICATE_DELIVERY\"");
+    assertThat(List.of(site().rows().payments(order), site().rows().payments(other)))
+        .allSatisfy(payments -> assertThat(payments).isOne());
+  }
+
+  @Test
+  default void aRejectedPaymentResultIsToldAndKeepsItsIdsAndEncodingInARedrive()
+      throws JMSException {
+    Requester gateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
+    Message request =
+        gateway.send(
+            "é".getBytes(StandardCharsets.ISO_8859_1),
+            one -> one.setStringProperty("JMS_AMQP_ContentType", "text/plain;charset=ISO-8859-1"));
+    Message reply = gateway.next(request.getJMSMessageID());
+    assertThat(summary(reply)).isEqualTo("400 malformed-request");
+    assertThat(site().as(Api.OPERATOR).redrive(awaitDeadLetters(gateway, 1)).send().status())
+        .isEqualTo(200);
+    assertThat(json(gateway.next(request.getJMSMessageID())).getString("detail"))
+        .doesNotContain("UTF-8")
+        .isEqualTo(json(reply).getString("detail"));
+    awaitDeadLetters(gateway, 1);
+  }
+
+  /** For brokers that take such a message. */
+  default void assertThatTheLimitOfATextHolds() throws JMSException {
+    Requester partner = partner();
+    String longest = partner.order(1) + " ".repeat((1 << 20) - partner.order(1).length());
+    partner.send(longest + " ", one -> one.setStringProperty("messageId", "long-" + partner.id()));
+    assertThat(summary(partner.next("long-" + partner.id()))).isEqualTo("413 payload-too-large");
+    assertThat(orders(partner)).isZero();
+    partner.send(longest, any -> {});
+    assertThat(summary(partner.next(partner.id()))).isEqualTo("201");
+    String order = site().acme().newOrder();
+    Requester gateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
+    gateway.send(Settlement.of(order).asEvent() + " ".repeat(2_000_000), any -> {});
+    assertThat(summary(gateway.next())).isEqualTo("413 payload-too-large");
+    awaitDeadLetters(gateway, 1);
+    assertThat(site().rows().payments(order)).isZero();
+  }
+}

@@ -1,0 +1,222 @@
+package org.justonce.messaging;
+
+import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.jakarta.jms.MQConnectionFactory;
+import com.ibm.mq.jakarta.jms.MQQueue;
+import com.ibm.mq.jmqi.JmqiDefaultPropertyHandler;
+import com.ibm.mq.jmqi.JmqiDefaultThreadPoolFactory;
+import com.ibm.mq.jmqi.JmqiEnvironment;
+import com.ibm.mq.jmqi.JmqiException;
+import com.ibm.mq.jmqi.JmqiFactory;
+import com.ibm.mq.jmqi.JmqiMQ;
+import com.ibm.mq.jmqi.MQMD;
+import com.ibm.mq.jmqi.handles.Hconn;
+import com.ibm.mq.jmqi.system.JmqiComponent;
+import com.ibm.mq.jmqi.system.JmqiComponentTls;
+import com.ibm.mq.jmqi.system.JmqiSystemEnvironment;
+import com.ibm.msg.client.jakarta.jms.internal.JmsDestinationImplProxy;
+import com.ibm.msg.client.jakarta.jms.internal.JmsMessageImpl;
+import com.ibm.msg.client.jakarta.jms.internal.JmsSessionImpl;
+import com.ibm.msg.client.jakarta.provider.ProviderMessage;
+import com.ibm.msg.client.jakarta.wmq.common.WMQThreadLocalStorage;
+import com.ibm.msg.client.jakarta.wmq.common.internal.WMQCommonConnection;
+import com.ibm.msg.client.jakarta.wmq.common.internal.WMQConsumerOwner;
+import com.ibm.msg.client.jakarta.wmq.common.internal.WMQDestination;
+import com.ibm.msg.client.jakarta.wmq.common.internal.messages.WMQMarshal;
+import com.ibm.msg.client.jakarta.wmq.common.internal.messages.WMQMessage;
+import com.ibm.msg.client.jakarta.wmq.common.internal.messages.WMQReceiveMarshal;
+import com.ibm.msg.client.jakarta.wmq.common.internal.messages.WMQSendMarshal;
+import com.ibm.msg.client.jakarta.wmq.common.internal.messages.WMQTextMessage;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * IBM MQ's client without a queue manager. Its own classes turn a message descriptor and bytes into
+ * a JMS message and back; only the connection that would carry them is a stand-in.
+ */
+public final class IbmMq {
+  private static final String PROVIDER = "com.ibm.msg.client.jakarta.wmq";
+  private static final int UTF_8 = 1208;
+  private static final JmqiEnvironment ENVIRONMENT = environment();
+  private static final int COMPONENT =
+      ((JmqiSystemEnvironment) ENVIRONMENT)
+          .registerComponent(
+              standIn(
+                  JmqiComponent.class,
+                  (name, args) ->
+                      name.equals("newTlsObject") ? new WMQThreadLocalStorage() : "tests"));
+
+  private IbmMq() {}
+
+  /** A message as a queue manager has it. */
+  public record Wire(MQMD descriptor, ByteBuffer data) {
+    /** The data in UTF-8, headers included. */
+    public String text() {
+      return StandardCharsets.UTF_8.decode(data.duplicate()).toString();
+    }
+  }
+
+  private static JmqiEnvironment environment() {
+    try {
+      return JmqiFactory.getInstance(
+          new JmqiDefaultThreadPoolFactory(), new JmqiDefaultPropertyHandler());
+    } catch (JmqiException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Of a persistent string in UTF-8 without an RFH2 header, as a C or COBOL program sends it. */
+  public static MQMD descriptor(String messageId) {
+    MQMD descriptor = ENVIRONMENT.newMQMD();
+    descriptor.setMsgId(
+        Arrays.copyOf(messageId.getBytes(StandardCharsets.UTF_8), CMQC.MQ_MSG_ID_LENGTH));
+    descriptor.setFormat(CMQC.MQFMT_STRING);
+    descriptor.setCodedCharSetId(UTF_8);
+    descriptor.setPersistence(CMQC.MQPER_PERSISTENT);
+    descriptor.setPriority(4);
+    descriptor.setPutDate("20260101");
+    descriptor.setPutTime("12000000");
+    return descriptor;
+  }
+
+  /** The message as a listener gets it. */
+  public static Message receive(MQMD descriptor, byte[] data)
+      throws JMSException, ReflectiveOperationException {
+    WMQReceiveMarshal marshal = WMQMarshal.newReceiveMarshal();
+    marshal.importMQMDMesageBuffer(
+        owner(),
+        destination(new MQQueue("ORDERS")),
+        descriptor,
+        ByteBuffer.wrap(data),
+        0,
+        data.length,
+        null);
+    return asJms(marshal.exportProviderMessage(false));
+  }
+
+  private static Message asJms(ProviderMessage message) throws ReflectiveOperationException {
+    Method inbound =
+        JmsMessageImpl.class.getDeclaredMethod(
+            "inboundJmsInstance", ProviderMessage.class, JmsSessionImpl.class, String.class);
+    inbound.setAccessible(true);
+    return (Message) inbound.invoke(null, message, null, PROVIDER);
+  }
+
+  /** Sends as the relays do, and returns what a queue manager would get. */
+  public static List<Wire> send(List<OutgoingMessage> messages) {
+    List<Wire> sent = new ArrayList<>();
+    MessageProducer producer =
+        standIn(
+            MessageProducer.class,
+            (name, args) ->
+                name.equals("send") ? sent.add(wire((MQQueue) args[0], (Message) args[1])) : null);
+    Session session =
+        standIn(
+            Session.class,
+            (name, args) ->
+                switch (name) {
+                  case "getTransacted" -> true;
+                  case "createProducer" -> producer;
+                  case "createQueue" -> new MQQueue((String) args[0]);
+                  case "createTextMessage" -> text((String) args[0]);
+                  default -> null;
+                });
+    Connection connection = standIn(Connection.class, (name, args) -> session);
+    TransactedSender.Result<OutgoingMessage> result =
+        new TransactedSender(
+                standIn(ConnectionFactory.class, (name, args) -> connection), "_AMQ_DUPL_ID", false)
+            .send(
+                List.of(messages),
+                Function.identity(),
+                System.nanoTime() + Duration.ofHours(1).toNanos());
+    if (result.sent().size() < messages.size()) {
+      throw result.cause();
+    }
+    return sent;
+  }
+
+  private static TextMessage text(String body) throws JMSException, ReflectiveOperationException {
+    TextMessage message = (TextMessage) asJms(new WMQTextMessage());
+    message.clearBody();
+    message.clearProperties();
+    message.setText(body);
+    return message;
+  }
+
+  private static Wire wire(MQQueue queue, Message message)
+      throws JMSException, ReflectiveOperationException {
+    message.setJMSDestination(queue);
+    message.setJMSDeliveryMode(DeliveryMode.PERSISTENT);
+    Field inner = JmsMessageImpl.class.getDeclaredField("providerMessage");
+    inner.setAccessible(true);
+    WMQSendMarshal marshal = WMQMarshal.newSendMarshal();
+    marshal.importProviderMessage(owner(), (WMQMessage) inner.get(message), destination(queue));
+    MQMD descriptor = marshal.exportMQMD();
+    ByteBuffer data = ByteBuffer.allocate(1 << 16);
+    Stream.of(marshal.exportMessageBuffers())
+        .filter(Objects::nonNull)
+        .forEach(part -> data.put(part.duplicate().rewind()));
+    return new Wire(descriptor, data.flip());
+  }
+
+  private static WMQDestination destination(MQQueue queue) throws JMSException {
+    return (WMQDestination) JmsDestinationImplProxy.getProviderDestination(queue);
+  }
+
+  /** With the defaults of a connection factory. */
+  private static WMQConsumerOwner owner() throws JMSException {
+    MQConnectionFactory defaults = new MQConnectionFactory();
+    WMQCommonConnection connection =
+        standIn(
+            WMQCommonConnection.class,
+            (name, args) ->
+                switch (name) {
+                  case "getBooleanProperty" -> defaults.getBooleanProperty((String) args[0]);
+                  case "getPersistenceFromMD" -> false;
+                  default -> null;
+                });
+    JmqiSystemEnvironment system = (JmqiSystemEnvironment) ENVIRONMENT;
+    JmqiComponentTls storage = system.getComponentTls(COMPONENT);
+    return standIn(
+        WMQConsumerOwner.class,
+        (name, args) ->
+            switch (name) {
+              case "getConnection" -> connection;
+              case "getHconn" -> standIn(Hconn.class, (call, none) -> UTF_8);
+              case "getJmqiMQ" -> standIn(JmqiMQ.class, (call, none) -> COMPONENT);
+              case "getJmqiEnvironment" -> ENVIRONMENT;
+              case "getThreadLocalStorage" -> storage;
+              default -> null;
+            });
+  }
+
+  private interface Calls {
+    Object answer(String name, Object[] args) throws JMSException, ReflectiveOperationException;
+  }
+
+  private static <T> T standIn(Class<T> type, Calls calls) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, args) -> calls.answer(method.getName(), args)));
+  }
+}

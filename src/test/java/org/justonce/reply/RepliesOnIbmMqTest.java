@@ -1,0 +1,162 @@
+package org.justonce.reply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.ibm.mq.constants.CMQC;
+import com.ibm.mq.jakarta.jms.MQQueue;
+import com.ibm.mq.jmqi.MQMD;
+import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.messaging.IbmMq;
+import org.justonce.messaging.OutgoingMessage;
+import org.justonce.messaging.UnusableMessageException;
+import org.justonce.platform.CallContext;
+
+/** Requests and replies as IBM MQ's client reads and writes them. */
+class RepliesOnIbmMqTest {
+  private static final Set<String> OWN = Set.of("SHOP.ORDERS", "queue:///SHOP.DEAD");
+
+  private final MQMD descriptor = IbmMq.descriptor("order-17");
+
+  private ReplyAddress address() throws JMSException, ReflectiveOperationException {
+    return ReplyAddress.of(IbmMq.receive(descriptor, new byte[] {'{', '}'}), OWN, "auto")
+        .orElseThrow();
+  }
+
+  private static ReplyAddress addressOfPartner(String uri)
+      throws JMSException, ReflectiveOperationException {
+    Message request = IbmMq.receive(IbmMq.descriptor("order-17"), new byte[] {'{', '}'});
+    request.clearProperties();
+    request.setStringProperty("justonceSender", "acme");
+    request.setJMSReplyTo(new MQQueue(uri));
+    return ReplyAddress.of(request, OWN, "auto").orElseThrow();
+  }
+
+  private IbmMq.Wire reply(int status, String body)
+      throws JMSException, ReflectiveOperationException {
+    descriptor.setReplyToQ("PARTNER.REPLIES");
+    descriptor.setReplyToQMgr("QM2");
+    List<IbmMq.Wire> replies =
+        IbmMq.send(address().messages("1", status, body, CallContext.current().trace()));
+    assertThat(replies).hasSize(1);
+    return replies.get(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"justonce.orders,QM1", "SHOP.ORDERS,QM1", "SHOP.ORDERS,''", "SHOP.DEAD,QM.PROD"})
+  void noReplyGoesToOurQueuesOnAnyQueueManager(String queue, String manager) {
+    descriptor.setReplyToQ(queue);
+    descriptor.setReplyToQMgr(manager);
+    assertThatThrownBy(this::address).isInstanceOf(UnusableMessageException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "queue://QM1/justonce%2Eorders",
+        "queue:///SHOP%2eORDERS?priority=1",
+        "queue://QM1/answers.globex",
+        "queue://QM1/answers%2Eglobex",
+        "queue://QM1/SYSTEM.ADMIN.COMMAND.QUEUE"
+      })
+  void aPartnerReachesNoOtherQueueHoweverItIsSpelt(String uri) {
+    assertThatThrownBy(() -> addressOfPartner(uri)).isInstanceOf(UnusableMessageException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "answers.acme, answers.acme",
+    "queue://QM1/answers.acme, answers.acme",
+    "queue://QM.PROD/answers.acme.orders?targetClient=1, answers.acme.orders",
+    "queue://QM1/AMQ.5F3A1B2C20001234?persistence=1, AMQ.5F3A1B2C20001234",
+    "queue:///answers.acme?XMSC_DESTINATION_NAME=SHOP.ORDERS&CCSID=819, answers.acme"
+  })
+  void theReplyGoesToTheQueueThatWasChecked(String uri, String queue) throws Exception {
+    MQQueue asked = new MQQueue(uri);
+    MQQueue reached = new MQQueue(addressOfPartner(uri).destination());
+    assertThat(reached.getBaseQueueName()).isEqualTo(queue);
+    assertThat(reached.getBaseQueueManagerName()).isEqualTo(asked.getBaseQueueManagerName());
+    assertThat(reached.getCCSID()).isEqualTo(asked.getCCSID());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 201, 409})
+  void aSenderWithoutRfh2ReadsTheStatusInTheBody(int status) throws Exception {
+    IbmMq.Wire reply = reply(status, "{\"status\":\"PAID\"}");
+    assertThat(reply.descriptor().getFormat()).isEqualTo(CMQC.MQFMT_STRING);
+    assertThat(reply.text()).isEqualTo("{\"httpStatus\":" + status + ",\"status\":\"PAID\"}");
+    assertThat(reply.descriptor().getCorrelId()).isEqualTo(descriptor.getMsgId());
+  }
+
+  @Test
+  void aSenderWithRfh2ReadsTheStatusInAProperty() throws Exception {
+    IbmMq.Wire wire =
+        IbmMq.send(
+                addressOfPartner("queue://QM1/answers.acme")
+                    .messages("1", 201, "{}", CallContext.current().trace()))
+            .get(0);
+    byte[] data = new byte[wire.data().remaining()];
+    wire.data().get(data);
+    Message reply = IbmMq.receive(wire.descriptor(), data);
+    assertThat(reply.getIntProperty("status")).isEqualTo(201);
+    assertThat(reply.getBody(String.class)).isEqualTo("{}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "auto, 0, P-1 native",
+    "auto, 1, native",
+    "messageId, 0, P-1",
+    "messageId, 1, P-1",
+    "JMSMessageID, 0, native"
+  })
+  void theSettingChoosesForARequestWithTwoIds(String setting, long expiration, String ids)
+      throws Exception {
+    Message request = IbmMq.receive(descriptor, new byte[] {'{', '}'});
+    request.clearProperties();
+    request.setStringProperty("messageId", "P-1");
+    request.setJMSExpiration(expiration);
+    request.setJMSReplyTo(new MQQueue("answers.acme"));
+    assertThat(
+            ReplyAddress.of(request, OWN, setting)
+                .orElseThrow()
+                .messages("1", 201, "{}", CallContext.current().trace()))
+        .extracting(OutgoingMessage::correlationId)
+        .containsExactly(ids.replace("native", request.getJMSMessageID()).split(" ", -1));
+  }
+
+  @Test
+  void theBackoutCountGivesTheDeliveryCount() throws Exception {
+    descriptor.setBackoutCount(2);
+    assertThat(IbmMq.receive(descriptor, new byte[] {'{', '}'}).getIntProperty("JMSXDeliveryCount"))
+        .isEqualTo(3);
+  }
+
+  @Test
+  void aCorrelationIdComesBackByteForByte() throws Exception {
+    byte[] id = Arrays.copyOf(new byte[] {0, -1, -128, 7}, CMQC.MQ_CORREL_ID_LENGTH);
+    descriptor.setCorrelId(id);
+    assertThat(reply(201, "{}").descriptor().getCorrelId()).isEqualTo(id);
+  }
+
+  /** A temporary dynamic queue rejects persistent messages. */
+  @Test
+  void theReplyToANonPersistentRequestIsNotPersistent() throws Exception {
+    descriptor.setReplyToQ("ESB.5F3A1B2C20001234");
+    descriptor.setPersistence(CMQC.MQPER_NOT_PERSISTENT);
+    assertThat(new MQQueue(address().destination()).getPersistence())
+        .isEqualTo(DeliveryMode.NON_PERSISTENT);
+    descriptor.setPersistence(CMQC.MQPER_PERSISTENT);
+    assertThat(new MQQueue(address().destination()).getPersistence())
+        .isNotEqualTo(DeliveryMode.NON_PERSISTENT);
+  }
+}
