@@ -3,6 +3,7 @@ package org.justonce.platform;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -23,7 +24,9 @@ public final class VirtualClock implements AutoCloseable {
 
   public VirtualClock(DataSource empty) {
     SchemaMigration.migrate(empty, false);
-    database = new TestDatabase(shifted(DataSource.class, empty), "VALUES (0)");
+    database =
+        new TestDatabase(
+            rewriting(DataSource.class, empty, (connection, sql) -> shifted(sql)), "VALUES (0)");
   }
 
   /** By two seconds or more: the application ignores a smaller difference. */
@@ -40,22 +43,30 @@ public final class VirtualClock implements AutoCloseable {
     NodeClock.follow(Duration.ofSeconds(seconds));
   }
 
-  private <T> T shifted(Class<T> type, T real) {
+  private String shifted(String sql) {
+    return CLOCK
+        .matcher(sql)
+        .replaceAll("{fn TIMESTAMPADD(SQL_TSI_SECOND, " + aheadSeconds + ", $0)}");
+  }
+
+  /** Gives the SQL that is prepared in place of the application's. */
+  interface Rewrite {
+    String of(Connection connection, String sql) throws SQLException;
+  }
+
+  static <T> T rewriting(Class<T> type, T real, Rewrite rewrite) {
     return type.cast(
         Proxy.newProxyInstance(
-            getClass().getClassLoader(),
+            VirtualClock.class.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
               if (method.getName().equals("prepareStatement")) {
-                arguments[0] =
-                    CLOCK
-                        .matcher((String) arguments[0])
-                        .replaceAll("{fn TIMESTAMPADD(SQL_TSI_SECOND, " + aheadSeconds + ", $0)}");
+                arguments[0] = rewrite.of((Connection) real, (String) arguments[0]);
               }
               try {
                 Object result = method.invoke(real, arguments);
                 return method.getName().equals("getConnection")
-                    ? shifted(Connection.class, (Connection) result)
+                    ? rewriting(Connection.class, (Connection) result, rewrite)
                     : result;
               } catch (InvocationTargetException e) {
                 throw e.getCause();

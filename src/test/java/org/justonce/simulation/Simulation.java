@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.TestedGate;
+import org.justonce.platform.SeededMachine;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 
@@ -108,6 +109,7 @@ final class Simulation {
   Simulation(TestedShop shop, Gates gates, long seed) {
     this.seed = seed;
     List<String> providers = SET_UPS.get(Math.floorMod(seed, SET_UPS.size()));
+    SeededMachine.start(seed);
     shop.reset(providers);
     world = new World(shop, providers, new SplittableRandom(seed));
     calls = new Calls(world);

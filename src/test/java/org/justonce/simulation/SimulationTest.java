@@ -12,11 +12,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.platform.OnPostgres;
+import org.justonce.platform.SeededClasses;
+import org.justonce.platform.SeededMachine;
 import org.justonce.provider.reconcile.TestedShop;
 
 /** Money adds up, whoever acts and whatever is lost. */
 @OnPostgres
+@ExtendWith(SeededClasses.class)
 class SimulationTest {
 
   /** Enough to reach every method that moves money. */
@@ -25,8 +29,14 @@ class SimulationTest {
   private static final int HISTORIES = Integer.getInteger("simulation.histories", USUAL_HISTORIES);
   private static final long FIRST_SEED = Long.getLong("simulation.seed", 1);
 
+  /** A seed with both kinds of provider. */
+  private static final long STRIPE_AND_GENERIC = 2;
+
   /** How many runs may be spent on shortening a history that fails. */
   private static final int SHORTENING = Integer.getInteger("simulation.shortening", 150);
+
+  private static final List<String> TABLES =
+      List.of("payment", "refund", "money_back", "approval", "payment_authorization");
 
   private record Failure(Throwable cause, String history) {
 
@@ -42,7 +52,7 @@ class SimulationTest {
   @Test
   void everyHistoryHoldsTheInvariants(DataSource empty) {
     Map<String, Integer> seen = new TreeMap<>();
-    try (TestedShop wired = new TestedShop(empty)) {
+    try (TestedShop wired = new TestedShop(SeededMachine.running(empty))) {
       shop = wired;
       gates = new Simulation.Gates(shop);
       for (int run = 0; run * Simulation.HISTORIES < HISTORIES; run++) {
@@ -54,8 +64,7 @@ class SimulationTest {
               "Repeat it with -Dsimulation.seed=" + seed + "\n" + shortest.history(),
               shortest.cause());
         }
-        for (String table :
-            List.of("payment", "refund", "money_back", "approval", "payment_authorization")) {
+        for (String table : TABLES) {
           seen.merge(table, shop.books.strings("SELECT id FROM " + table).size(), Integer::sum);
         }
       }
@@ -64,6 +73,27 @@ class SimulationTest {
     assertThat(HISTORIES < USUAL_HISTORIES ? Set.<String>of() : moneyMethods())
         .as("methods that move money: make each an action, or declare it harmless in MoneyMethods")
         .isSubsetOf(shop.books.transactions.called);
+  }
+
+  @Test
+  void aSeedGivesTheSameHistoryAndRowsAgain(DataSource empty) {
+    try (TestedShop wired = new TestedShop(SeededMachine.running(empty))) {
+      shop = wired;
+      gates = new Simulation.Gates(shop);
+      List<String> first = traceOf(STRIPE_AND_GENERIC);
+
+      assertThat(traceOf(STRIPE_AND_GENERIC)).isNotEmpty().containsExactlyElementsOf(first);
+    }
+  }
+
+  /** What has happened, then the rows with their ids and times. */
+  private List<String> traceOf(long seed) {
+    Simulation simulation = new Simulation(shop, gates, seed);
+    simulation.run(Simulation.allSteps());
+    List<String> trace = new ArrayList<>(simulation.world.history);
+    TABLES.forEach(
+        table -> trace.addAll(shop.books.strings("SELECT t::text FROM " + table + " t")));
+    return trace;
   }
 
   private static Set<String> moneyMethods() {

@@ -256,8 +256,10 @@ public final class GenericAccount {
   }
 
   static JsonObjectBuilder money(String ref, long amount) {
-    return Json.createObjectBuilder(
-        Map.of("providerRef", ref, "amountMinor", amount, "currency", "EUR"));
+    return Json.createObjectBuilder()
+        .add("providerRef", ref)
+        .add("amountMinor", amount)
+        .add("currency", "EUR");
   }
 
   void tell(String type, JsonObjectBuilder data) {

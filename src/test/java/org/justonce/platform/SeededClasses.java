@@ -1,0 +1,91 @@
+package org.justonce.platform;
+
+import static net.bytebuddy.matcher.ElementMatchers.any;
+import static net.bytebuddy.matcher.ElementMatchers.is;
+import static net.bytebuddy.matcher.ElementMatchers.named;
+
+import java.lang.reflect.Method;
+import java.time.Instant;
+import net.bytebuddy.ByteBuddy;
+import net.bytebuddy.asm.MemberSubstitution;
+import net.bytebuddy.dynamic.ClassFileLocator;
+import net.bytebuddy.implementation.MethodCall;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * Runs test methods on a copy of the project's classes in which {@link StoredInstant} and {@link
+ * Identifiers} ask the {@link SeededMachine}. So the application needs no switch for that, and
+ * other tests keep the real clock. The methods' parameters must be types of the JDK.
+ */
+public final class SeededClasses extends ClassLoader implements InvocationInterceptor {
+
+  public SeededClasses() {
+    super(SeededClasses.class.getClassLoader());
+  }
+
+  @Override
+  public void interceptTestMethod(
+      Invocation<Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext context)
+      throws ReflectiveOperationException {
+    invocation.skip();
+    Class<?> copy = loadClass(call.getTargetClass().getName());
+    Method test = call.getExecutable();
+    ClassLoader usual = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(this);
+    try {
+      ReflectionSupport.invokeMethod(
+          copy.getDeclaredMethod(test.getName(), test.getParameterTypes()),
+          ReflectionSupport.newInstance(copy),
+          call.getArguments().toArray());
+    } finally {
+      Thread.currentThread().setContextClassLoader(usual);
+    }
+  }
+
+  @Override
+  protected synchronized Class<?> loadClass(String name, boolean resolve)
+      throws ClassNotFoundException {
+    Class<?> loaded = findLoadedClass(name);
+    if (loaded != null) {
+      return loaded;
+    }
+    Class<?> original = getParent().loadClass(name);
+    if (!name.startsWith("org.justonce.")) {
+      return original;
+    }
+    try {
+      byte[] code = codeOf(original);
+      return defineClass(name, code, 0, code.length, original.getProtectionDomain());
+    } catch (NoSuchMethodException e) {
+      throw new ClassNotFoundException(name, e);
+    }
+  }
+
+  private static byte[] codeOf(Class<?> original) throws NoSuchMethodException {
+    if (original == StoredInstant.class) {
+      return new ByteBuddy()
+          .redefine(original)
+          .visit(
+              MemberSubstitution.strict()
+                  .method(is(Instant.class.getMethod("now")))
+                  .replaceWith(SeededMachine.class.getDeclaredMethod("now"))
+                  .on(any()))
+          .make()
+          .getBytes();
+    }
+    if (original == Identifiers.class) {
+      return new ByteBuddy()
+          .redefine(original)
+          .method(named("next"))
+          .intercept(MethodCall.invoke(SeededMachine.class.getDeclaredMethod("nextId")))
+          .make()
+          .getBytes();
+    }
+    return ClassFileLocator.ForClassLoader.read(original);
+  }
+}

@@ -1,0 +1,84 @@
+package org.justonce.platform;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoField;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
+
+/**
+ * Derives from a seed what a machine leaves to chance: the time, new ids, and the order of rows
+ * that are read without {@code ORDER BY}. For one thread, in a test that has {@link SeededClasses}.
+ */
+public final class SeededMachine {
+
+  private static final Instant FIRST_DAY = Instant.parse("2026-01-01T00:00:00Z");
+
+  /** About what a statement takes. */
+  private static final Duration TICK = Duration.ofNanos(250_000);
+
+  private static Instant time = FIRST_DAY;
+  private static SplittableRandom random = new SplittableRandom(0);
+
+  private SeededMachine() {}
+
+  /** Begins anew, at some moment of the first day. */
+  public static void start(long seed) {
+    random = new SplittableRandom(seed).split();
+    time = FIRST_DAY.plusMillis(random.nextLong(Duration.ofDays(1).toMillis()));
+    NodeClock.skew(NodeClock.SKEW.negated());
+  }
+
+  /** Time passes only when it is read, and with each statement. */
+  static Instant now() {
+    time = time.plus(TICK);
+    return time;
+  }
+
+  /** A UUID version 7 that sorts after the earlier ones. */
+  static String nextId() {
+    Instant now = now();
+    long high = (now.toEpochMilli() << 16) | 0x7000 | (now.get(ChronoField.MICRO_OF_SECOND) % 1000);
+    return new UUID(high, (random.nextLong() >>> 2) | Long.MIN_VALUE).toString();
+  }
+
+  /** A PostgreSQL whose prepared statements run on this machine. */
+  public static DataSource running(DataSource postgres) {
+    Map<Connection, Instant> transactionStarts = new HashMap<>();
+    return VirtualClock.rewriting(
+        DataSource.class,
+        postgres,
+        (connection, sql) -> {
+          Instant now = now();
+          if (isIdle(connection)) {
+            transactionStarts.put(connection, now);
+          }
+          return ordered(sql)
+              .replace("clock_timestamp()", literal(now))
+              .replace(
+                  "CURRENT_TIMESTAMP", literal(transactionStarts.getOrDefault(connection, now)));
+        });
+  }
+
+  private static boolean isIdle(Connection connection) throws SQLException {
+    return connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.IDLE;
+  }
+
+  private static String literal(Instant instant) {
+    return "CAST('" + instant + "' AS timestamptz)";
+  }
+
+  /** Else the order follows from the plan and from where rows lie, which vacuum changes. */
+  private static String ordered(String sql) {
+    return sql.startsWith("SELECT") && !sql.contains("ORDER BY")
+        ? "SELECT * FROM (" + sql + ") whole_row ORDER BY whole_row"
+        : sql;
+  }
+}
