@@ -7,15 +7,12 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
-import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderProblem;
@@ -24,7 +21,6 @@ import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Inserted;
-import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemType;
 import org.justonce.platform.SqlChange;
 
@@ -100,35 +96,6 @@ public class PaymentLedger {
       return Optional.empty();
     }
     return Optional.ofNullable(entityManager.find(Payment.class, paymentId));
-  }
-
-  /**
-   * A keyset page of payments, oldest first: its cost does not grow with its distance from the
-   * start.
-   *
-   * @param status null for any
-   * @param after the last payment of the page before; null for the first page
-   */
-  public List<Payment> page(
-      TenantScope tenant, Payment.Status status, ListCursor after, int limit) {
-    // two queries: for one with OR, PostgreSQL reads all orders of the tenant first
-    return Stream.of(
-            "EXISTS (SELECT o FROM Order o WHERE o.tenant = ? AND o.id = COALESCE(p.orderId, p.claimedOrderId))",
-            "p.tenant = ? AND p.orderId IS NULL")
-        .limit(tenant.isAll() ? 1 : 2)
-        .flatMap(
-            ofTenant ->
-                new ListQuery("SELECT p FROM Payment p")
-                        .and(ofTenant, tenant.only())
-                        .and("p.status = ?", status)
-                        .orderBy("p.recordedAt", "p.id")
-                        .after(after, ListCursor::keys)
-                        .entities(entityManager, Payment.class, limit)
-                        .stream())
-        .distinct()
-        .sorted(Comparator.comparing(Payment::recordedAt).thenComparing(Payment::id))
-        .limit(limit)
-        .toList();
   }
 
   /** The payments that have settled the order or claim it, oldest first. */

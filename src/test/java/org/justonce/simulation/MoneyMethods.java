@@ -35,7 +35,6 @@ final class MoneyMethods {
           "PaymentLedger.find",
           "PaymentLedger.of",
           "PaymentLedger.ofOrder",
-          "PaymentLedger.page",
           "PaymentLedger.splitInto",
           "PaymentReversalLedger.missing",
           "RefundOutcomeService.mayRepeatALostOne",

@@ -2,8 +2,12 @@ package org.justonce.order.query;
 
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.Payment;
@@ -12,22 +16,32 @@ import org.justonce.order.PaymentReversalLedger;
 import org.justonce.order.PaymentView;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 
 /** What there is to read of payments, of all tenants: for operators. Changes and locks nothing. */
 @Stateless
 public class PaymentQueries {
 
-  private PaymentLedger payments;
-  private PaymentReversalLedger reversals;
-  private Database database;
+  private static final Comparator<ListCursor> OLDEST_FIRST =
+      Comparator.comparing(ListCursor::createdAt).thenComparing(ListCursor::id);
+
+  @PersistenceContext(unitName = "justonce")
+  private EntityManager entityManager;
+
+  @Inject private PaymentLedger payments;
+  @Inject private PaymentReversalLedger reversals;
+  @Inject private Database database;
 
   /** For the container. */
   public PaymentQueries() {}
 
-  @Inject
   public PaymentQueries(
-      PaymentLedger payments, PaymentReversalLedger reversals, Database database) {
+      EntityManager entityManager,
+      PaymentLedger payments,
+      PaymentReversalLedger reversals,
+      Database database) {
+    this.entityManager = entityManager;
     this.payments = payments;
     this.reversals = reversals;
     this.database = database;
@@ -62,7 +76,25 @@ public class PaymentQueries {
   public List<PaymentView> list(
       TenantScope tenant, Payment.Status status, ListCursor after, int limit) {
     database.limitStatements();
-    return payments.page(tenant, status, after, limit).stream().map(PaymentView::of).toList();
+    // two queries: for one with OR, PostgreSQL reads all orders of the tenant first
+    return Stream.of(
+            "EXISTS (SELECT o FROM Order o WHERE o.tenant = ? AND o.id = COALESCE(p.orderId, p.claimedOrderId))",
+            "p.tenant = ? AND p.orderId IS NULL")
+        .limit(tenant.isAll() ? 1 : 2)
+        .flatMap(
+            ofTenant ->
+                new ListQuery("SELECT p FROM Payment p")
+                        .and(ofTenant, tenant.only())
+                        .and("p.status = ?", status)
+                        .orderBy("p.recordedAt", "p.id")
+                        .after(after, ListCursor::keys)
+                        .entities(entityManager, Payment.class, limit)
+                        .stream())
+        .distinct()
+        .map(PaymentView::of)
+        .sorted(Comparator.comparing(PaymentView::cursor, OLDEST_FIRST))
+        .limit(limit)
+        .toList();
   }
 
   /**
