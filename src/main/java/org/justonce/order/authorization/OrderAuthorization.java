@@ -12,7 +12,10 @@ import jakarta.persistence.Enumerated;
 import java.io.StringReader;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.justonce.application.json.NullableText;
+import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.order.value.AuthorizationStatus;
 
 /** How an order is captured, and a copy of the hold that it shows, in the order's own row. */
@@ -61,13 +64,28 @@ public class OrderAuthorization {
 
   public void copy(PaymentAuthorization hold) {
     status = hold.status();
-    json = hold.json().toString();
+    json = jsonOf(hold).toString();
   }
 
   public boolean isCopyOf(PaymentAuthorization hold) {
     return json() instanceof JsonObject shown
         && Stream.of("provider", "providerRef")
-            .allMatch(field -> shown.get(field).equals(hold.json().get(field)));
+            .allMatch(field -> shown.get(field).equals(jsonOf(hold).get(field)));
+  }
+
+  /** As the API shows a hold. */
+  public static JsonObject jsonOf(PaymentAuthorization hold) {
+    AuthorizationRequest state = hold.request();
+    long captureMinor = state.captureMinor();
+    return JSON.createObjectBuilder()
+        .add("status", state.status().name())
+        .add("amountMinor", hold.money().amountMinor())
+        .add("captureBefore", NullableText.of(Objects.toString(state.hold().captureBefore(), null)))
+        .add("provider", hold.money().provider())
+        .add("providerRef", state.providerRef())
+        .add("captureMinor", captureMinor == 0 ? JsonValue.NULL : JSON.createValue(captureMinor))
+        .add("reason", NullableText.of(hold.reason()))
+        .build();
   }
 
   /** JSON's null for none. */

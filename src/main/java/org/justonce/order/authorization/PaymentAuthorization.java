@@ -1,9 +1,5 @@
 package org.justonce.order.authorization;
 
-import static org.justonce.platform.SharedJson.JSON;
-
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -13,7 +9,6 @@ import jakarta.persistence.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import org.justonce.application.json.NullableText;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.AuthorizationRequest;
@@ -301,18 +296,5 @@ public class PaymentAuthorization {
   /** Why it is released, or why its last capture has failed; null for neither. */
   public String reason() {
     return reason;
-  }
-
-  /** As the API shows it. */
-  public JsonObject json() {
-    return JSON.createObjectBuilder()
-        .add("status", status.name())
-        .add("amountMinor", amountMinor)
-        .add("captureBefore", NullableText.of(Objects.toString(captureBefore, null)))
-        .add("provider", provider)
-        .add("providerRef", providerRef)
-        .add("captureMinor", captureMinor == null ? JsonValue.NULL : JSON.createValue(captureMinor))
-        .add("reason", NullableText.of(reason))
-        .build();
   }
 }
