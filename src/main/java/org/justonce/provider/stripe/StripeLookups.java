@@ -1,7 +1,6 @@
 package org.justonce.provider.stripe;
 
 import com.stripe.StripeClient;
-import com.stripe.net.ApiResource.RequestMethod;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.value.AuthorizationRequest;
-import org.justonce.platform.StrictJson;
 import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderHttp;
@@ -28,7 +26,7 @@ import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RefusedByProviderException;
 
 /**
- * Asks Stripe. Responses are read as JSON, like its webhooks.
+ * Asks Stripe about pages, holds, refunds and events.
  *
  * <p>Source: Stripe, "Process undelivered webhook events", and the API reference of Checkout
  * Sessions.
@@ -41,18 +39,18 @@ final class StripeLookups implements ProviderLookups {
   private static final String SESSIONS = "/v1/checkout/sessions/";
   private static final String INTENTS = "/v1/payment_intents/";
 
-  private final StripeClient client;
+  private final StripeReader stripe;
   private final ProviderSettings provider;
 
   StripeLookups(StripeClient client, ProviderSettings provider) {
-    this.client = client;
+    this.stripe = new StripeReader(client);
     this.provider = provider;
   }
 
   @Override
   public Page page(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException {
-    JsonObject session = get(SESSIONS + ProviderHttp.encoded(paymentId));
+    JsonObject session = stripe.get(SESSIONS + ProviderHttp.encoded(paymentId));
     return switch (session.getString("status")) {
       case "open" -> Page.OPEN;
       case "expired" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
@@ -77,7 +75,8 @@ final class StripeLookups implements ProviderLookups {
   /** By its intent alone: neither the session's status nor its total tells what was captured. */
   private Page held(String page, JsonObject session)
       throws IOException, TimeoutException, InterruptedException {
-    JsonObject intent = get(INTENTS + ProviderHttp.encoded(session.getString("payment_intent")));
+    JsonObject intent =
+        stripe.get(INTENTS + ProviderHttp.encoded(session.getString("payment_intent")));
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" -> money(intent, page, false);
       case "canceled" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
@@ -90,7 +89,7 @@ final class StripeLookups implements ProviderLookups {
   @Override
   public Page authorization(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException {
-    JsonObject intent = get(INTENTS + ProviderHttp.encoded(hold.providerRef()));
+    JsonObject intent = stripe.get(INTENTS + ProviderHttp.encoded(hold.providerRef()));
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" ->
           money(intent, hold.paymentId(), hold.hold().captureBefore() == null);
@@ -121,7 +120,7 @@ final class StripeLookups implements ProviderLookups {
     }
     JsonObject details =
         StripeFields.object(
-            get("/v1/charges/" + ProviderHttp.encoded(charge.getString())),
+            stripe.get("/v1/charges/" + ProviderHttp.encoded(charge.getString())),
             "payment_method_details");
     return Optional.ofNullable(
         StripeFields.time(StripeFields.object(details, "card"), "capture_before", 0));
@@ -149,7 +148,7 @@ final class StripeLookups implements ProviderLookups {
                 made - AuthorizationStore.AT_ONCE.toSeconds(),
                 made + AuthorizationStore.AT_ONCE.toSeconds());
     JsonObject timed =
-        all(around).stream()
+        stripe.all(around).stream()
             .filter(
                 event ->
                     intent
@@ -183,7 +182,8 @@ final class StripeLookups implements ProviderLookups {
   private boolean hasFailed(String intent)
       throws IOException, TimeoutException, InterruptedException {
     return ifPermitted(
-            () -> Optional.of(get(INTENTS + ProviderHttp.encoded(intent)).getString("status")))
+            () ->
+                Optional.of(stripe.get(INTENTS + ProviderHttp.encoded(intent)).getString("status")))
         .filter(Set.of("requires_payment_method", "canceled")::contains)
         .isPresent();
   }
@@ -192,7 +192,7 @@ final class StripeLookups implements ProviderLookups {
   public boolean cancel(String paymentId)
       throws IOException, TimeoutException, InterruptedException {
     try {
-      StripeHttp.answer(() -> client.v1().checkout().sessions().expire(paymentId));
+      StripeHttp.answer(() -> stripe.client().v1().checkout().sessions().expire(paymentId));
     } catch (RefusedByProviderException e) {
       // it is no longer open, and the caller looks up what it is
     }
@@ -210,20 +210,7 @@ final class StripeLookups implements ProviderLookups {
 
   private List<JsonObject> refundsOf(String intent)
       throws IOException, TimeoutException, InterruptedException {
-    return all("/v1/refunds?payment_intent=" + ProviderHttp.encoded(intent));
-  }
-
-  /** The items of all pages, the oldest first. */
-  private List<JsonObject> all(String query)
-      throws IOException, TimeoutException, InterruptedException {
-    List<JsonObject> all = new ArrayList<>();
-    String after = "";
-    do {
-      JsonObject page = list(query, after);
-      items(page).forEach(item -> all.add(0, item));
-      after = next(page);
-    } while (!after.isEmpty());
-    return all;
+    return stripe.all("/v1/refunds?payment_intent=" + ProviderHttp.encoded(intent));
   }
 
   @Override
@@ -246,7 +233,7 @@ final class StripeLookups implements ProviderLookups {
             .map(type -> "&types%5B%5D=" + type)
             .collect(Collectors.joining());
     JsonObject page =
-        list(
+        stripe.list(
             "/v1/events?created%5Bgte%5D="
                 + (Math.min(from, to) - OVERLAP.toSeconds())
                 + "&created%5Blte%5D="
@@ -254,50 +241,15 @@ final class StripeLookups implements ProviderLookups {
                 + types,
             parts.length > 1 ? parts[2] : "");
     List<Callback.Genuine> events = new ArrayList<>();
-    for (JsonObject item : items(page)) {
+    for (JsonObject item : StripeReader.items(page)) {
       if (StripeEvent.read(item, provider) instanceof Callback.Genuine event) {
         events.add(0, event);
       }
     }
-    String after = next(page);
+    String after = StripeReader.next(page);
     return new Events(
         events,
         after.isEmpty() ? String.valueOf(to) : from + " " + to + " " + after,
         !after.isEmpty());
-  }
-
-  /** Begins again when Stripe has forgotten the item after which to go on. */
-  private JsonObject list(String query, String after)
-      throws IOException, TimeoutException, InterruptedException {
-    try {
-      return get(
-          query
-              + "&limit=100"
-              + (after.isEmpty() ? "" : "&starting_after=" + ProviderHttp.encoded(after)));
-    } catch (RefusedByProviderException e) {
-      if (!after.startsWith("evt_")) {
-        throw e;
-      }
-      return list(query, "");
-    }
-  }
-
-  private static List<JsonObject> items(JsonObject page) {
-    return page.getJsonArray("data").getValuesAs(JsonObject.class);
-  }
-
-  /** The id after which the next page begins; empty on the last. */
-  private static String next(JsonObject page) {
-    List<JsonObject> items = items(page);
-    return page.getBoolean("has_more") ? items.get(items.size() - 1).getString("id") : "";
-  }
-
-  private JsonObject get(String path) throws IOException, TimeoutException, InterruptedException {
-    try {
-      return StrictJson.object(
-          StripeHttp.answer(() -> client.rawRequest(RequestMethod.GET, path, "")).body());
-    } catch (StrictJson.Malformed e) {
-      throw new IOException(e.getMessage(), e);
-    }
   }
 }

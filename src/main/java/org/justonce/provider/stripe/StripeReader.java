@@ -1,0 +1,63 @@
+package org.justonce.provider.stripe;
+
+import com.stripe.StripeClient;
+import com.stripe.net.ApiResource.RequestMethod;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import org.justonce.platform.StrictJson;
+import org.justonce.provider.ProviderHttp;
+import org.justonce.provider.RefusedByProviderException;
+
+/** Reads Stripe's objects and paginated lists as JSON, like its webhooks. */
+record StripeReader(StripeClient client) {
+
+  /** The items of all pages, the oldest first. */
+  List<JsonObject> all(String query) throws IOException, TimeoutException, InterruptedException {
+    List<JsonObject> all = new ArrayList<>();
+    String after = "";
+    do {
+      JsonObject page = list(query, after);
+      items(page).forEach(item -> all.add(0, item));
+      after = next(page);
+    } while (!after.isEmpty());
+    return all;
+  }
+
+  /** Begins again when Stripe has forgotten the item after which to go on. */
+  JsonObject list(String query, String after)
+      throws IOException, TimeoutException, InterruptedException {
+    try {
+      return get(
+          query
+              + "&limit=100"
+              + (after.isEmpty() ? "" : "&starting_after=" + ProviderHttp.encoded(after)));
+    } catch (RefusedByProviderException e) {
+      if (!after.startsWith("evt_")) {
+        throw e;
+      }
+      return list(query, "");
+    }
+  }
+
+  static List<JsonObject> items(JsonObject page) {
+    return page.getJsonArray("data").getValuesAs(JsonObject.class);
+  }
+
+  /** The id after which the next page begins; empty on the last. */
+  static String next(JsonObject page) {
+    List<JsonObject> items = items(page);
+    return page.getBoolean("has_more") ? items.get(items.size() - 1).getString("id") : "";
+  }
+
+  JsonObject get(String path) throws IOException, TimeoutException, InterruptedException {
+    try {
+      return StrictJson.object(
+          StripeHttp.answer(() -> client.rawRequest(RequestMethod.GET, path, "")).body());
+    } catch (StrictJson.Malformed e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+}
