@@ -370,7 +370,9 @@ paths:
       description: >-
         The file is read in the background; follow `Location`. The products are changed only if all rows are right, and then all of them. What
         kind of file it is, its separator and its encoding are told from its content, not from `Content-Type`. At most 100 MB, also unpacked,
-        and a million rows. Role `catalogue` or `ops`.
+        and a million rows. A parameter that takes the title of a column also takes its position: `Price@C` is the title `Price` in column C,
+        and `@C` is column C whatever its title. For `skuColumn`, the title can be left out only if it is recognized as that of a sku.
+        Role `catalogue` or `ops`.
       x-problems: [invalid-parameter]
       parameters:
         - name: dryRun
@@ -396,7 +398,7 @@ paths:
         - {name: stockColumn, in: query, description: "the title of the column with the units for sale; `-` for none", schema: {type: string}}
         - {name: onHandColumn, in: query, description: "the title of the column with the units on hand, reserved ones included; `-` for none", schema: {type: string}}
         - {name: withdrawnColumn, in: query, description: "the title of the column with yes for withdrawn products; `-` for none", schema: {type: string}}
-        - {name: handleColumn, in: query, description: "the title of the column that is equal for the variants of a product; `-` for none", schema: {type: string}}
+        - {name: handleColumn, in: query, description: "the title of the column that is equal for the variants of a product, or filled only in the first row of each; `-` for none", schema: {type: string}}
         - {name: trackStockColumn, in: query, description: "the title of the column with no for products without stock tracking; `-` for none", schema: {type: string}}
       requestBody:
         required: true
@@ -2403,13 +2405,14 @@ components:
           items: {type: string}
         ignoredColumns:
           type: array
+          description: titles, written as in `columns`
           items: {type: string}
         ignoredSheets:
           type: array
           items: {type: string}
     ImportColumns:
       type: object
-      description: the title of the column that was taken for each field
+      description: the title of the column that was taken for each field; with its position, as in `Price@C`, if another column has the same title
       additionalProperties: {type: string}
     RowProblem:
       type: object

@@ -75,6 +75,10 @@ class FileReading {
           new Staging(
               products,
               new ProductLines(numbers, title, options.currency()),
+              new VariantRows(
+                  options.table().titles().containsKey(ProductColumns.HANDLE),
+                  table.labels().get(ProductColumns.NAME),
+                  report),
               options,
               report,
               lines -> store.stage(id, lines));

@@ -152,7 +152,7 @@ final class ImportReport {
     if (table != null && table.place() != null) {
       json.add("place", table.place())
           .add("headerRow", table.headerRow())
-          .add("columns", JSON.createObjectBuilder(table.columns()))
+          .add("columns", JSON.createObjectBuilder(table.labels()))
           .add("ignoredColumns", JSON.createArrayBuilder(table.unknownColumns()));
     }
     return json.build();

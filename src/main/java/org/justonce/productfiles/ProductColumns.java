@@ -176,7 +176,7 @@ final class ProductColumns {
               .understanding(NumberReader::isUnitOfPieces),
           Column.optional(WITHDRAWN, "withdrawn", "discontinued", "ausgelaufen")
               .understanding(any -> true),
-          Column.optional(HANDLE, HANDLE, "URL handle"),
+          Column.optional(HANDLE, HANDLE, "URL handle").sharing(),
           Column.optional(TRACK_STOCK, TRACK_STOCK).understanding(any -> true));
 
   private ProductColumns() {}

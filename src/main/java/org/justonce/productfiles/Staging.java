@@ -27,17 +27,19 @@ final class Staging implements RowConsumer {
   private final ImportOptions options;
   private final ImportReport report;
   private final Consumer<List<StagedLine>> store;
-  private final VariantRows variants = new VariantRows();
+  private final VariantRows variants;
   private final List<Row> rows = new ArrayList<>();
 
   Staging(
       ProductQueries products,
       ProductLines lines,
+      VariantRows variants,
       ImportOptions options,
       ImportReport report,
       Consumer<List<StagedLine>> store) {
     this.products = products;
     this.lines = lines;
+    this.variants = variants;
     this.options = options;
     this.report = report;
     this.store = store;
@@ -75,6 +77,7 @@ final class Staging implements RowConsumer {
     List<StagedLine> right = new ArrayList<>();
     for (Row row : rows) {
       String sku = ProductLines.writtenSku(row);
+      variants.follow(row);
       try {
         read(row, known.get(sku), levels.getOrDefault(sku, NO_STOCK)).ifPresent(right::add);
       } catch (TableException e) {
@@ -104,7 +107,7 @@ final class Staging implements RowConsumer {
           isEmpty ? "Skipped: no sku, price or stock." : "Skipped: a new product without a price.");
       return Optional.empty();
     }
-    ProductLine line = lines.read(row, known, level);
+    ProductLine line = lines.read(known == null ? variants.ofNewProduct(row) : row, known, level);
     if (known == null && !options.allowsSimilarSkus()) {
       SimilarSkus.check(row.cell(ProductColumns.SKU));
     }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param understands what may stand in brackets beside a name, such as a currency
  * @param hasKinds whether words behind a name count as if they stood in brackets, as in "price tax
  *     excluded"
+ * @param shares whether a column that is mapped to it can still be found for another by its title
  */
 public record Column(
     String key,
@@ -30,7 +31,8 @@ public record Column(
     Set<String> names,
     Set<String> looseNames,
     Predicate<String> understands,
-    boolean hasKinds) {
+    boolean hasKinds,
+    boolean shares) {
   private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]*)[)\\]]");
   private static final Pattern CHANGE = Pattern.compile("[%+±]");
   private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
@@ -46,24 +48,28 @@ public record Column(
 
   /** A column that a file must have. */
   public static Column required(String key, String... names) {
-    return new Column(key, true, allPlain(names), Set.of(), remark -> false, false);
+    return new Column(key, true, allPlain(names), Set.of(), remark -> false, false, false);
   }
 
   /** A column that a file may lack. */
   public static Column optional(String key, String... names) {
-    return new Column(key, false, allPlain(names), Set.of(), remark -> false, false);
+    return new Column(key, false, allPlain(names), Set.of(), remark -> false, false, false);
   }
 
   public Column loosely(String... titles) {
-    return new Column(key, required, names, allPlain(titles), understands, hasKinds);
+    return new Column(key, required, names, allPlain(titles), understands, hasKinds, shares);
   }
 
   public Column understanding(Predicate<String> remark) {
-    return new Column(key, required, names, looseNames, remark, hasKinds);
+    return new Column(key, required, names, looseNames, remark, hasKinds, shares);
   }
 
   public Column withKinds() {
-    return new Column(key, required, names, looseNames, understands, true);
+    return new Column(key, required, names, looseNames, understands, true, shares);
+  }
+
+  public Column sharing() {
+    return new Column(key, required, names, looseNames, understands, hasKinds, true);
   }
 
   Fit fit(String title) {

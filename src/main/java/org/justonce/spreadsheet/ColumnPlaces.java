@@ -1,20 +1,28 @@
 package org.justonce.spreadsheet;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.dhatim.fastexcel.reader.CellAddress;
 import org.justonce.spreadsheet.Column.Fit;
 import org.justonce.spreadsheet.TableProblem.Code;
 
 /** Finds the columns among the titles of a row. It takes one only where no other can be meant. */
 final class ColumnPlaces {
+  private static final Pattern POSITION = Pattern.compile("(.*?) ?@([A-Za-z]{1,2})");
+
   private final RawRow titles;
+  private final List<String> inOneLine;
   private final List<Column> columns;
   private final Map<String, String> chosen;
+  private final Map<String, List<Integer>> mapped = new HashMap<>();
   private final Map<String, Integer> places = new LinkedHashMap<>();
   private final List<TableProblem> doubts = new ArrayList<>();
   private final List<Column> missing = new ArrayList<>();
@@ -24,6 +32,12 @@ final class ColumnPlaces {
     this.titles = titles;
     this.columns = columns;
     this.chosen = chosen;
+    this.inOneLine = titles.cells().stream().map(cell -> inOneLine(cell.text())).toList();
+    for (Column column : columns) {
+      if (chosen.containsKey(column.key())) {
+        mapped.put(column.key(), meant(column, inOneLine(chosen.get(column.key()))));
+      }
+    }
     for (Column column : columns) {
       String wish = chosen.get(column.key());
       if (wish == null) {
@@ -36,8 +50,25 @@ final class ColumnPlaces {
     }
   }
 
+  /** By its title, or else by its position: {@code Price@C}, or {@code @C}. */
+  private List<Integer> meant(Column column, String wish) {
+    List<Integer> titled = titled(wish);
+    Matcher position = POSITION.matcher(wish);
+    if (!titled.isEmpty() || !position.matches()) {
+      return titled;
+    }
+    // each row has a column C, so only the title of a required column tells which is the header
+    List<Integer> candidates =
+        position.group(1).isEmpty()
+            ? where(place -> !column.required() || column.fit(title(place)) != Fit.OTHER)
+            : titled(position.group(1));
+    return candidates.stream()
+        .filter(place -> letter(place).equalsIgnoreCase(position.group(2)))
+        .toList();
+  }
+
   private void findChosen(Column column, String wish) {
-    List<Integer> found = where(title -> isSame(title, wish));
+    List<Integer> found = mapped.get(column.key());
     if (found.isEmpty() && !column.required()) {
       doubt(
           Code.MISSING_COLUMN,
@@ -80,34 +111,49 @@ final class ColumnPlaces {
       doubt(
           Code.DOUBLE_COLUMN,
           title(found.get(1)),
-          "Each of %s can be the %s. Map %2$s to one of them (%2$sColumn=…), or rename the others."
-              .formatted(listed(found), column.key()));
+          "Each of %s can be the %s. Map %2$s to one of them (such as %2$sColumn=%3$s), or rename the others."
+              .formatted(listed(found), column.key(), label(found.get(0))));
     } else if (column.required()) {
       missing.add(column);
     }
   }
 
+  /** Without the columns that are mapped to something else, unless that shares the only ones. */
   private List<Integer> fitting(Column column, Fit fit) {
-    return where(
-        title ->
-            column.fit(title) == fit
-                && (column.required()
-                    || chosen.values().stream().noneMatch(wish -> isSame(title, wish))));
+    List<Integer> all = where(place -> column.fit(title(place)) == fit);
+    List<Integer> free =
+        all.stream().filter(place -> column.required() || mappedTo(place).isEmpty()).toList();
+    return free.isEmpty()
+        ? all.stream().filter(place -> mappedTo(place).stream().allMatch(Column::shares)).toList()
+        : free;
   }
 
-  private static boolean isSame(String title, String wish) {
-    return inOneLine(title).equalsIgnoreCase(inOneLine(wish));
+  private List<Column> mappedTo(int place) {
+    return columns.stream()
+        .filter(column -> mapped.getOrDefault(column.key(), List.of()).contains(place))
+        .toList();
+  }
+
+  private List<Integer> titled(String title) {
+    return where(place -> inOneLine.get(place).equalsIgnoreCase(title));
+  }
+
+  /** The title, with the position if the title alone does not tell the column. */
+  private String label(int place) {
+    String title = inOneLine.get(place);
+    return title.isEmpty() || titled(title).size() > 1 ? title + "@" + letter(place) : title(place);
+  }
+
+  private static String letter(int place) {
+    return CellAddress.convertNumToColString(place);
   }
 
   private static String inOneLine(String text) {
     return Blanks.usual(text).replaceAll("\\s+", " ");
   }
 
-  private List<Integer> where(Predicate<String> test) {
-    return IntStream.range(0, titles.cells().size())
-        .filter(place -> test.test(title(place)))
-        .boxed()
-        .toList();
+  private List<Integer> where(IntPredicate test) {
+    return IntStream.range(0, titles.cells().size()).filter(test).boxed().toList();
   }
 
   private String title(int place) {
@@ -116,7 +162,7 @@ final class ColumnPlaces {
 
   private String listed(List<Integer> found) {
     return found.stream()
-        .map(this::title)
+        .map(this::label)
         .map(TableProblem::quoted)
         .collect(Collectors.joining(", "));
   }
@@ -128,6 +174,20 @@ final class ColumnPlaces {
   /** By key, from 0. */
   Map<String, Integer> places() {
     return places;
+  }
+
+  /** By key, what maps to the column that was taken. */
+  Map<String, String> labels() {
+    Map<String, String> labels = new LinkedHashMap<>();
+    places.forEach((key, place) -> labels.put(key, label(place)));
+    return labels;
+  }
+
+  /** The labels of the columns that have a title and were not taken. */
+  List<String> ignored() {
+    return where(place -> !title(place).isEmpty() && !places.containsValue(place)).stream()
+        .map(this::label)
+        .toList();
   }
 
   /** Whether each required column has at least a candidate. */
@@ -149,7 +209,7 @@ final class ColumnPlaces {
             "No row has the title %s. Found here: %s. Map %s to its column (%3$sColumn=…), or write the title above it."
                 .formatted(
                     TableProblem.quoted(chosen.getOrDefault(key, key)),
-                    listed(where(title -> !title.isEmpty()).stream().limit(20).toList()),
+                    listed(where(place -> !title(place).isEmpty()).stream().limit(20).toList()),
                     key)));
   }
 }

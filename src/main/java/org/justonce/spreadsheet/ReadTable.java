@@ -10,7 +10,9 @@ import java.util.Map;
  *     null if no table was found
  * @param headerRow as in {@link TableProblem#row()}
  * @param columns by {@link Column#key()}, the titles of the columns that were taken
- * @param titles all of the header
+ * @param labels the same as {@link TableChoices#titles()} takes them: with its position where a title
+ *     is not unique
+ * @param unknownColumns the labels of the columns that were ignored
  * @param above the text above the header
  * @param sheets all that people see
  * @param rows how many were accepted or refused; empty ones do not count
@@ -19,12 +21,8 @@ public record ReadTable(
     String place,
     int headerRow,
     Map<String, String> columns,
-    List<String> titles,
+    Map<String, String> labels,
+    List<String> unknownColumns,
     String above,
     List<String> sheets,
-    int rows) {
-  /** The titles of the columns that were ignored. */
-  public List<String> unknownColumns() {
-    return titles.stream().filter(title -> !columns.containsValue(title)).toList();
-  }
-}
+    int rows) {}

@@ -40,7 +40,7 @@ public final class TableReader {
         header = new HeaderSearch(columns, choices).in(tables);
       } catch (TableException e) {
         rows.refuse(e.problem());
-        return new ReadTable(null, 0, Map.of(), List.of(), "", sheets, 0);
+        return new ReadTable(null, 0, Map.of(), Map.of(), List.of(), "", sheets, 0);
       }
       List<TableProblem> problems = header.found().problems();
       problems.forEach(rows::refuse);
@@ -48,7 +48,8 @@ public final class TableReader {
           header.table().place(),
           header.titles().number(),
           header.columns(),
-          header.allTitles(),
+          header.found().labels(),
+          header.found().ignored(),
           header.above(),
           sheets,
           problems.isEmpty() ? readBelow(header, rows) : 0);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.ProductQueries;
@@ -112,6 +113,14 @@ abstract class ImportContract {
           sku,Preis (EK),stock / @,9,7 | priceColumn=- | 2000 7
           sku,Preis,Verkaufspreis / @,9,21 | | double-column 2000 50
           sku,Preis,Verkaufspreis / @,9,21 | priceColumn=Verkaufspreis | 2100 50
+          sku,Price,price / @,9,21 | priceColumn=Price | double-column 2000 50
+          sku,Price,price / @,9,21 | priceColumn=Price@C | 2100 50
+          sku,Price,price / @,9,21 | priceColumn=@b | 900 50
+          sku,Price,Cost / @,9,21 | priceColumn=Price@C | missing-column 2000 50
+          sku,Price / @,9 | priceColumn=@C | missing-column 2000 50
+          sku,Price (JPY),Price (JPY) / @,9,21 | priceColumn=@C | other-currency 2000 50
+          List,May / Code,Code,price / x,@,21 | skuColumn=Code@B | text-above-header 2100 50
+          List,May / sku,sku,price / x,@,21 | skuColumn=@B | text-above-header 2100 50
           sku,price / @,21 | stockColumn=Lager | missing-column 2000 50
           sku,Stock (minimum),Quantity / @,5,70 | | 2000 70
           sku,In stock / @,1 | | unclear-column 2000 50
@@ -143,6 +152,74 @@ abstract class ImportContract {
   void aValueIsTakenOnlyIfItHasOneMeaning(String csv, String parameter, String outcome)
       throws IOException {
     assertThat(confirm(preview(csv, parameter))).isEqualTo(outcome);
+  }
+
+  /** The mapping that the first problem advises. */
+  private static String advice(ProductImport rejected) {
+    assertThat(rejected.state()).isEqualTo(ImportState.REFUSED);
+    return rejected
+        .json()
+        .getJsonArray("problems")
+        .getJsonObject(0)
+        .getString("detail")
+        .replaceFirst(".*[( ](\\w+Column=.*?)\\)[,.] .*", "$1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sku,Price,Price / @,21,9 | price | Price@B | Price@C
+          sku,Preis (EUR),preis  (eur) / @,21,9 | price | Preis (EUR)@B | preis (eur)@C
+          May / SKU,price,SKU / @,21,x | sku | SKU@A | SKU@C
+          """)
+  void theAdviceTellsColumnsWithOneTitleApart(String csv, String field, String taken, String other)
+      throws IOException {
+    ProductImport rejected = preview(csv, null);
+    ProductImport seen = preview(csv, advice(rejected));
+
+    assertThat(rejected.json().get("ignoredColumns").toString()).contains(taken, other);
+    assertThat(seen.json().getJsonObject("columns").getString(field)).isEqualTo(taken);
+    assertThat(seen.json().getJsonArray("ignoredColumns").getString(0)).isEqualTo(other);
+    assertThat(confirm(seen)).endsWith("2100 50");
+  }
+
+  private List<String> names(String... suffixes) {
+    return Stream.of(suffixes)
+        .map(suffix -> products.find(sku + suffix).orElseThrow().json().getString("name"))
+        .toList();
+  }
+
+  /** Laid out as by Squarespace, BigCommerce and Wix; then a handle that is not repeated. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Product URL,Title,Description,SKU,Price (EUR) / cup,Cup,Big,@-a,1 / ,,,@-b,2 / pot,Pot,Hot,@-c,3 / ,,,@-d,4",
+        "Item,ID,Name,SKU,Price (EUR) / Product,1,Cup,@-a,1 / Image,7,,, / Variant,8,,@-b,2 / Product,2,Pot,@-c,3 / Variant,9,,@-d,4",
+        "handleId,name,sku,price (EUR) / p1,Cup,, / p1,,@-a,1 / p1,,@-b,2 / p2,Pot,, / p2,,@-c,3 / p2,,@-d,4",
+        "Handle,Description,SKU,Price (EUR) / cup,Cup,@-a,1 / ,,@-b,2 / pot,Pot,@-c,3 / ,,@-d,4"
+      })
+  void theAdviceGivesVariantsTheNameOfTheirProduct(String csv) throws IOException {
+    assertThat(confirm(preview(csv, advice(preview(csv, null))))).contains("variant");
+    assertThat(names("-a", "-b", "-c", "-d")).containsExactly("Cup", "Cup", "Pot", "Pot");
+  }
+
+  @Test
+  void aRowWithoutNameAndHandleRenamesNoProduct() throws IOException {
+    String csv = "URL,Title,SKU,Price (EUR) / cup,Cup,@-a,1 / ,,@,21 / ,,@-b,2";
+
+    assertThat(confirm(preview(csv, "handleColumn=URL"))).endsWith("2100 50");
+    assertThat(names("", "-b")).containsExactly("Tea", "Cup");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {",,@-b,2", "pot,,@-b,2", "pot,,, / ,,@-b,2", ",Pot,@-c,3 / ,,@-b,2"})
+  void aNameDoesNotPassToAnotherProduct(String rows) throws IOException {
+    String above = rows.startsWith(",,") ? "" : "cup,Cup,@-a,1 / ";
+
+    assertThat(confirm(preview("URL,Title,SKU,Price (EUR) / " + above + rows, "handleColumn=URL")))
+        .startsWith("required ");
   }
 
   @Test

@@ -51,7 +51,7 @@ public class ProductImportPage {
   private static final Map<String, String> FIELDS =
       Map.of(
           "handle",
-          "Shared by variants",
+          "Handle, which groups variants",
           "sku",
           "SKU",
           "name",

@@ -116,7 +116,7 @@ class ConsoleIT {
   @Test
   void aPriceListIsShownAndThenImported() throws IOException {
     Path file = Files.createTempFile("prices", ".csv");
-    Files.writeString(file, "Artikelnummer;Name;Preis;VK;Bestand\n" + key + ";Tee;2,00;4,90;12\n");
+    Files.writeString(file, "Artikelnummer;Name;Preis;Preis;Bestand\n" + key + ";Tee;2,00;4,90;12\n");
     logInAsOperator();
     browser.follow("Products");
     browser.follow("import the file");
@@ -125,7 +125,7 @@ class ConsoleIT {
     browser.press("Show what would change");
     browser.awaitText("can be the price");
     browser.assertServesEverybody("import-mapping");
-    browser.set("Price", "VK");
+    browser.set("Price", "Preis@D");
     browser.press("Read again");
     browser.awaitText("A new product needs a currency");
     browser.type("Currency of new products", "eur");
