@@ -158,5 +158,10 @@ class FileReading {
     public void refuse(TableProblem problem) {
       // told when the file is read again
     }
+
+    @Override
+    public void warn(TableProblem warning) {
+      // told when the file is read again
+    }
   }
 }

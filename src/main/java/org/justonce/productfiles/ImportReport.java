@@ -55,6 +55,10 @@ final class ImportReport {
     }
   }
 
+  void warn(TableProblem warning) {
+    warn(warning.row(), warning.column(), code(warning), warning.detail());
+  }
+
   boolean makesProducts() {
     return made > 0;
   }
@@ -141,6 +145,7 @@ final class ImportReport {
             .add("problems", refused)
             .add("changes", changes)
             .add("skipped", warned.getOrDefault("skipped", 0))
+            .add("hiddenRows", warned.getOrDefault("hidden-row", 0))
             .add("warnings", warnings);
     if (table != null) {
       json.add(
@@ -162,7 +167,11 @@ final class ImportReport {
     return JSON.createObjectBuilder()
         .add("row", problem.row())
         .add("column", problem.column())
-        .add("code", problem.code().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .add("code", code(problem))
         .add("detail", problem.detail());
+  }
+
+  private static String code(TableProblem problem) {
+    return problem.code().name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -60,6 +60,12 @@ final class ProductLines {
    * @throws TableException when the row cannot be applied
    */
   ProductLine read(Row row, Product known, StockLevel level) {
+    if (row.isFromAbove(ProductColumns.SKU)) {
+      throw row.cell(ProductColumns.SKU)
+          .problem(
+              Code.MERGED_CELL,
+              "The sku is merged with the row above, but this row has values of its own. Give each product one row, and each row its own sku.");
+    }
     requireText(row.cell(ProductColumns.SKU), ProductColumns.SKU, PutProduct.MAX_SKU);
     if (!row.cell(ProductColumns.SKU).unit().isEmpty()) {
       throw row.cell(ProductColumns.SKU)
@@ -122,6 +128,11 @@ final class ProductLines {
     Cell cell = stock(row);
     if (cell.isEmpty()) {
       return null;
+    }
+    if (row.isFromAbove(ProductColumns.STOCK) || row.isFromAbove(ProductColumns.ON_HAND)) {
+      throw cell.problem(
+          Code.MERGED_CELL,
+          "The count is merged with the row above, so it can mean each product or all together. Unmerge the cells, and write a count for each product.");
     }
     if (cell.text().startsWith("+")) {
       throw cell.problem(

@@ -58,6 +58,11 @@ final class Staging implements RowConsumer {
     report.refuse(problem);
   }
 
+  @Override
+  public void warn(TableProblem warning) {
+    report.warn(warning);
+  }
+
   void flush() {
     Map<String, Product> known =
         products.named(rows.stream().map(ProductLines::writtenSku).toList());
@@ -104,7 +109,9 @@ final class Staging implements RowConsumer {
           row.number(),
           "",
           "skipped",
-          isEmpty ? "Skipped: no sku, price or stock." : "Skipped: a new product without a price.");
+          isEmpty
+              ? "Skipped: no sku, price or stock of its own."
+              : "Skipped: a new product without a price.");
       return Optional.empty();
     }
     ProductLine line = lines.read(known == null ? variants.ofNewProduct(row) : row, known, level);

@@ -54,16 +54,16 @@ final class HeaderSearch {
       StringJoiner above = new StringJoiner(" ");
       RawRow row = rows.next();
       for (int seen = 0; row != null && seen < Limits.HEADER_ROWS; seen++) {
-        Header header =
-            new Header(
-                table, row, new ColumnPlaces(row, columns, choices.titles()), above.toString());
+        Header header = header(table, row.asShown(), above.toString());
         if (header.found().isHeader()) {
           return Optional.of(header);
         }
         if (!row.isEmpty() && (nearest == null || NEARER.compare(header, nearest) > 0)) {
           nearest = header;
         }
-        header.allTitles().stream()
+        row.filled().stream()
+            .map(RawCell::text)
+            .filter(text -> !text.isEmpty())
             .takeWhile(any -> above.length() < Limits.CHARACTERS)
             .forEach(above::add);
         row = rows.next();
@@ -73,6 +73,21 @@ final class HeaderSearch {
       failure = failure == null ? e : failure;
     }
     return Optional.empty();
+  }
+
+  /**
+   * The header with what merged cells add to its titles.
+   *
+   * @throws TableException if the rows below it cannot be read
+   */
+  Header completed(Header header) throws IOException {
+    return header.table().separator().isEmpty() && header.found().isHeader()
+        ? header(header.table(), MergedTitles.of(header, columns), header.above())
+        : header;
+  }
+
+  private Header header(RawTable table, RawRow titles, String above) {
+    return new Header(table, titles, new ColumnPlaces(titles, columns, choices.titles()), above);
   }
 
   private Header nearest() {

@@ -6,6 +6,7 @@ import org.justonce.spreadsheet.TableProblem.Code;
 record RawCell(String text, Kind kind, String unit) {
 
   static final RawCell EMPTY = new RawCell("", Kind.TEXT);
+  static final RawCell COVERED = new RawCell("", Kind.COVERED);
 
   /** What the file says of a cell, and what is wrong with it. */
   enum Kind {
@@ -19,6 +20,10 @@ record RawCell(String text, Kind kind, String unit) {
     NO_RESULT(
         Code.FORMULA,
         "The formula has no result yet. Open the file in a spreadsheet and save it again."),
+    COVERED(
+        Code.MERGED_CELL,
+        "The cell is merged with the one to its left, so the value can belong to either column."
+            + " Unmerge the cells."),
     LOST_DIGITS(
         Code.LOST_DIGITS,
         "The spreadsheet has rounded a long number. Format the cell as text and type it again.");
@@ -38,6 +43,10 @@ record RawCell(String text, Kind kind, String unit) {
 
   static RawCell text(String text) {
     return new RawCell(Blanks.usual(text), Kind.TEXT);
+  }
+
+  boolean isCovered() {
+    return kind == Kind.COVERED;
   }
 
   boolean isEmpty() {

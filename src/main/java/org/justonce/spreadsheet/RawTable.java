@@ -14,6 +14,11 @@ interface RawTable {
   /** Empty for a sheet. */
   Optional<Character> separator();
 
+  /** Whether people do not see this column, counted from 0. */
+  default boolean hidesColumn(int place) {
+    return false;
+  }
+
   /** From the first row on. */
   Rows open() throws IOException;
 
@@ -33,5 +38,10 @@ interface RawTable {
 
     /** In the order in which they are tried. */
     List<RawTable> tables() throws IOException;
+
+    /** The names of the sheets that are not among the tables. */
+    default List<String> hiddenSheets() {
+      return List.of();
+    }
   }
 }

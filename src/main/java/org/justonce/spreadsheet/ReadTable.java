@@ -10,8 +10,8 @@ import java.util.Map;
  *     null if no table was found
  * @param headerRow as in {@link TableProblem#row()}
  * @param columns by {@link Column#key()}, the titles of the columns that were taken
- * @param labels the same as {@link TableChoices#titles()} takes them: with its position where a title
- *     is not unique
+ * @param labels the same as {@link TableChoices#titles()} takes them: with its position where a
+ *     title is not unique
  * @param unknownColumns the labels of the columns that were ignored
  * @param above the text above the header
  * @param sheets all that people see

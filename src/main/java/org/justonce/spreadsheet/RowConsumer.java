@@ -11,4 +11,9 @@ public interface RowConsumer {
    * on.
    */
   void refuse(TableProblem problem);
+
+  /**
+   * Hears of something that the sender may not expect, and that is no reason to reject the file.
+   */
+  void warn(TableProblem warning);
 }

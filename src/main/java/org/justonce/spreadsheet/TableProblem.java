@@ -3,7 +3,7 @@ package org.justonce.spreadsheet;
 import java.util.regex.Pattern;
 
 /**
- * Why a file, a row or a cell is not taken.
+ * Why a file, a row or a cell is not taken, or what its sender should check.
  *
  * @param code for programs
  * @param row as the person sees it: the line of a CSV file or the row of a sheet, from 1; 0 if the
@@ -69,7 +69,17 @@ public record TableProblem(Code code, int row, String column, String detail) {
     /** Two rows are about the same. */
     DOUBLE_ROW,
     /** The amount is in another currency. */
-    OTHER_CURRENCY
+    OTHER_CURRENCY,
+    /** It is not clear which row or column a merged cell belongs to. */
+    MERGED_CELL,
+    /** A warning: the row is left out. */
+    SKIPPED,
+    /** A warning: the row is read, although the sheet hides it. */
+    HIDDEN_ROW,
+    /** A warning: the column is read, although the sheet hides it. */
+    HIDDEN_COLUMN,
+    /** A warning: the sheet is hidden, and not read. */
+    HIDDEN_SHEET
   }
 
   /** The place and the detail, for example {@code Row 5, column "Price": The cell is a date.} */

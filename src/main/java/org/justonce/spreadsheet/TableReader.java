@@ -11,8 +11,9 @@ import org.justonce.spreadsheet.TableProblem.Code;
  * separator are told from its content.
  *
  * <p>The first of the first 50 rows that has all required columns is the header. In xlsx the chosen
- * sheet is read, or the only visible one with a header; hidden and filtered rows count, and
- * formulas have the result that was saved with them.
+ * sheet is read, or the only visible one with a header; hidden rows and columns count, with a
+ * warning, and formulas have the result that was saved with them. A cell that is merged downwards
+ * has its value in each of its rows; one that is merged sideways, in its first column.
  */
 public final class TableReader {
 
@@ -35,9 +36,15 @@ public final class TableReader {
               .filter(table -> table.separator().isEmpty())
               .map(RawTable::place)
               .toList();
+      for (String sheet : source.hiddenSheets()) {
+        String detail =
+            "The sheet %s is hidden, and not read.".formatted(TableProblem.quoted(sheet));
+        rows.warn(new TableProblem(Code.HIDDEN_SHEET, 0, "", detail));
+      }
+      HeaderSearch search = new HeaderSearch(columns, choices);
       Header header;
       try {
-        header = new HeaderSearch(columns, choices).in(tables);
+        header = search.completed(search.in(tables));
       } catch (TableException e) {
         rows.refuse(e.problem());
         return new ReadTable(null, 0, Map.of(), Map.of(), List.of(), "", sheets, 0);
@@ -58,6 +65,7 @@ public final class TableReader {
 
   private static int readBelow(Header header, RowConsumer rows) throws IOException {
     int count = 0;
+    header.hiddenColumns().forEach(rows::warn);
     try (RawTable.Rows below = header.table().open()) {
       for (RawRow row = below.next(); row != null; row = below.next()) {
         if (row.number() > header.titles().number() && !row.isEmpty()) {

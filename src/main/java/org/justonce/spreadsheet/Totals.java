@@ -33,7 +33,7 @@ final class Totals {
 
   /** Whether the row begins with a word for a sum, and has only numbers behind it. */
   static boolean isTotal(RawRow row) {
-    List<RawCell> filled = row.cells().stream().filter(cell -> !cell.isEmpty()).toList();
+    List<RawCell> filled = row.filled();
     return WORDS.contains(Column.plain(REMARK.matcher(filled.get(0).text()).replaceFirst("")))
         && filled.stream().skip(1).allMatch(cell -> WrittenNumber.of(cell.text()) != null);
   }

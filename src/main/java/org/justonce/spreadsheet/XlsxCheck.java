@@ -3,7 +3,10 @@ package org.justonce.spreadsheet;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import javax.xml.stream.XMLInputFactory;
@@ -14,16 +17,20 @@ import org.justonce.spreadsheet.TableProblem.Code;
 /**
  * Reads an xlsx file through before the library does: it takes as much memory and time as the file
  * says, for a cell in the column {@code ZZZZZZ}, for the two billionth text, for each formula of
- * many cells.
+ * many cells. On the way it collects the {@link SheetLayout} of each sheet.
  */
 final class XlsxCheck {
 
   private static final int MOST_TEXTS = 2 * Limits.ROWS + 100_000;
   private static final int MOST_ARRAY_FORMULAS = 1_000;
+  private static final int MOST_MERGED = 1_000_000;
   private static final int LETTERS_OF_A_COLUMN = 3;
 
   private final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+  private final Map<String, SheetLayout> layoutsByPart = new HashMap<>();
+  private final Map<String, String> partsBySheetId = new HashMap<>();
   private long unpacked;
+  private int merged;
   private int texts;
   private int lastText = -1;
   private int arrayFormulas;
@@ -44,8 +51,8 @@ final class XlsxCheck {
     XlsxCheck check = new XlsxCheck();
     for (ZipEntry part : parts(zip)) {
       try (InputStream bytes = check.new Counted(zip.getInputStream(part))) {
-        check.read(check.factory.createXMLStreamReader(bytes));
-      } catch (XMLStreamException e) {
+        check.read("/" + part.getName(), check.factory.createXMLStreamReader(bytes));
+      } catch (XMLStreamException | IllegalArgumentException | IndexOutOfBoundsException e) {
         throw damaged();
       }
     }
@@ -70,6 +77,15 @@ final class XlsxCheck {
     return needsRepair;
   }
 
+  /** The layout of the sheet with this relationship id. */
+  SheetLayout layoutOf(String sheetId) {
+    SheetLayout layout = layoutsByPart.get(partsBySheetId.get(sheetId));
+    if (layout == null) {
+      throw damaged();
+    }
+    return layout;
+  }
+
   /** The file is not whole, or no spreadsheet has written it. */
   static TableException damaged() {
     return new TableException(
@@ -77,7 +93,9 @@ final class XlsxCheck {
         "The file is damaged or not whole. Open it in a spreadsheet, save it, and send it again.");
   }
 
-  private void read(XMLStreamReader xml) throws XMLStreamException {
+  private void read(String part, XMLStreamReader xml) throws XMLStreamException {
+    SheetLayout layout = new SheetLayout();
+    layoutsByPart.put(part.toLowerCase(Locale.ROOT), layout);
     boolean isText = false;
     boolean isNumber = false;
     int row = 0;
@@ -88,7 +106,13 @@ final class XlsxCheck {
       switch (xml.getLocalName()) {
         case "styleSheet" -> hasStyles = true;
         case "si" -> countText();
-        case "row" -> row++;
+        case "Relationship" -> noteSheet(part, xml);
+        case "row" -> layout.row(xml, row++);
+        case "col" -> layout.columns(xml);
+        case "mergeCell" -> {
+          countMerged();
+          layout.merge(xml);
+        }
         case "f" -> countFormula(xml);
         case "c" -> {
           isText = isText(xml, row);
@@ -106,6 +130,23 @@ final class XlsxCheck {
           // the library reads it, or nobody does
         }
       }
+    }
+  }
+
+  private void noteSheet(String part, XMLStreamReader xml) {
+    String type = xml.getAttributeValue(null, "Type");
+    String target = xml.getAttributeValue(null, "Target");
+    if (type != null && type.endsWith("sheet") && target != null) {
+      String folder = target.startsWith("/") ? "" : part.replaceFirst("_rels/.*", "");
+      partsBySheetId.put(
+          xml.getAttributeValue(null, "Id"), (folder + target).toLowerCase(Locale.ROOT));
+    }
+  }
+
+  private void countMerged() {
+    if (++merged > MOST_MERGED) {
+      throw new TableException(
+          Code.TOO_LARGE, "The file has more than 1,000,000 merged cells. Split it.");
     }
   }
 

@@ -32,10 +32,12 @@ final class XlsxFile implements RawTable.Source {
 
   private final ReadableWorkbook workbook;
 
+  private final XlsxCheck check;
   private final Optional<Path> copy;
 
-  private XlsxFile(ReadableWorkbook workbook, Optional<Path> copy) {
+  private XlsxFile(ReadableWorkbook workbook, XlsxCheck check, Optional<Path> copy) {
     this.workbook = workbook;
+    this.check = check;
     this.copy = copy;
   }
 
@@ -58,6 +60,7 @@ final class XlsxFile implements RawTable.Source {
       return new XlsxFile(
           new ReadableWorkbook(
               copy.orElse(file).toFile(), new ReadingOptions(check.hasStyles(), true)),
+          check,
           copy);
     } catch (ExcelReaderException | IllegalArgumentException | NullPointerException e) {
       delete(copy);
@@ -84,11 +87,20 @@ final class XlsxFile implements RawTable.Source {
     return workbook
         .getSheets()
         .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
-        .map(XlsxFile::table)
+        .map(this::table)
         .toList();
   }
 
-  private static RawTable table(Sheet sheet) {
+  @Override
+  public List<String> hiddenSheets() {
+    return workbook
+        .getSheets()
+        .filter(sheet -> sheet.getVisibility() != SheetVisibility.VISIBLE)
+        .map(Sheet::getName)
+        .toList();
+  }
+
+  private RawTable table(Sheet sheet) {
     return new RawTable() {
       @Override
       public String place() {
@@ -101,9 +113,15 @@ final class XlsxFile implements RawTable.Source {
       }
 
       @Override
+      public boolean hidesColumn(int place) {
+        return check.layoutOf(sheet.getId()).hidesColumn(place);
+      }
+
+      @Override
       public Rows open() throws IOException {
+        SheetLayout layout = check.layoutOf(sheet.getId());
         try {
-          return new XlsxRows(sheet.openStream());
+          return new XlsxRows(sheet.openStream(), layout);
         } catch (ExcelReaderException e) {
           throw XlsxCheck.damaged();
         }

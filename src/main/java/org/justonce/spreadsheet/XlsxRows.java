@@ -18,11 +18,16 @@ final class XlsxRows implements RawTable.Rows {
 
   private final Stream<Row> stream;
   private final Iterator<Row> rows;
+  private final SheetLayout layout;
+  private final MergedCells merged;
+  private int index;
   private int number;
 
-  XlsxRows(Stream<Row> stream) {
+  XlsxRows(Stream<Row> stream, SheetLayout layout) {
     this.stream = stream;
     this.rows = stream.iterator();
+    this.layout = layout;
+    this.merged = new MergedCells(layout.merged());
   }
 
   /** The library throws all kinds of exceptions for what no spreadsheet writes. */
@@ -53,7 +58,7 @@ final class XlsxRows implements RawTable.Rows {
         cells.add(cell);
       }
     }
-    return new RawRow(number, cells);
+    return merged.over(new RawRow(number, cells, List.of(), layout.hidesRow(index++)));
   }
 
   private RawCell cell(Cell cell) {

@@ -154,6 +154,36 @@ abstract class ImportContract {
     assertThat(confirm(preview(csv, parameter))).isEqualTo(outcome);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sku,name,price,currency,stock / @-a,Cup,21,EUR,1 / @,,,,7 | B2:B3 C2:C3 D2:D3 | | 2100 7
+          sku,price,stock / @-a,,7 / @,21, | C2:C3 | skipUnpriced=true | merged-cell skipped 2000 50
+          sku,name,price (EUR),on hand / @-a,Cup,1,7 / @,,21, | D2:D3 | | merged-cell 2000 50
+          sku,price,stock,note / @,21,7,green / ,,,loose | A2:A3 B2:B3 C2:C3 | | skipped 2100 7
+          sku,price / @,21 / ,22 | A2:A3 | | merged-cell 2000 50
+          sku,price / Teas, / @,21 | A2:B2 | | skipped 2100 50
+          sku,Price, / ,net,gross / @,20,24 | A1:A2 B1:C1 | | 2400 50
+          sku,Price, / @,20,24 | B1:C1 | priceColumn=Price@C | 2400 50
+          sku,price / ~@,21 | | | hidden-row 2100 50
+          """)
+  void aMergedValueCountsForEachProductButAMergedCountForNone(
+      String rows, String merged, String parameter, String outcome) throws IOException {
+    assertThat(confirm(preview(Xlsx.grid(rows.replace("@", sku), merged).bytes(), parameter)))
+        .isEqualTo(outcome);
+  }
+
+  @Test
+  void theReportNamesTheFirstHiddenRowsAndCountsAll() throws IOException {
+    JsonObject report =
+        preview(Xlsx.grid("sku,name / ,Tea" + " / ~,Tea".repeat(101), null).bytes(), null).json();
+
+    assertThat(report.getInt("hiddenRows")).isEqualTo(101);
+    assertThat(report.getValue("/warnings/0").toString()).contains("\"row\":3,", "hidden-row");
+  }
+
   /** The mapping that the first problem advises. */
   private static String advice(ProductImport rejected) {
     assertThat(rejected.state()).isEqualTo(ImportState.REFUSED);
@@ -183,6 +213,13 @@ abstract class ImportContract {
     assertThat(seen.json().getJsonObject("columns").getString(field)).isEqualTo(taken);
     assertThat(seen.json().getJsonArray("ignoredColumns").getString(0)).isEqualTo(other);
     assertThat(confirm(seen)).endsWith("2100 50");
+  }
+
+  @Test
+  void aTitleThatLooksLikeAPositionIsATitle() throws IOException {
+    byte[] csv = ("sku,Net,Net@B\n" + sku + ",9,21").getBytes(UTF_8);
+
+    assertThat(confirm(preview(csv, "priceColumn=Net@B"))).isEqualTo("2100 50");
   }
 
   private List<String> names(String... suffixes) {

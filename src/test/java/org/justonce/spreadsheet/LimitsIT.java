@@ -54,6 +54,11 @@ class LimitsIT {
     public void refuse(TableProblem problem) {
       throw new AssertionError(problem.text());
     }
+
+    @Override
+    public void warn(TableProblem warning) {
+      throw new AssertionError(warning.text());
+    }
   }
 
   @ParameterizedTest
@@ -91,6 +96,12 @@ class LimitsIT {
   void aFileThatIsLargeWhenUnpackedIsRefused() {
     String blanks = " ".repeat((int) Limits.BYTES);
     assertThat(Reading.of(Xlsx.of(blanks).bytes()).lines).containsExactly("0 TOO_LARGE");
+  }
+
+  @Test
+  void tooManyMergedCellsAreRejected() {
+    Xlsx book = Xlsx.grid("sku,price", "A2:B2 ".repeat(1_000_001));
+    assertThat(Reading.of(book.bytes()).lines).containsExactly("0 TOO_LARGE");
   }
 
   @Test

@@ -18,6 +18,7 @@ final class Reading implements RowConsumer {
 
   final List<String> lines = new ArrayList<>();
   final List<String> details = new ArrayList<>();
+  final List<String> warnings = new ArrayList<>();
   ReadTable table;
 
   static Reading of(byte[] content) {
@@ -56,5 +57,11 @@ final class Reading implements RowConsumer {
     lines.add(
         "%d %s %s".formatted(problem.row(), problem.code(), problem.column()).stripTrailing());
     details.add(problem.text());
+  }
+
+  @Override
+  public void warn(TableProblem warning) {
+    warnings.add(
+        "%d %s %s".formatted(warning.row(), warning.code(), warning.column()).stripTrailing());
   }
 }

@@ -45,6 +45,25 @@ public final class Xlsx {
         .sheet("Products", "", "<row r='1'>" + text("sku") + text("price") + "</row>" + rows);
   }
 
+  /**
+   * A sheet with rows such as {@code sku,price / A,1}. A row that begins with {@code ~} is hidden.
+   *
+   * @param merged areas such as {@code B2:B3}, with blanks between them; null for none
+   */
+  public static Xlsx grid(String rows, String merged) {
+    StringBuilder xml = new StringBuilder("<worksheet><sheetData>");
+    for (String row : rows.split(" / ", -1)) {
+      xml.append(row.startsWith("~") ? "<row hidden='1'>" : "<row>");
+      for (String cell : row.replace("~", "").split(",", -1)) {
+        xml.append(cell.matches("[0-9]+") ? "<c><v>" + cell + "</v></c>" : text(cell));
+      }
+      xml.append("</row>");
+    }
+    xml.append("</sheetData><mergeCells>")
+        .append(merged == null ? "" : merged.replaceAll("\\S+", "<mergeCell ref='$0'/>"));
+    return of("").with("xl/worksheets/sheet1.xml", xml + "</mergeCells></worksheet>");
+  }
+
   public static String text(String text) {
     return "<c t='inlineStr'><is><t>" + text + "</t></is></c>";
   }

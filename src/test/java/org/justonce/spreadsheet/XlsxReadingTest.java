@@ -99,6 +99,63 @@ class XlsxReadingTest {
     Reading reading = Reading.of(file);
     assertThat(reading.lines).containsExactly("2 yes|1|");
     assertThat(reading.table.place()).isEqualTo("new");
+    assertThat(reading.warnings).containsExactly("0 HIDDEN_SHEET");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          sku,price / A,1 / B, / C,         ; B2:B3             ; 2 A|1|, 3 B|1|, 4 C||
+          sku,price / A,1 / B,9             ; B2:B3             ; 2 A|1|, 3 B|1|
+          sku,price / A, / B,9              ; B2:B3             ; 2 A||, 3 B||
+          sku,price / A,1 / B, / C,2 / D,   ; B4:B5 B2:B3       ; 2 A|1|, 3 B|1|, 4 C|2|, 5 D|2|
+          sku,price,name / A,1,Tea / B,2,   ; C2:C3             ; 2 A|1|Tea, 3 B|2|Tea
+          sku,price / A,1 / X,9 / B,2       ; A2:A3 B2:B3       ; 2 A|1|, 4 B|2|
+          sku,price / A,1 / B,              ; B2:XFD1048576     ; 2 A|1|, 3 B|1|
+          sku,price,name / A,1,             ; B2:C2             ; 2 MERGED_CELL name
+          sku,list,price / A,1,9 / B,,      ; B2:C3             ; 2 MERGED_CELL price, 3 MERGED_CELL price
+          sku,list,price / A,,9             ; B2:C2             ; 2 A||
+          sku,price / Teas,9 / A,1          ; A2:B2             ; 3 A|1|
+          sku,name,price / A,,1 / B,,       ; A3:B3 C2:C3       ; 2 A|1|, 3 MERGED_CELL name
+          sku,price / Total,,3              ; A2:B2             ; 2 TOTAL
+          List,sku,price / sku,price / A,1  ; A1:XFD1           ; 3 A|1|
+          sku,,price, / A,,1,               ; A1:B1 C1:D1 C2:D2 ; 2 A|1|
+          sku,price, / A,1, / B,,2          ; B1:C1             ; 1 DOUBLE_COLUMN price
+          sku,price / , / A,1               ; A1:A2 B1:B2       ; 3 A|1|
+          Item,,price / sku,name, / A,Tea,1 ; A1:B1 C1:C2       ; 3 A|1|Tea
+          sku,price, / ,(USD),(EUR) / A,1,2 ; A1:A2 B1:C1       ; 3 A|2|
+          sku,price / A,1 / B,2 / C,        ; B2:B3 B3:B4       ; 2 A|1|, 0 DAMAGED
+          sku,price / A,1                   ; B3:B2             ; 0 DAMAGED
+          sku,price / A,1                   ; B2:B99999999999   ; 0 DAMAGED
+          """)
+  void aMergedCellIsWhatThePersonSeesOrIsRejected(String rows, String merged, String lines) {
+    assertThat(String.join(", ", Reading.of(Xlsx.grid(rows, merged).bytes()).lines))
+        .isEqualTo(lines);
+  }
+
+  @Test
+  void eachSheetHasItsOwnMergedCells() {
+    String rows =
+        "<row>" + text("sku") + text("price") + "</row><row>" + text("A") + text("1") + "</row>";
+    Xlsx book = Xlsx.grid("Notes", "A1:B9").sheet("Prices", "", rows);
+    assertThat(Reading.of(book.bytes()).lines).containsExactly("2 A|1|");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "<col min='2' max='16384' hidden='true'/>, hidden='1', 1 HIDDEN_COLUMN price;7 HIDDEN_ROW",
+    "<col min='1' max='1' width='0'/>, ht='0.0', 1 HIDDEN_COLUMN sku;7 HIDDEN_ROW",
+    "<col min='3' max='3' hidden='1'/>, hidden='false' ht='0.5', ''"
+  })
+  void whatIsHiddenIsReadWithAWarning(String columns, String row, String warnings) {
+    String sheet =
+        "<worksheet><cols>%s</cols><sheetData><row>%s</row><row r='5' hidden='1'/><row r='7' %s>%s</row></sheetData></worksheet>"
+            .formatted(columns, text("sku") + text("price"), row, text("A") + text("1"));
+    Reading reading = Reading.of(Xlsx.of("").with("xl/worksheets/sheet1.xml", sheet).bytes());
+    assertThat(reading.lines).containsExactly("7 A|1|");
+    assertThat(String.join(";", reading.warnings)).isEqualTo(warnings);
   }
 
   @Test

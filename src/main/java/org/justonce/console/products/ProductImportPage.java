@@ -169,11 +169,13 @@ public class ProductImportPage {
   public String getSummary() {
     JsonObject json = getFound();
     int wrong = json.getInt("wrong", 0);
+    int hidden = json.getInt("hiddenRows", 0);
     String counts =
         "%d new, %d changed, %d unchanged"
                 .formatted(
                     json.getInt("made", 0), json.getInt("changed", 0), json.getInt("unchanged", 0))
-            + (json.getInt("skipped", 0) == 0 ? "" : ", " + json.getInt("skipped") + " skipped");
+            + (json.getInt("skipped", 0) == 0 ? "" : ", " + json.getInt("skipped") + " skipped")
+            + (hidden == 0 ? "" : " (hidden rows included: " + hidden + ")");
     return switch (shown.orElseThrow().state()) {
       case READING -> "The file is being read: %d rows so far.".formatted(json.getInt("rowsRead"));
       case REFUSED ->

@@ -116,7 +116,8 @@ class ConsoleIT {
   @Test
   void aPriceListIsShownAndThenImported() throws IOException {
     Path file = Files.createTempFile("prices", ".csv");
-    Files.writeString(file, "Artikelnummer;Name;Preis;Preis;Bestand\n" + key + ";Tee;2,00;4,90;12\n");
+    Files.writeString(
+        file, "Artikelnummer;Name;Preis;Preis;Bestand\n" + key + ";Tee;2,00;4,90;12\n");
     logInAsOperator();
     browser.follow("Products");
     browser.follow("import the file");

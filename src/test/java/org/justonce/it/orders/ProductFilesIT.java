@@ -161,6 +161,17 @@ class ProductFilesIT {
   }
 
   @Test
+  void theAdvisedMappingsImportTheFile() {
+    String file = "Title,SKU,Price,Price\nCup,a-%1$s,1,9\n,b-%1$s,2,9\n".formatted(id);
+    String price = "currency=EUR&priceColumn=Price@C";
+    assertThat(sent("currency=EUR", file).toString()).contains("priceColumn=Price@C");
+    assertThat(sent(price, file).toString()).contains("handleColumn=Title");
+    assertThat(sent(price + "&handleColumn=Title", file).getString("state")).isEqualTo("DONE");
+    assertThat(product("b").getString("name")).isEqualTo("Cup");
+    assertThat(product("b").getInt("priceMinor")).isEqualTo(200);
+  }
+
+  @Test
   void manyRowsAreAppliedInPartsAndAllOfThem() {
     String rows =
         IntStream.range(0, 1_234)
