@@ -2393,7 +2393,7 @@ components:
         place: {type: string, description: "the sheet, or how a CSV file was understood"}
         headerRow: {type: integer}
         skipped: {type: integer, description: rows that were left out}
-        hiddenRows: {type: integer, description: "rows that were read although the sheet hides them; `warnings` names the first 100"}
+        hiddenRows: {type: integer, format: int64, description: "rows that were read although the sheet hides them; `warnings` names the first 100"}
         warnings:
           type: array
           description: what does not stop the import; the first 100 of each code
