@@ -9,7 +9,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.idempotency.Patience;
@@ -106,15 +108,19 @@ final class CallerResponse {
   /**
    * Sends the head, and the body as it comes.
    *
+   * @param beforeEnd see {@link ServiceResponse#copyTo}; may not be called if the caller is gone
    * @throws NoAnswerException when the body breaks off; see {@link CutOff}
    */
-  void stream(StoredAnswer head, ServiceResponse body) throws NoAnswerException {
+  void stream(StoredAnswer head, ServiceResponse body, Consumer<Optional<StoredAnswer>> beforeEnd)
+      throws NoAnswerException {
     writeHead(head);
     if (body.length() >= 0) {
       response.setContentLengthLong(body.length());
     }
     try {
-      body.copyTo(response.getOutputStream());
+      // Open Liberty sends nothing at the first flush
+      response.getOutputStream().flush();
+      body.copyTo(response.getOutputStream(), beforeEnd);
     } catch (IOException e) {
       LOG.trace("The caller has closed the connection", e);
     }

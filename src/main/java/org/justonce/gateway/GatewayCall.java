@@ -14,7 +14,6 @@ import org.justonce.idempotency.Patience;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.idempotency.StoredAnswer.Header;
 import org.justonce.platform.KeyAction;
-import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
@@ -30,6 +29,7 @@ final class GatewayCall {
   /** Of a proxy before the service, which knows as little as the gateway does. */
   private static final Set<Integer> PROXY_FAILURES = Set.of(502, 504);
 
+  private static final String BROKEN = "did not arrive whole";
   private static final String TOO_LARGE = "is larger than justonce.idempotency.max-response-bytes";
 
   private final KeyRules rules;
@@ -156,30 +156,68 @@ final class GatewayCall {
    */
   private Optional<StoredAnswer> store(KeyClaim claim, ServiceResponse response)
       throws NoAnswerException {
-    boolean isLive = response.isEventStream();
-    Optional<StoredAnswer> whole;
+    boolean isQuick;
     try {
-      if (isLive) {
-        streamer.stream(response);
-      }
-      whole = response.whole().map(streamer.caller()::translate);
+      isQuick = ResponseStreamer.isQuick(response);
     } catch (NoAnswerException e) {
-      StoredAnswer lost = lost(response, "did not arrive whole");
-      if (isLive) {
-        keepForRetries(claim, lost);
-        throw e;
+      return Optional.of(complete(claim, lost(response, BROKEN), Outcome.SERVICE_FAILED));
+    }
+    if (isQuick) {
+      Optional<StoredAnswer> whole = response.whole();
+      if (whole.isPresent()) {
+        return Optional.of(
+            complete(claim, streamer.caller().translate(whole.get()), Outcome.FIRST));
       }
-      return Optional.of(complete(claim, lost, Outcome.SERVICE_FAILED));
+      storeStreamed(claim, response, whole);
     }
-    if (whole.isPresent() && !isLive) {
-      return Optional.of(complete(claim, whole.get(), Outcome.FIRST));
-    }
-    keepForRetries(claim, whole.orElseGet(() -> lost(response, TOO_LARGE)));
-    if (!isLive) {
-      streamer.stream(response);
+    try {
+      streamer.stream(response, whole -> storeStreamed(claim, response, whole));
+      if (holdsKey) {
+        // the caller has left, and may retry
+        storeStreamed(claim, response, response.whole());
+      }
+    } finally {
+      if (holdsKey) {
+        storeLoss(claim, lost(response, BROKEN));
+      }
     }
     count(Outcome.FIRST);
     return Optional.empty();
+  }
+
+  /**
+   * Comes before the caller gets the end of a stream, so that only the key's one response looks
+   * whole.
+   *
+   * @param whole empty if the body is too large
+   * @throws ProblemException when the caller must not get the rest
+   */
+  private void storeStreamed(
+      KeyClaim claim, ServiceResponse response, Optional<StoredAnswer> whole) {
+    if (whole.isEmpty()) {
+      storeLoss(claim, lost(response, TOO_LARGE));
+    } else {
+      storeAsOwner(claim, streamer.caller().translate(whole.get()));
+    }
+  }
+
+  /** No retry can get the body, so this caller gets what there is even if the store is down. */
+  private void storeLoss(KeyClaim claim, StoredAnswer loss) {
+    try {
+      storeAsOwner(claim, loss);
+    } catch (ProblemException e) {
+      if (e.problem().type() != GatewayProblem.ANSWER_NOT_STORED) {
+        throw e;
+      }
+    }
+  }
+
+  private void storeAsOwner(KeyClaim claim, StoredAnswer answer) {
+    holdsKey = false;
+    if (keys.complete(claim, toStore(answer)).isPresent()) {
+      throw new ProblemException(
+          IdempotencyProblem.REQUEST_IN_PROGRESS, "Another request has taken the key over.");
+    }
   }
 
   private StoredAnswer complete(KeyClaim claim, StoredAnswer answer, Outcome outcome) {
@@ -190,16 +228,6 @@ final class GatewayCall {
     }
     count(outcome);
     return answer;
-  }
-
-  /** This caller gets its stream even if the store is down. */
-  private void keepForRetries(KeyClaim claim, StoredAnswer answer) {
-    holdsKey = false;
-    try {
-      keys.complete(claim, toStore(answer));
-    } catch (ProblemException e) {
-      Log.of(GatewayCall.class).trace("The response is stored later, or the key has another", e);
-    }
   }
 
   private StoredAnswer toStore(StoredAnswer answer) {

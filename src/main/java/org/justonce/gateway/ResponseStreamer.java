@@ -1,14 +1,16 @@
 package org.justonce.gateway;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.justonce.gateway.RouteFigures.Outcome;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.KeyHeader;
 
 /**
- * Takes responses that are not stored from a service to one caller. A small one is returned, so
- * that a slow caller holds no place of the route. Others are streamed, and the result is empty.
+ * Takes responses from a service to one caller. A small and quick one is returned, so that a slow
+ * caller holds no place of the route. Others are streamed, and the result is empty.
  */
 record ResponseStreamer(
     Service service, Service.Place place, CallerResponse caller, String method) {
@@ -16,6 +18,12 @@ record ResponseStreamer(
   /** A request with such a method may be repeated without harm: RFC 9110, section 9.2.2. */
   private static final Set<String> IDEMPOTENT_METHODS =
       Set.of("GET", "HEAD", "OPTIONS", "PUT", "DELETE");
+
+  /** Many frameworks send each response in chunks; only time tells it from a stream. */
+  private static final Duration WAIT_FOR_CHUNKS = Duration.ofMillis(200);
+
+  /** For a body whose end is announced, or that cannot be streamed. */
+  private static final Duration WAIT_FOR_BODY = Duration.ofSeconds(1);
 
   /**
    * For a request without a key.
@@ -37,22 +45,35 @@ record ResponseStreamer(
   Optional<StoredAnswer> pass(StoredAnswer head, ServiceResponse response)
       throws NoAnswerException {
     if (response.isSmall() || !becomeStream(response)) {
-      Optional<StoredAnswer> whole = response.isEventStream() ? Optional.empty() : response.whole();
+      Optional<StoredAnswer> whole =
+          response.arrivesWithin(WAIT_FOR_BODY) ? response.whole() : Optional.empty();
       if (whole.isPresent()) {
         return Optional.of(HeaderFields.with(whole.get(), head.headers().stream()));
       }
-      if (KeyHeader.isSafe(method)) {
+      if (response.isSmall()) {
+        becomeStream(response);
+      } else if (KeyHeader.isSafe(method)) {
         throw Service.tooManyStreams();
       }
     }
-    caller.stream(head, response);
+    caller.stream(head, response, whole -> {});
     return Optional.empty();
   }
 
-  /** If all streams are taken, it keeps its place, and the route's timeout. */
-  void stream(ServiceResponse response) throws NoAnswerException {
+  /** Waits a moment, and returns whether the body has then ended or exceeded the limit. */
+  static boolean isQuick(ServiceResponse response) throws NoAnswerException {
+    return response.arrivesWithin(response.isSmall() ? WAIT_FOR_BODY : WAIT_FOR_CHUNKS);
+  }
+
+  /**
+   * Streams the response. If all streams are taken, it keeps its place, and the route's timeout.
+   *
+   * @param beforeEnd see {@link CallerResponse#stream}
+   */
+  void stream(ServiceResponse response, Consumer<Optional<StoredAnswer>> beforeEnd)
+      throws NoAnswerException {
     becomeStream(response);
-    caller.stream(caller.translate(response.head()), response);
+    caller.stream(caller.translate(response.head()), response, beforeEnd);
   }
 
   private boolean becomeStream(ServiceResponse response) {

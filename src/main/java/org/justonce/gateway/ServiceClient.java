@@ -3,13 +3,14 @@ package org.justonce.gateway;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
+import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.io.CloseMode;
@@ -43,6 +44,7 @@ final class ServiceClient implements AutoCloseable {
         OutboundClients.on(
                 OutboundClients.pool(CONNECT_TIMEOUT, route.timeout().plus(MORE_SILENCE)).build(),
                 proxy)
+            .setRequestExecutor(new TimedBody.Recorder())
             .disableDefaultUserAgent();
     if (route.atMostOnce()) {
       // a request on a connection that the service closes in that instant would stay unknown
@@ -63,17 +65,15 @@ final class ServiceClient implements AutoCloseable {
     request.headers().forEach(header -> call.addHeader(header.name(), header.value()));
 
     HttpClientContext context = HttpClientContext.create();
-    Future<?> deadline =
+    ScheduledFuture<?> deadline =
         deadlines.schedule(call::cancel, route.timeout().toMillis(), TimeUnit.MILLISECONDS);
     try {
       if (request.body().length() > 0) {
         call.setEntity(new InputStreamEntity(request.body().open(), request.body().length(), null));
       }
-      return new ServiceResponse(
-          call,
-          http.executeOpen(new HttpHost(call.getScheme(), call.getAuthority()), call, context),
-          deadline,
-          maxBytes);
+      ClassicHttpResponse response =
+          http.executeOpen(new HttpHost(call.getScheme(), call.getAuthority()), call, context);
+      return new ServiceResponse(call, response, TimedBody.of(context), deadline, maxBytes);
     } catch (IOException | RuntimeException e) {
       deadline.cancel(false);
       Kind sent = call.isCancelled() ? Kind.TIMEOUT : Kind.BROKEN;

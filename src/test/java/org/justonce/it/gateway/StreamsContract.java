@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
@@ -107,7 +108,7 @@ abstract class StreamsContract {
     return "/gateway/shop/" + id;
   }
 
-  /** Behind its first event. */
+  /** Behind what the service sends before it waits. */
   private InputStream listen(String method, String kind, HttpClient.Version version)
       throws IOException, InterruptedException {
     InputStream events =
@@ -124,8 +125,69 @@ abstract class StreamsContract {
                     .build(),
                 HttpResponse.BodyHandlers.ofInputStream())
             .body();
-    assertThat(events.readNBytes(FIRST.length())).asString(UTF_8).isEqualTo(FIRST);
+    assertThat(events.readNBytes(firstOf(kind).length())).asString(UTF_8).isEqualTo(firstOf(kind));
     return events;
+  }
+
+  private static String firstOf(String kind) {
+    return kind.equals("late") ? "" : FIRST;
+  }
+
+  @ParameterizedTest
+  @Timeout(90)
+  @ValueSource(strings = {"events", "json", "sized", "late"})
+  void aSlowResponseComesLiveAndIsReplayedFromItsLastByteOn(String kind) throws Exception {
+    try (InputStream read = listen("GET", kind, HttpClient.Version.HTTP_1_1);
+        InputStream keyed = listen("POST", kind, HttpClient.Version.HTTP_1_1)) {
+      assertThat(api.post(path()).key(id).send().summary())
+          .isEqualTo("409 idempotency-request-in-progress");
+      service.release(id);
+      assertThat(keyed).hasContent("data: 2\n\n");
+
+      Answer again = api.post(path()).key(id).send();
+
+      assertThat(again.isReplay()).isTrue();
+      assertThat(again.text()).isEqualTo(firstOf(kind) + "data: 2\n\n");
+      assertThat(read).hasContent("data: 2\n\n");
+      assertThat(service.seen(id)).hasSize(2);
+    }
+  }
+
+  @ParameterizedTest
+  @Timeout(90)
+  @ValueSource(strings = {"events", "sized"})
+  void aResponseThatLostItsKeyDoesNotLookWhole(String kind) throws Exception {
+    try (InputStream keyed = listen("POST", kind, HttpClient.Version.HTTP_1_1)) {
+      site.rows()
+          .run("UPDATE idempotency_record SET owner = 'other' WHERE idempotency_key = ?", id);
+      service.release(id);
+
+      assertThatThrownBy(keyed::readAllBytes).isInstanceOf(IOException.class);
+    }
+  }
+
+  @ParameterizedTest
+  @Timeout(90)
+  @ValueSource(strings = {"broken-json", "broken-sized"})
+  void aKeyWhoseStreamBrokeOffNeverRunsAgain(String kind) throws Exception {
+    try (InputStream keyed = listen("POST", kind, HttpClient.Version.HTTP_1_1)) {
+      service.release(id);
+
+      assertThatThrownBy(keyed::readAllBytes).isInstanceOf(IOException.class);
+      assertThat(api.post(path()).key(id).send().summary()).isEqualTo("502 service-answer-lost");
+      assertThat(service.seen(id)).hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 10, 200_000})
+  void aQuickResponseInChunksIsReplayedAtOnce(int bytes) {
+    Answer first = api.post(path()).key(id).header("X-Do", "stream " + bytes).send();
+    Answer again = api.post(path()).key(id).send();
+
+    assertThat(List.of(first, again)).extracting(Answer::isReplay).containsExactly(false, true);
+    assertThat(again.body()).hasSize(bytes).isEqualTo(first.body());
+    assertThat(again.header("X-Booking")).isEqualTo(first.header("X-Booking"));
   }
 
   @ParameterizedTest
@@ -146,12 +208,17 @@ abstract class StreamsContract {
         InputStream other = listen("GET", "events", HttpClient.Version.HTTP_1_1)) {
       assertThat(api.get(path()).header("X-Do", "events " + id).send().summary())
           .isEqualTo("503 overloaded");
+      assertThat(api.get(path()).header("X-Do", "json " + id).send().summary())
+          .isEqualTo("503 overloaded");
       assertThat(api.get(path()).header("X-Do", "stream 10").send().body()).hasSize(10);
       assertThat(api.post(path(), "{}").header("X-Do", "stream 2000000").send().body())
           .hasSize(2_000_000);
       assertThat(site.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
 
-      service.release(id);
+      try (InputStream write = listen("POST", "json", HttpClient.Version.HTTP_1_1)) {
+        service.release(id);
+        assertThat(write).hasContent("data: 2\n\n");
+      }
       assertThat(one).hasContent("data: 2\n\n");
       assertThat(other).hasContent("data: 2\n\n");
     }

@@ -121,10 +121,13 @@ public final class BackService implements AutoCloseable {
         exchange.getResponseBody().flush();
         throw new IOException("closes the connection");
       }
-      case "events", "broken-events" -> {
-        headers.set("Content-Type", "text/event-stream");
-        exchange.sendResponseHeaders(200, 0);
-        exchange.getResponseBody().write("data: 1\n\n".getBytes(UTF_8));
+      case "events", "broken-events", "json", "broken-json", "sized", "broken-sized", "late" -> {
+        boolean isLate = order[0].equals("late");
+        byte[] first = "data: 1\n\n".getBytes(UTF_8);
+        headers.set(
+            "Content-Type", order[0].endsWith("events") ? "text/event-stream" : "application/json");
+        exchange.sendResponseHeaders(200, order[0].endsWith("sized") ? 2L * first.length : 0);
+        exchange.getResponseBody().write(isLate ? new byte[0] : first);
         exchange.getResponseBody().flush();
         gate(order[1]).join();
         if (order[0].startsWith("broken")) {
