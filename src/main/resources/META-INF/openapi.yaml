@@ -4,7 +4,9 @@ openapi: 3.1.0
 info:
   title: Justonce
   version: "1"
-  description: Orders and payments in which every business effect happens exactly once.
+  description: >-
+    Orders and payments in which every business effect happens exactly once. An operation ignores query parameters that it does not know,
+    and names them in the response header `Justonce-Ignored-Parameters`. Only the import of products rejects them.
   license:
     name: Apache-2.0
     identifier: Apache-2.0

@@ -6,6 +6,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -14,11 +15,11 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.time.Duration;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Overlap;
@@ -72,8 +73,8 @@ public class EndpointResource {
 
   /** 200 with a page of endpoints, newest first; 400. */
   @GET
-  public Response list(@Context UriInfo uri) {
-    return lists.endpoints(TenantScope.of(tenant()), uri);
+  public Response list(@QueryParam("troubled") String troubled, @BeanParam PageQuery page) {
+    return lists.endpoints(TenantScope.of(tenant()), troubled, page);
   }
 
   /** 200 with the endpoint, without its secret. */
@@ -131,15 +132,22 @@ public class EndpointResource {
   /** 200 with a page of what the endpoint was told or is to be told; 400. */
   @GET
   @Path("{id}/deliveries")
-  public Response deliveries(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.deliveries(queries.get(TenantScope.of(tenant()), id), uri);
+  public Response deliveries(
+      @PathParam("id") String id,
+      @QueryParam("state") String state,
+      @QueryParam("orderId") String orderId,
+      @BeanParam PageQuery page) {
+    return lists.deliveries(queries.get(TenantScope.of(tenant()), id), state, orderId, page);
   }
 
   /** 200 with a page of tries and their answers; 400. */
   @GET
   @Path("{id}/attempts")
-  public Response attempts(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.attempts(queries.get(TenantScope.of(tenant()), id), uri);
+  public Response attempts(
+      @PathParam("id") String id,
+      @QueryParam("eventId") String eventId,
+      @BeanParam PageQuery page) {
+    return lists.attempts(queries.get(TenantScope.of(tenant()), id), eventId, page);
   }
 
   /** 202 with the resend; 409, 422. */
@@ -158,8 +166,8 @@ public class EndpointResource {
   /** 200 with a page of resends; 400. */
   @GET
   @Path("{id}/resends")
-  public Response resends(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.resends(queries.get(TenantScope.of(tenant()), id).id(), uri);
+  public Response resends(@PathParam("id") String id, @BeanParam PageQuery page) {
+    return lists.resends(queries.get(TenantScope.of(tenant()), id).id(), page);
   }
 
   private String tenant() {

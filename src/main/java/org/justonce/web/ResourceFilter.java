@@ -5,6 +5,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.ForbiddenException;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Priorities;
@@ -25,6 +26,7 @@ import org.justonce.admin.approval.ApprovalProblem;
 import org.justonce.application.TenantScope;
 import org.justonce.application.http.FileBody;
 import org.justonce.application.http.FileUpload;
+import org.justonce.application.http.IgnoredParameters;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.OrderedSkus;
@@ -51,8 +53,10 @@ import org.justonce.security.CurrentCaller;
 public class ResourceFilter implements ContainerRequestFilter, ContainerResponseFilter {
 
   @Context private HttpServletRequest request;
+  @Context private HttpServletResponse servletResponse;
   @Context private ResourceInfo routed;
 
+  @Inject private IgnoredParameters ignoredParameters;
   @Inject private Ownership ownership;
   @Inject private RequestBody body;
   @Inject private ReplayedPayments replayedPayments;
@@ -60,6 +64,13 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   @Override
   public void filter(ContainerRequestContext context) throws IOException {
     String id = context.getUriInfo().getPathParameters().getFirst("id");
+    if (request.getQueryString() != null && annotation(FileBody.class) == null) {
+      // on the servlet's response, the header is never stored, and outlasts a replay or a problem
+      ignoredParameters.report(
+          routed.getResourceMethod(),
+          context.getUriInfo().getQueryParameters().keySet(),
+          servletResponse);
+    }
     requireRole(context);
     requireOwnTenant(id);
     if (annotation(OfOrder.class) != null) {

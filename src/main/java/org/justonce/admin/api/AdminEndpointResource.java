@@ -4,6 +4,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
@@ -14,7 +15,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import org.justonce.admin.AuditedEndpoints;
 import org.justonce.admin.Reason;
 import org.justonce.application.TenantScope;
@@ -22,6 +22,7 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.endpoint.EndpointLists;
 import org.justonce.endpoint.EndpointQueries;
+import org.justonce.endpoint.PageQuery;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.security.Roles;
 
@@ -40,8 +41,12 @@ public class AdminEndpointResource {
 
   /** 200 with a page of endpoints, newest first; 400. */
   @GET
-  public Response list(@QueryParam("tenant") String tenant, @Context UriInfo uri) {
-    return lists.endpoints(TenantScope.ofFilter(QueryParameter.text("tenant", tenant)), uri);
+  public Response list(
+      @QueryParam("tenant") String tenant,
+      @QueryParam("troubled") String troubled,
+      @BeanParam PageQuery page) {
+    return lists.endpoints(
+        TenantScope.ofFilter(QueryParameter.text("tenant", tenant)), troubled, page);
   }
 
   /** 200 with the endpoint; 404. */
@@ -67,14 +72,21 @@ public class AdminEndpointResource {
   /** 200 with a page of what the endpoint was told or is to be told; 400, 404. */
   @GET
   @Path("{id}/deliveries")
-  public Response deliveries(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.deliveries(queries.get(TenantScope.ALL, id), uri);
+  public Response deliveries(
+      @PathParam("id") String id,
+      @QueryParam("state") String state,
+      @QueryParam("orderId") String orderId,
+      @BeanParam PageQuery page) {
+    return lists.deliveries(queries.get(TenantScope.ALL, id), state, orderId, page);
   }
 
   /** 200 with a page of tries and their answers; 400, 404. */
   @GET
   @Path("{id}/attempts")
-  public Response attempts(@PathParam("id") String id, @Context UriInfo uri) {
-    return lists.attempts(queries.get(TenantScope.ALL, id), uri);
+  public Response attempts(
+      @PathParam("id") String id,
+      @QueryParam("eventId") String eventId,
+      @BeanParam PageQuery page) {
+    return lists.attempts(queries.get(TenantScope.ALL, id), eventId, page);
   }
 }

@@ -7,7 +7,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
@@ -54,14 +53,16 @@ public class AdminMoneyResource {
   @Inject private MoneyByDay money;
   @Inject private MoneyFiles files;
 
-  @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
   /** 200 with the sums of each day, the last day first; 400. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
-  public Response list(@QueryParam("from") String from, @QueryParam("to") String to) {
-    MoneyDays days = MoneyDays.read(from, to, tenant());
+  public Response list(
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
+      @QueryParam("tenant") String tenant) {
+    MoneyDays days = MoneyDays.read(from, to, scope(tenant));
     return response(days, days.list(money).stream().map(MoneyOfDay::json).toList());
   }
 
@@ -83,9 +84,10 @@ public class AdminMoneyResource {
   public Response listAsFile(
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("tenant") String tenant,
       @HeaderParam("Accept-Language") String languages)
       throws IOException {
-    MoneyDays days = MoneyDays.read(from, to, tenant());
+    MoneyDays days = MoneyDays.read(from, to, scope(tenant));
     return FileAnswer.of(
         files.ofDays(days, TableFormat.CSV, FirstLanguage.of(languages)),
         TableFormat.CSV.mediaType(),
@@ -98,8 +100,11 @@ public class AdminMoneyResource {
    */
   @GET
   @Path("check")
-  public Response check(@QueryParam("from") String from, @QueryParam("to") String to) {
-    if (!tenant().isAll()) {
+  public Response check(
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
+      @QueryParam("tenant") String tenant) {
+    if (!scope(tenant).isAll()) {
       throw new ProblemException(
           CommonProblem.INVALID_PARAMETER, "The check is of all tenants together.");
     }
@@ -120,6 +125,7 @@ public class AdminMoneyResource {
       @PathParam("day") String day,
       @QueryParam("provider") String provider,
       @QueryParam("currency") String currency,
+      @QueryParam("tenant") String tenant,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     LocalDate wanted = QueryParameter.day("day", day);
@@ -127,7 +133,7 @@ public class AdminMoneyResource {
     return ListAnswer.of(
         uri,
         money.ofDay(
-            tenant(),
+            scope(tenant),
             wanted,
             QueryParameter.text("provider", provider),
             QueryParameter.text("currency", currency),
@@ -147,13 +153,14 @@ public class AdminMoneyResource {
       @PathParam("day") String day,
       @QueryParam("provider") String provider,
       @QueryParam("currency") String currency,
+      @QueryParam("tenant") String tenant,
       @HeaderParam("Accept-Language") String languages)
       throws IOException {
     LocalDate wanted = QueryParameter.day("day", day);
     return FileAnswer.of(
         files.ofMovements(
             new MoneyFiles.Movements(
-                new MoneyDays(wanted, wanted, tenant()),
+                new MoneyDays(wanted, wanted, scope(tenant)),
                 QueryParameter.text("provider", provider),
                 QueryParameter.text("currency", currency),
                 false),
@@ -163,8 +170,7 @@ public class AdminMoneyResource {
         TableFormat.CSV.fileName(MoneyFiles.nameOf(wanted)));
   }
 
-  private TenantScope tenant() {
-    return CurrentCaller.tenantFilter(
-        QueryParameter.text("tenant", request.getParameter("tenant")));
+  private static TenantScope scope(String tenant) {
+    return CurrentCaller.tenantFilter(QueryParameter.text("tenant", tenant));
   }
 }

@@ -4,6 +4,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -12,11 +13,11 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import org.justonce.admin.AskResend;
 import org.justonce.admin.AuditedEndpoints;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.endpoint.EndpointLists;
+import org.justonce.endpoint.PageQuery;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.security.Roles;
 
@@ -34,8 +35,8 @@ public class AdminResendResource {
 
   /** 200 with a page of resends, newest first; 400. */
   @GET
-  public Response list(@Context UriInfo uri) {
-    return lists.resends(null, uri);
+  public Response list(@BeanParam PageQuery page) {
+    return lists.resends(null, page);
   }
 
   /** 202 with the resend; 404, 409, 422. */

@@ -7,7 +7,8 @@ import java.lang.annotation.Target;
 
 /**
  * The body of the operation is a file, which may be larger than other bodies and is never in memory
- * as a whole. The operation has it from {@link FileUpload#take}.
+ * as a whole. The operation has it from {@link FileUpload#take}. Its options are in the query, and
+ * it rejects those that it does not know.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,0 +1,70 @@
+package org.justonce.application.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.QueryParam;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.net.URLEncoder;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Names the query parameters that a resource method does not declare, so that a misspelt filter
+ * does not pass for one that matched. A method declares them by {@link QueryParam}, also on the
+ * fields of a {@link BeanParam}.
+ */
+@ApplicationScoped
+public class IgnoredParameters {
+
+  private static final String HEADER = "Justonce-Ignored-Parameters";
+
+  /** Proxies reject responses with long headers. */
+  private static final int MAX_LENGTH = 500;
+
+  private final Map<Method, Set<String>> declared = new ConcurrentHashMap<>();
+
+  /** Sets the header if the method ignores any of the given names, which are decoded. */
+  public void report(Method method, Set<String> given, HttpServletResponse response) {
+    Set<String> ignored = new TreeSet<>(given);
+    ignored.removeAll(declared.computeIfAbsent(method, IgnoredParameters::declaredBy));
+    ignored.remove("");
+    if (!ignored.isEmpty()) {
+      response.setHeader(HEADER, list(ignored));
+    }
+  }
+
+  private static Set<String> declaredBy(Method method) {
+    return Stream.of(method.getParameters())
+        .flatMap(parameter -> names(parameter, parameter.getType()))
+        .collect(Collectors.toSet());
+  }
+
+  private static Stream<String> names(AnnotatedElement element, Class<?> type) {
+    return element.isAnnotationPresent(BeanParam.class)
+        ? Stream.of(type.getDeclaredFields()).flatMap(field -> names(field, field.getType()))
+        : Stream.ofNullable(element.getAnnotation(QueryParam.class)).map(QueryParam::value);
+  }
+
+  private static String list(Set<String> names) {
+    StringJoiner list = new StringJoiner(", ");
+    boolean isCut = false;
+    for (String name : names) {
+      String encoded = URLEncoder.encode(name, UTF_8).replace("+", "%20");
+      if (list.length() + encoded.length() <= MAX_LENGTH) {
+        list.add(encoded);
+      } else {
+        isCut = true;
+      }
+    }
+    return (isCut ? list.add("(more)") : list).toString();
+  }
+}

@@ -1,0 +1,39 @@
+package org.justonce.endpoint;
+
+import jakarta.json.JsonObject;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.QueryParameter;
+import org.justonce.application.paging.TextCursor;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.PageLimit;
+
+/** The query parameters that choose a page of one of the {@link EndpointLists}. */
+public class PageQuery {
+
+  @QueryParam("limit")
+  private String limit;
+
+  @QueryParam("after")
+  private String after;
+
+  @Context private UriInfo uri;
+
+  <V> Response respond(
+      BiFunction<String, Integer, List<V>> list,
+      Function<V, JsonObject> json,
+      Function<V, String> id) {
+    int size = PageLimit.read(limit);
+    String place =
+        QueryParameter.cursor(
+            after, text -> TextCursor.decode(text).filter(Identifiers::isWellFormed));
+    return ListAnswer.of(
+        uri, list.apply(place, size + 1), size, json, last -> TextCursor.encode(id.apply(last)));
+  }
+}
