@@ -2266,6 +2266,7 @@ components:
     sku:
       name: sku
       in: path
+      description: percent-encoded, also `/`
       required: true
       schema: {type: string}
     shopReference:

@@ -21,6 +21,7 @@ import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.QueryParameter;
@@ -38,8 +39,11 @@ import org.justonce.security.Roles;
 @RolesAllowed({Roles.CATALOGUE, Roles.OPS})
 public class ProductResource {
 
-  /** It may hold a slash, which stands for itself in the path: servers refuse an encoded one. */
+  /** It may hold a slash, percent-encoded or not. */
   private static final String SKU = "{sku: .+}";
+
+  /** Finds the skus that would be another path if their slashes were not encoded. */
+  private static final Pattern AMBIGUOUS = Pattern.compile("(^|/)\\.{0,2}(/|$)|/stock-movements$");
 
   @Inject private AuditedCatalogue catalogue;
   @Inject private ProductQueries queries;
@@ -160,7 +164,7 @@ public class ProductResource {
   private String path(String sku) {
     return UriBuilder.fromPath(path())
         .path("{sku}")
-        .build(new Object[] {sku}, false)
+        .build(new Object[] {sku}, AMBIGUOUS.matcher(sku).find())
         .toString()
         .replace(";", "%3B");
   }

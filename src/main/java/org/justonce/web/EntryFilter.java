@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.justonce.application.http.AcceptSyntax;
+import org.justonce.application.http.ErrorPage;
 import org.justonce.application.http.HostSyntax;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
@@ -32,6 +33,8 @@ public class EntryFilter extends HttpFilter {
 
   private static final long serialVersionUID = 1L;
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+  private static final String PRODUCTS = "/api/v1/products/";
+  private static final Pattern PARENT_SEGMENT = Pattern.compile("(?i)/(\\.|%2e){2}(/|;|$)");
 
   @Inject private transient ApiLogin login;
   @Inject private transient KeyHeader keyHeader;
@@ -41,7 +44,8 @@ public class EntryFilter extends HttpFilter {
 
   /**
    * Open Liberty and Payara would reject these characters themselves. They are told not to, because
-   * the gateway passes paths on as they are sent. Source: Jakarta Servlet 6.0, section 3.5.2.
+   * the gateway passes paths on as they are sent, and a sku may hold them. Source: Jakarta Servlet
+   * 6.0, section 3.5.2.
    */
   @Override
   public void init() {
@@ -59,10 +63,12 @@ public class EntryFilter extends HttpFilter {
     String path = ApiAuthenticationMechanism.path(request);
     if (ambiguousPath != null
         && ambiguousPath.matcher(request.getRequestURI()).find()
-        && !request.getServletPath().equals("/gateway")) {
+        && !request.getServletPath().equals("/gateway")
+        && !namesProduct(request, path)) {
       response.sendError(HttpServletResponse.SC_BAD_REQUEST);
       return;
     }
+    ErrorPage.notePathAccepted(request);
     CallContext context = RequestContext.of(request, response, keyHeader);
     boolean isApi = isBelow(path, "/api");
     Optional<HttpServletRequest> admitted =
@@ -75,6 +81,16 @@ public class EntryFilter extends HttpFilter {
     } else if (admitted.isPresent()) {
       chain.doFilter(request, response);
     }
+  }
+
+  /**
+   * A sku may hold any character. The server guards the decoded path and Jakarta REST routes the
+   * one that was sent, so both must lead to products.
+   */
+  private static boolean namesProduct(HttpServletRequest request, String path) {
+    return path.startsWith(PRODUCTS)
+        && request.getRequestURI().startsWith(request.getContextPath() + PRODUCTS)
+        && !PARENT_SEGMENT.matcher(request.getRequestURI()).find();
   }
 
   /**

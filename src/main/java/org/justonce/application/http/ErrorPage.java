@@ -30,10 +30,17 @@ public class ErrorPage extends HttpServlet {
 
   private static final Pattern BACKSLASH = Pattern.compile("\\\\|%5[cC]");
 
+  private static final String PATH_ACCEPTED = "org.justonce.pathAccepted";
+
   private static final Log LOG = Log.of(ErrorPage.class);
 
   @Inject private transient EffectCheck effect;
   @Inject private transient KeyHeader keyHeader;
+
+  /** Notes that the request may reach an operation, so that no failure is blamed on its path. */
+  public static void notePathAccepted(HttpServletRequest request) {
+    request.setAttribute(PATH_ACCEPTED, true);
+  }
 
   @Override
   protected void service(HttpServletRequest request, HttpServletResponse response) {
@@ -57,11 +64,12 @@ public class ErrorPage extends HttpServlet {
   }
 
   /**
-   * A method that the server does not know is one that the path does not have. A path with a
-   * backslash never reaches an operation: the server refuses it, or fails over it.
+   * A method that the server does not know is one that the path does not have. The server may fail
+   * over a path with a backslash before the application sees it.
    */
   private static int status(HttpServletRequest request) {
-    if (request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String path
+    if (request.getAttribute(PATH_ACCEPTED) == null
+        && request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String path
         && BACKSLASH.matcher(path).find()) {
       return HttpServletResponse.SC_BAD_REQUEST;
     }

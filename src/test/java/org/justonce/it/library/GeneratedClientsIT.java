@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +37,24 @@ class GeneratedClientsIT {
 
   private static final Path EXAMPLES = Path.of("src/docs/examples").toAbsolutePath();
 
+  private static final String PUT_AND_READ =
+      """
+      import org.openapitools.client.ApiClient;
+      import org.openapitools.client.api.ProductsApi;
+      import org.openapitools.client.model.PutProduct;
+
+      public class PutAndRead {
+        public static void main(String[] args) throws Exception {
+          ApiClient client = new ApiClient();
+          client.updateBaseUri(args[0]);
+          client.setRequestInterceptor(request -> request.header("Authorization", "Bearer " + args[1]));
+          ProductsApi products = new ProductsApi(client);
+          products.putProduct(args[2], new PutProduct().name("Tea").currency("EUR").priceMinor(1L), null, null);
+          System.out.println(products.readProduct(args[2]).getSku());
+        }
+      }
+      """;
+
   private final Site site;
 
   @TempDir private Path folder;
@@ -45,7 +64,7 @@ class GeneratedClientsIT {
   }
 
   @Test
-  void aClientInJavaPlacesAnOrderOnce() throws Exception {
+  void aClientInJavaPlacesAnOrderOnceAndNamesAnySku() throws Exception {
     generate(
         "java",
         "--library",
@@ -61,6 +80,19 @@ class GeneratedClientsIT {
         "-cp",
         folder.resolve("classes") + File.pathSeparator + libraries,
         EXAMPLES.resolve("PlaceAnOrder.java").toString());
+
+    String sku = UUID.randomUUID() + "/../a\\b %2F;+#?";
+    Path program = Files.writeString(folder.resolve("PutAndRead.java"), PUT_AND_READ);
+    assertThat(
+            run(
+                java(),
+                "-cp",
+                folder.resolve("classes") + File.pathSeparator + libraries,
+                program.toString(),
+                site.server().uri("").toString(),
+                Api.OPERATOR,
+                sku))
+        .isEqualTo(sku);
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
+import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -271,6 +273,46 @@ class ProductsIT {
     assertThat(made.status()).as(made.text()).isEqualTo(201);
     assertThat(shop.get(made.header("Location").orElseThrow()).send().json())
         .isEqualTo(made.json());
+  }
+
+  /** As generated clients send it. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "_/b",
+        "_\\b",
+        "_/b#c",
+        "_%2Fb",
+        "_;b",
+        "_+ b",
+        "_/../b",
+        "./_",
+        "/_",
+        "_/",
+        "_/stock-movements"
+      })
+  void aSkuThatIsEncodedAsOneSegmentNamesItsOwnProduct(String form) {
+    String name = form.replace("_", sku);
+    String segment = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    String path = PRODUCTS + "/" + segment;
+
+    Answer made = put(segment, TEA).key(sku).send();
+
+    assertThat(made.status()).as(made.text()).isEqualTo(201);
+    assertThat(made.json().getString("sku")).isEqualTo(name);
+    assertThat(put(segment, TEA).key(sku).send().isReplay()).isTrue();
+    String location = URI.create(made.header("Location").orElseThrow()).normalize().toString();
+    assertThat(shop.get(location).send().json()).isEqualTo(made.json());
+    for (String reference : List.of("a", "b")) {
+      shelves
+          .post(path + "/stock-movements", "{\"quantity\":2,\"reference\":\"" + reference + "\"}")
+          .send();
+    }
+    assertThat(shop.get(path).send().json().getInt("available")).isEqualTo(4);
+    String next =
+        shelves.get(path + "/stock-movements?limit=1").send().header("Link").orElseThrow();
+    assertThat(next).startsWith("<" + path + "/stock-movements?");
+    assertThat(shelves.call("DELETE", path, null).send().json().getString("sku")).isEqualTo(name);
   }
 
   @ParameterizedTest
