@@ -60,6 +60,9 @@ final class Staging implements RowConsumer {
 
   @Override
   public void warn(TableProblem warning) {
+    if (warning.code() == TableProblem.Code.SKIPPED) {
+      variants.noteHeading(warning.row());
+    }
     report.warn(warning);
   }
 

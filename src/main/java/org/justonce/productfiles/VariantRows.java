@@ -1,5 +1,6 @@
 package org.justonce.productfiles;
 
+import java.util.BitSet;
 import org.justonce.spreadsheet.Cell;
 import org.justonce.spreadsheet.Row;
 import org.justonce.spreadsheet.TableException;
@@ -14,8 +15,10 @@ final class VariantRows {
   private final boolean isMapped;
   private final String nameColumn;
   private final ImportReport report;
+  private final BitSet headings = new BitSet();
   private String handle = "";
   private String name = "";
+  private int previous;
   private Row named;
   private boolean takesVariants;
 
@@ -49,8 +52,17 @@ final class VariantRows {
         .with(ProductColumns.NAME, name);
   }
 
+  /** A heading in this row ends the variants of the product above it. */
+  void noteHeading(int row) {
+    headings.set(row);
+  }
+
   /** Notes each completed row, in the order of the file, before {@link #ofNewProduct} gets it. */
   void follow(Row row) {
+    if (headings.get(previous, row.number()).cardinality() > 0) {
+      named = null;
+    }
+    previous = row.number();
     boolean hasHandle = !row.text(ProductColumns.HANDLE).isEmpty();
     if (!row.text(ProductColumns.NAME).isEmpty()) {
       named = row;

@@ -3,13 +3,14 @@ package org.justonce.spreadsheet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Gives each column of a sheet the title that people see above it.
  *
- * <p>Where the title of a required column is merged downwards, the header has several rows: "Price"
- * above "net" is "Price net". A title that is merged sideways is that of each column beneath it
- * that has values of its own.
+ * <p>Where the title of a required column is merged downwards, or words divide a merged title, the
+ * header has several rows: "Price" above "net" is "Price net". A title that is merged sideways is
+ * that of each column beneath it that has values of its own.
  */
 final class MergedTitles {
   private static final int MOST_ROWS = 3;
@@ -37,7 +38,9 @@ final class MergedTitles {
       for (RawRow row = rows.next(); row != null; row = rows.next()) {
         if (row.number() > first && !row.isEmpty()) {
           inHeader &=
-              row.number() < first + MOST_ROWS && required.stream().anyMatch(row::isFromAbove);
+              row.number() < first + MOST_ROWS
+                  && (required.stream().anyMatch(row::isFromAbove)
+                      || merged.isDividedBy(row, required));
           if (inHeader) {
             merged.append(row);
           } else if (!merged.spreadOver(row)) {
@@ -47,6 +50,22 @@ final class MergedTitles {
       }
     }
     return new RawRow(merged.lastRow, merged.titles);
+  }
+
+  /** Whether the row has nothing but words, each under its own part of a merged title. */
+  private boolean isDividedBy(RawRow row, List<Integer> required) {
+    return row.filled().size() > 1
+        && required.stream().allMatch(place -> row.cell(place).isEmpty())
+        && IntStream.range(0, row.cells().size())
+            .filter(place -> !row.cell(place).isEmpty())
+            .allMatch(
+                place ->
+                    (isCovered(place) || isCovered(place + 1))
+                        && row.cell(place).text().chars().noneMatch(Character::isDigit));
+  }
+
+  private boolean isCovered(int place) {
+    return place < titles.size() && titles.get(place).isCovered();
   }
 
   private void append(RawRow row) {

@@ -72,7 +72,7 @@ public record TableProblem(Code code, int row, String column, String detail) {
     OTHER_CURRENCY,
     /** It is not clear which row or column a merged cell belongs to. */
     MERGED_CELL,
-    /** A warning: the row is left out. */
+    /** A warning: the row is a heading, and is left out. */
     SKIPPED,
     /** A warning: the row is read, although the sheet hides it. */
     HIDDEN_ROW,

@@ -166,6 +166,9 @@ abstract class ImportContract {
           sku,price / @,21 / ,22 | A2:A3 | | merged-cell 2000 50
           sku,price / Teas, / @,21 | A2:B2 | | skipped 2100 50
           sku,Price, / ,net,gross / @,20,24 | A1:A2 B1:C1 | | 2400 50
+          sku,Price, / ,net,gross / @,20,24 | B1:C1 | | 2400 50
+          sku,Price, / ,19,23 / @,20,24 | B1:C1 | priceColumn=Price@C | required 2000 50
+          sku,name,price (EUR) / @-a,Shirt,1 / Mugs,, / @-b,,2 | A3:C3 | handleColumn=name | required skipped no-stock 2000 50
           sku,Price, / @,20,24 | B1:C1 | priceColumn=Price@C | 2400 50
           sku,price / ~@,21 | | | hidden-row 2100 50
           """)
