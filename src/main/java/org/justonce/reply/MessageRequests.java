@@ -172,7 +172,10 @@ public class MessageRequests {
   /** Empty for a failure that a later delivery may not have. */
   private static Optional<Problem> rejection(Exception failure) {
     if (failure instanceof MessageIdReusedException) {
-      return Optional.of(Problem.of(MessagingProblem.MESSAGE_ID_REUSED, failure.getMessage()));
+      return Optional.of(
+          Problem.of(
+              MessagingProblem.MESSAGE_ID_REUSED,
+              failure.getMessage() + ". Send this message under a new id."));
     }
     if (failure instanceof UnusableMessageException) {
       return Optional.of(Problem.of(CommonProblem.MALFORMED_REQUEST, failure.getMessage()));

@@ -118,14 +118,9 @@ final class CamelRoute implements AutoCloseable {
   }
 
   /** The exchange when the route has ended. */
-  Exchange order(String number, String json) throws IOException {
+  Exchange order(String json) throws IOException {
     try (ProducerTemplate template = camel.createProducerTemplate()) {
-      return template.request(
-          "direct:order",
-          exchange -> {
-            exchange.getMessage().setBody(json);
-            exchange.getMessage().setHeader("orderNumber", number);
-          });
+      return template.request("direct:order", exchange -> exchange.getMessage().setBody(json));
     }
   }
 

@@ -109,13 +109,13 @@ interface RequestReplyContract {
             },
             partner.jms().execute(partner::replies),
             () -> lost.set(partner.next()))) {
-      Exchange placed = route.order(partner.id(), partner.order(1));
+      Exchange placed = route.order(partner.order(1));
       assertThat(placed.getException()).isNull();
       assertThat(placed.getMessage().getHeader("status")).isEqualTo(201);
       assertThat(placed.getMessage().getBody(String.class))
           .isEqualTo(lost.get().getBody(String.class));
       assertThat(orders(partner)).isOne();
-      assertThat(route.order("other-" + partner.id(), partner.order(2)).getException())
+      assertThat(route.order(partner.order(2)).getException())
           .hasMessageContaining("order-reference-used");
     }
     partner.assertThatNothingMoreCame();
