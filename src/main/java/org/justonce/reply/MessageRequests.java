@@ -100,9 +100,10 @@ public class MessageRequests {
           Optional<Reply> stored = replies.lock(delivery);
           // a sender that may not make a request does not get its success either
           if (stored.filter(Reply::isSuccess).isPresent() && isForbidden(delivery, reading)) {
-            throw new ProblemException(
-                CommonProblem.FORBIDDEN,
-                "The message repeats a request that its sender may not make.");
+            throw new Rejection(
+                Problem.of(
+                    CommonProblem.FORBIDDEN,
+                    "The message repeats a request that its sender may not make."));
           }
           return address(message).flatMap(to -> repeat(delivery, stored, to));
         });
@@ -127,7 +128,9 @@ public class MessageRequests {
         consumer,
         message,
         delivery -> {
-          requireWithinLimit(delivery.body());
+          if (delivery.body().length() > MOST_CHARACTERS) {
+            throw new Rejection(tooLong());
+          }
           JsonObject body = effect.apply(delivery);
           if (sender.isPresent()) {
             replies.add(delivery, sender, OK, body.toString());
@@ -177,14 +180,24 @@ public class MessageRequests {
               MessagingProblem.MESSAGE_ID_REUSED,
               failure.getMessage() + ". Send this message under a new id."));
     }
-    if (failure instanceof UnusableMessageException) {
-      return Optional.of(Problem.of(CommonProblem.MALFORMED_REQUEST, failure.getMessage()));
+    if (failure instanceof Rejection rejection) {
+      return Optional.of(rejection.problem);
     }
-    return failure instanceof ProblemException thrown
-            && !thrown.problem().type().retryable()
-            && thrown.problem().status() < 500
-        ? Optional.of(thrown.problem())
+    return failure instanceof UnusableMessageException
+        ? Optional.of(Problem.of(CommonProblem.MALFORMED_REQUEST, failure.getMessage()))
         : Optional.empty();
+  }
+
+  /** Fails a delivery with a reason for operators, and a problem for the sender. */
+  private static final class Rejection extends UnusableMessageException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Problem problem;
+
+    Rejection(Problem problem) {
+      super(problem.detail());
+      this.problem = problem;
+    }
   }
 
   /** Returns whether the sender has been told. */
@@ -234,16 +247,16 @@ public class MessageRequests {
     }
   }
 
-  private static void requireWithinLimit(String body) {
-    if (body.length() > MOST_CHARACTERS) {
-      throw new ProblemException(
-          CommonProblem.PAYLOAD_TOO_LARGE,
-          "The message has more than " + MOST_CHARACTERS + " characters.");
-    }
+  private static Problem tooLong() {
+    return Problem.of(
+        CommonProblem.PAYLOAD_TOO_LARGE,
+        "The message has more than " + MOST_CHARACTERS + " characters.");
   }
 
   private static RequestDocument document(String body) {
-    requireWithinLimit(body);
+    if (body.length() > MOST_CHARACTERS) {
+      throw new ProblemException(tooLong());
+    }
     try {
       return new RequestDocument(StrictJson.object(body));
     } catch (StrictJson.Malformed e) {

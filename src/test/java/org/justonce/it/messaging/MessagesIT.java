@@ -311,7 +311,11 @@ class MessagesIT {
           message.getBodyBuffer().writeByte((byte) 99);
         });
     awaitDead(id);
-    assertThat(failure("reason")).containsExactly("The message is not a text message.");
+    assertThat(failure("reason"))
+        .containsExactly(
+            type == BYTES_TYPE
+                ? "The message is not a text message, and its bytes are not UTF-8. Declare their encoding in the property charset, by a name such as ISO-8859-1."
+                : "The message is not a text message.");
     assertThat(site.as(Api.OPERATOR).get(Api.DEAD_LETTERS + "?messageId=" + id).send().text())
         .contains("\"messageId\":\"" + id);
   }

@@ -299,6 +299,11 @@ interface RequestReplyContract {
     gateway.send(Settlement.of(order).asEvent() + " ".repeat(2_000_000), any -> {});
     assertThat(summary(gateway.next())).isEqualTo("413 payload-too-large");
     awaitDeadLetters(gateway, 1);
+    assertThat(
+            site()
+                .rows()
+                .run("SELECT reason FROM message_failure WHERE message_id = ?", gateway.id()))
+        .containsExactly("The message has more than 1048576 characters.");
     assertThat(site().rows().payments(order)).isZero();
   }
 }
