@@ -53,7 +53,8 @@
               <authorizationEntry queue="justonce.orders" read="justonce" write="justonce,order-partners" admin="justonce"/>
               <authorizationEntry queue="justonce.stock-movements" read="justonce" write="justonce,warehouses" admin="justonce"/>
               <authorizationEntry queue="DLQ.>" read="justonce" write="justonce" admin="justonce"/>
-              <authorizationEntry queue="answers.>" read="payment-gateways,order-partners,warehouses" write="justonce" admin="payment-gateways,order-partners,warehouses"/>
+              <authorizationEntry queue="answers.>" read="order-partners,warehouses" write="justonce" admin="order-partners,warehouses"/>
+              <authorizationEntry queue="answers.payments.>" read="payment-gateways" write="justonce" admin="payment-gateways"/>
               <authorizationEntry topic="justonce.order-events" read="order-subscribers" write="justonce" admin="justonce"/>
               <!-- clients ask for these by default -->
               <authorizationEntry topic="ActiveMQ.Advisory.>" read="justonce" write="all" admin="all"/>

@@ -83,13 +83,23 @@
         <permission type="browse" roles="justonce,amq"/>
         <permission type="send" roles="justonce,warehouses"/>
       </security-setting>
-      <!-- where senders wait for answers; their clients make these queues when they first use them -->
+      <!-- where partners and warehouses wait for answers; their clients make these queues when they first use them -->
       <security-setting match="answers.#">
         <permission type="send" roles="justonce"/>
-        <permission type="createAddress" roles="payment-gateways,order-partners,warehouses"/>
-        <permission type="createDurableQueue" roles="payment-gateways,order-partners,warehouses"/>
-        <permission type="consume" roles="payment-gateways,order-partners,warehouses"/>
-        <permission type="browse" roles="payment-gateways,order-partners,warehouses,amq"/>
+        <permission type="createAddress" roles="order-partners,warehouses"/>
+        <permission type="createDurableQueue" roles="order-partners,warehouses"/>
+        <permission type="consume" roles="order-partners,warehouses"/>
+        <permission type="browse" roles="order-partners,warehouses,amq"/>
+        <permission type="deleteDurableQueue" roles="amq"/>
+        <permission type="deleteAddress" roles="amq"/>
+      </security-setting>
+      <!-- payment gateways may not read the replies to orders -->
+      <security-setting match="answers.payments.#">
+        <permission type="send" roles="justonce"/>
+        <permission type="createAddress" roles="payment-gateways,amq"/>
+        <permission type="createDurableQueue" roles="payment-gateways,amq"/>
+        <permission type="consume" roles="payment-gateways,amq"/>
+        <permission type="browse" roles="payment-gateways,amq"/>
         <permission type="deleteDurableQueue" roles="amq"/>
         <permission type="deleteAddress" roles="amq"/>
       </security-setting>

@@ -45,7 +45,8 @@ interface RequestReplyContract {
   private Requester requester(String user, String queue) {
     JmsTemplate jms = new JmsTemplate(broker(user));
     jms.setReceiveTimeout(PATIENCE_MS);
-    return new Requester(jms, queue, UUID.randomUUID().toString());
+    String prefix = user.equals(BrokerUsers.GATEWAY) ? "payments." : "";
+    return new Requester(jms, queue, prefix + UUID.randomUUID());
   }
 
   default Requester partner() {
