@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
+import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
@@ -298,6 +299,10 @@ class ProductsIT {
 
     Answer made = put(segment, TEA).key(sku).send();
 
+    if (segment.contains("%5C") && ServerKind.ofThisRun() == ServerKind.PAYARA) {
+      assertThat(made.status()).as("Payara rejects it before the application").isEqualTo(400);
+      return;
+    }
     assertThat(made.status()).as(made.text()).isEqualTo(201);
     assertThat(made.json().getString("sku")).isEqualTo(name);
     assertThat(put(segment, TEA).key(sku).send().isReplay()).isTrue();
