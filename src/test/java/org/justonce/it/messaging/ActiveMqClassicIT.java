@@ -116,6 +116,21 @@ class ActiveMqClassicIT implements RequestReplyContract {
     assertThatTheLimitOfATextHolds();
   }
 
+  @Test
+  void anOrderByMessageIsAnsweredOnALastingAndOnATemporaryQueue() throws JMSException {
+    try (JMSContext jms = as("partner")) {
+      for (Queue answers :
+          List.of(jms.createQueue("answers.partner"), jms.createTemporaryQueue())) {
+        JMSConsumer consumer = jms.createConsumer(answers);
+        String id = order(jms, answers);
+
+        Message answer = consumer.receive(PATIENCE_MS);
+        assertThat(answer.getIntProperty("status")).isEqualTo(201);
+        assertThat(answer.getJMSCorrelationID()).isEqualTo(id);
+      }
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
