@@ -75,6 +75,9 @@ public final class IbmMq {
   }
 
   private static JmqiEnvironment environment() {
+    // the client reports settings that only a real session registers, by default in the working
+    // folder
+    System.setProperty("com.ibm.msg.client.commonservices.trace.outputName", "target/ibm-mq.trc");
     try {
       return JmqiFactory.getInstance(
           new JmqiDefaultThreadPoolFactory(), new JmqiDefaultPropertyHandler());
