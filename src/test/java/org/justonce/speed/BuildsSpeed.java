@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -17,11 +16,12 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TcpProxy;
+import org.justonce.it.rig.TestArchive;
 
 /**
  * Prints this build beside that of {@code speed.before}, each with a stand-alone broker: first with
- * 1 ms to the database, then without. Then this build in a flood, with larger orders and beside
- * unpaid ones; then starts.
+ * 1 ms to the database, then without. Then this build in floods, and beside unpaid orders; then
+ * starts.
  */
 @Tag("speed")
 class BuildsSpeed {
@@ -38,18 +38,36 @@ class BuildsSpeed {
         List<Integer> ports = List.of(distance.port(), database.port());
         List<Site> sites =
             List.of(
-                laboratory.startAsShipped(database.through(ports), Optional.empty()),
+                laboratory.startAsShipped(database.through(ports), TestArchive.product()),
                 laboratory.startAsShipped(
-                    laboratory.createDatabase("earlier").through(ports), settings.before()));
+                    laboratory.createDatabase("earlier").through(ports),
+                    settings.before().orElseThrow()));
         List<Subject> builds = sites.stream().map(site -> new Subject(site, settings)).toList();
-        builds.forEach(build -> build.warmUp(Kind.FIRST, Kind.REPLAY));
+        builds.forEach(build -> build.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ, Kind.PAID));
 
         distance.delay(Duration.ofMillis(1).dividedBy(2));
         compare("1 ms to the database", builds, Kind.FIRST, Kind.HOT);
         distance.cut();
         sites.forEach(this::awaitNewConnections);
-        compare("database on loopback", builds, Kind.FIRST, Kind.HOT, Kind.REPLAY);
+        compare(
+            "database on loopback",
+            builds,
+            Kind.FIRST,
+            Kind.HOT,
+            Kind.REPLAY,
+            Kind.READ,
+            Kind.PAID);
         builds.forEach(Subject::check);
+        builds.forEach(build -> build.measure(Kind.BASKET));
+        compare("database on loopback", builds, Kind.BASKET);
+        builds.forEach(Subject::warmUpPayments);
+        print(
+            "payment results by JMS",
+            settings.rounds(),
+            "now",
+            builds.get(0)::takePayments,
+            "before",
+            builds.get(1)::takePayments);
         for (Site site : sites) {
           System.out.println(
               Files.readAllLines(Path.of("/proc/" + site.server().pid() + "/status")).stream()
@@ -64,9 +82,10 @@ class BuildsSpeed {
                 .rows()
                 .run(
                     "SELECT relname || ' ' || pg_total_relation_size(relid) / (SELECT COUNT(*) FROM customer_order) FROM pg_stat_user_tables ORDER BY pg_total_relation_size(relid) DESC LIMIT 5"));
-        System.out.printf("%n== a flood ==%n%s", new Flood(sites.get(0)).report(settings));
+        sites.get(1).server().stop();
+        System.out.printf("%n== floods ==%n%s", new Flood(sites.get(0)).report(settings));
         ofThisBuild(builds.get(0), database.rows());
-        sites.forEach(site -> site.server().stop());
+        sites.get(0).server().stop();
         print(
             "starts",
             3,
@@ -100,14 +119,6 @@ class BuildsSpeed {
   }
 
   private void ofThisBuild(Subject build, Rows rows) {
-    build.warmUp(Kind.BASKET);
-    print(
-        "orders",
-        settings.rounds(),
-        "three lines",
-        () -> build.measure(Kind.BASKET),
-        "one line",
-        () -> build.measure(Kind.FIRST));
     print(
         "reading a product beside unpaid orders",
         settings.rounds(),

@@ -41,6 +41,13 @@ final class Client {
       }
       case BASKET ->
           connection.send(shop.basket(product, UUID.randomUUID().toString())).requirePlaced(false);
+      case PAID -> {
+        HttpAnswer order =
+            connection.send(shop.order(product, UUID.randomUUID().toString())).requirePlaced(false);
+        connection.send(shop.payment(order)).requireSold();
+        orders++;
+        keys += 2;
+      }
       case PRODUCT -> {
         HttpAnswer answer = connection.send(shop.product());
         if (answer.status() != 200) {

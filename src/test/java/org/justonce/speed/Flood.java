@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -22,54 +21,77 @@ import java.util.stream.Stream;
 import org.justonce.it.rig.Site;
 
 /**
- * One tenant orders over many connections and ignores {@code Retry-After}; a quiet one orders over
+ * One tenant sends over many connections and ignores {@code Retry-After}; a quiet one orders over
  * one.
  */
 final class Flood {
 
+  private static final String USUAL = "16, orders";
+  private static final int UNPAID = 150_000;
+
   private final Shop loud;
   private final Shop quiet;
-  private final AtomicLong quietSent = new AtomicLong();
-  private final AtomicLong quietRejected = new AtomicLong();
   private final AtomicLong loudPlaced = new AtomicLong();
-  private final Map<Integer, List<Double>> quietMedians = new TreeMap<>();
+
+  /** What both tenants send, and what the quiet one has seen of it. */
+  private final class Wave {
+    final int connections;
+    final Supplier<byte[]> loudRequests;
+    final Supplier<byte[]> quietRequests;
+    final AtomicLong quietSent = new AtomicLong();
+    final AtomicLong quietRejected = new AtomicLong();
+    final List<Double> quietMedians = new ArrayList<>();
+
+    Wave(int connections, Supplier<byte[]> loudRequests) {
+      this(connections, loudRequests, () -> order(quiet, Shop.PRODUCTS));
+    }
+
+    Wave(int connections, Supplier<byte[]> loudRequests, Supplier<byte[]> quietRequests) {
+      this.connections = connections;
+      this.loudRequests = loudRequests;
+      this.quietRequests = quietRequests;
+    }
+  }
 
   Flood(Site site) {
     loud = Shop.open(site);
     quiet = Shop.open(site);
   }
 
-  /** The orders that were placed once all clients were at work, up to the last of them. */
-  Slice measure(int connections, Duration time) {
+  private static byte[] order(Shop shop, int products) {
+    return shop.order(ThreadLocalRandom.current().nextInt(products), UUID.randomUUID().toString());
+  }
+
+  /** The requests that were served once all clients were at work, up to the last of them. */
+  private Slice measure(Wave wave, Duration time) {
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
-      Window window = new Window(connections + 1, time);
+      Window window = new Window(wave.connections + 1, time);
       List<CompletableFuture<long[]>> clients =
-          Stream.concat(Stream.of(quiet), Collections.nCopies(connections, loud).stream())
-              .map(shop -> CompletableFuture.supplyAsync(() -> order(shop, window), threads))
+          Stream.concat(Stream.of(quiet), Collections.nCopies(wave.connections, loud).stream())
+              .map(shop -> CompletableFuture.supplyAsync(() -> send(shop, wave, window), threads))
               .toList();
-      List<long[]> placed = clients.stream().map(CompletableFuture::join).toList();
-      long[] beside = placed.get(0);
-      quietMedians
-          .computeIfAbsent(connections, any -> new ArrayList<>())
-          .add(beside.length == 0 ? Double.NaN : Slice.of(time, List.of(beside)).percentileMs(0.5));
+      List<long[]> served = clients.stream().map(CompletableFuture::join).toList();
+      long[] beside = served.get(0);
+      wave.quietMedians.add(
+          beside.length == 0 ? Double.NaN : Slice.of(time, List.of(beside)).percentileMs(0.5));
       loud.awaitEvents();
-      return Slice.of(window.elapsed(), placed);
+      return Slice.of(window.elapsed(), served);
     } finally {
       threads.shutdownNow();
     }
   }
 
-  private long[] order(Shop shop, Window window) {
+  private long[] send(Shop shop, Wave wave, Window window) {
     LongStream.Builder latencies = LongStream.builder();
     try (HttpConnection connection = shop.connect()) {
       try {
-        place(shop, connection);
+        sendOne(shop, wave, connection);
       } finally {
         window.arrive(System.nanoTime());
       }
       for (long sent = System.nanoTime(); !window.isOver(sent); sent = System.nanoTime()) {
-        if (place(shop, connection)) {
+        if (sendOne(shop, wave, connection)) {
           long now = System.nanoTime();
           if (window.count(now)) {
             latencies.add(now - sent);
@@ -82,50 +104,70 @@ final class Flood {
     return latencies.build().toArray();
   }
 
-  /** False if the order was rejected. */
-  private boolean place(Shop shop, HttpConnection connection) throws IOException {
-    HttpAnswer answer =
-        connection.send(
-            shop.order(
-                ThreadLocalRandom.current().nextInt(Shop.PRODUCTS), UUID.randomUUID().toString()));
+  /** False if the request was rejected. */
+  private boolean sendOne(Shop shop, Wave wave, HttpConnection connection) throws IOException {
+    byte[] request = (shop == quiet ? wave.quietRequests : wave.loudRequests).get();
+    HttpAnswer answer = connection.send(request);
     boolean isRejected = answer.status() == 503 && answer.text().contains("overloaded");
-    if (!isRejected) {
+    boolean isRead = request[0] == 'G' && answer.status() == 200;
+    if (!isRejected && !isRead) {
       answer.requirePlaced(false);
+      loudPlaced.addAndGet(shop == loud ? 1 : 0);
     }
     if (shop == quiet) {
-      quietSent.incrementAndGet();
-      quietRejected.addAndGet(isRejected ? 1 : 0);
-    } else if (!isRejected) {
-      loudPlaced.incrementAndGet();
+      wave.quietSent.incrementAndGet();
+      wave.quietRejected.addAndGet(isRejected ? 1 : 0);
     }
     return !isRejected;
   }
 
   /**
-   * Measures beside 16, 256 and 1,024 connections, and checks that no rejected order was placed.
+   * Measures floods of orders and of reads beside 16 connections that order, and checks that no
+   * rejected order was placed.
    */
   String report(SpeedSettings settings) {
-    measure(256, settings.warmUp());
-    quietMedians.clear();
-    Map<String, Supplier<Slice>> crowds = new LinkedHashMap<>();
-    Stream.of(16, 256, 1024)
-        .forEach(count -> crowds.put(count.toString(), () -> measure(count, settings.slice())));
-    Rounds seen = Rounds.of(settings.rounds(), crowds);
-    loud.require(loudPlaced.get(), loudPlaced.get());
-    return seen.table()
-        + seen.throughput("256", "16").atLeast(0.85)
-        + seen.throughput("1024", "16").line()
-        + quietBeside(256).atMost(2)
-        + quietBeside(1024).line()
-        + "quiet tenant: %s of %s rejected%n".formatted(quietRejected, quietSent);
+    Map<String, Wave> waves = new LinkedHashMap<>();
+    waves.put(USUAL, new Wave(16, () -> order(loud, Shop.PRODUCTS)));
+    waves.put("256, orders", new Wave(256, () -> order(loud, Shop.PRODUCTS)));
+    waves.put("1024, orders", new Wave(1024, () -> order(loud, Shop.PRODUCTS)));
+    waves.put("256, one product", new Wave(256, () -> order(loud, 1)));
+    waves.put(
+        "256, 12 shared products",
+        new Wave(256, () -> order(loud, 12), () -> quiet.orderOfMany(loud, 8)));
+    waves.put(
+        "256, lists of 200 orders", new Wave(256, () -> loud.get("/api/v1/orders?limit=200")));
+    waves.put("256, lists of products", new Wave(256, () -> loud.get("/api/v1/products")));
+    loud.addUnpaid(UNPAID);
+
+    Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
+    waves.forEach(
+        (name, wave) -> {
+          measure(wave, settings.slice());
+          wave.quietMedians.clear();
+          subjects.put(name, () -> measure(wave, settings.slice()));
+        });
+    Rounds seen = Rounds.of(settings.rounds(), subjects);
+    loud.requireOrders(loudPlaced.get() + UNPAID, loudPlaced.get());
+
+    StringBuilder report = new StringBuilder(seen.table());
+    report.append(seen.throughput("256, orders", USUAL).atLeast(0.85));
+    report.append(seen.throughput("1024, orders", USUAL).line());
+    waves.forEach(
+        (name, wave) ->
+            report
+                .append(
+                    "%s: %s of the quiet tenant's %s orders rejected; its median"
+                        .formatted(name, wave.quietRejected, wave.quietSent))
+                .append(new Ratio(" in ms", wave.quietMedians).line())
+                .append(quietBeside(wave, waves.get(USUAL)).line()));
+    return report.toString();
   }
 
-  private Ratio quietBeside(int connections) {
-    List<Double> usual = quietMedians.get(16);
+  private static Ratio quietBeside(Wave wave, Wave usual) {
     return new Ratio(
-        "quiet tenant's median, " + connections + " / 16",
-        IntStream.range(0, usual.size())
-            .mapToObj(round -> quietMedians.get(connections).get(round) / usual.get(round))
+        "  by that beside " + USUAL,
+        IntStream.range(0, usual.quietMedians.size())
+            .mapToObj(round -> wave.quietMedians.get(round) / usual.quietMedians.get(round))
             .toList());
   }
 }

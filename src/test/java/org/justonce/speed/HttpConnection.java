@@ -1,6 +1,7 @@
 package org.justonce.speed;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,8 +12,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * A connection that is kept alive, on a blocking socket, for one thread: server, database and
- * clients share the processors, so a client must cost next to nothing. It reads answers that have a
- * {@code Content-Length}, which all answers of the API have.
+ * clients share the processors, so a client must cost next to nothing.
  */
 final class HttpConnection implements AutoCloseable {
 
@@ -60,7 +60,7 @@ final class HttpConnection implements AutoCloseable {
         last = valueOf(field).equalsIgnoreCase("close");
       }
     }
-    byte[] body = in.readNBytes(length);
+    byte[] body = length < 0 ? chunks() : in.readNBytes(length);
     if (body.length < length) {
       throw new EOFException();
     }
@@ -68,6 +68,17 @@ final class HttpConnection implements AutoCloseable {
       close();
     }
     return new HttpAnswer(status, replayed, location, body);
+  }
+
+  private byte[] chunks() throws IOException {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    int length;
+    do {
+      length = Integer.parseInt(nextLine(), 16);
+      body.writeBytes(in.readNBytes(length));
+      nextLine();
+    } while (length > 0);
+    return body.toByteArray();
   }
 
   private static boolean is(String name, String field) {
@@ -109,7 +120,7 @@ final class HttpConnection implements AutoCloseable {
         Authorization: Bearer %s\r
         \r
         """
-        .formatted(uri.getPath(), uri.getAuthority(), apiKey)
+        .formatted(target(uri), uri.getAuthority(), apiKey)
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 
@@ -124,12 +135,16 @@ final class HttpConnection implements AutoCloseable {
         %s\r
         %s"""
         .formatted(
-            uri.getQuery() == null ? uri.getPath() : uri.getPath() + "?" + uri.getQuery(),
+            target(uri),
             uri.getAuthority(),
             apiKey,
             json.length(),
             idempotencyKey == null ? "" : "Idempotency-Key: " + idempotencyKey + "\r\n",
             json)
         .getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  private static String target(URI uri) {
+    return uri.getQuery() == null ? uri.getPath() : uri.getPath() + "?" + uri.getQuery();
   }
 }

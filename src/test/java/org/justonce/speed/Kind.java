@@ -10,6 +10,8 @@ enum Kind {
   HOT,
   /** The same with three lines, a reference and metadata. */
   BASKET,
+  /** An order as {@link #FIRST}, then its payment: both count as one. */
+  PAID,
   /** A product is read. */
   PRODUCT,
   /** With a key that has been answered: the record alone. */

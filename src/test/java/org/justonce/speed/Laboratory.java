@@ -9,7 +9,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.ClassArchive;
@@ -63,16 +62,10 @@ final class Laboratory implements AutoCloseable {
     return new Site(start(withStandAloneBroker(database, archive)), database.rows());
   }
 
-  /**
-   * The same with the memory that the jar gives it: that of this build, or else that of ea2f804.
-   */
-  Site startAsShipped(PostgresDatabase database, Optional<Path> earlier) {
-    ServerSetup setup = withStandAloneBroker(database, earlier.orElseGet(TestArchive::product));
-    return new Site(
-        earlier.isPresent()
-            ? start(setup, List.of("-Xmx1g", "-XX:MaxNewSize=341m"))
-            : start(setup.with("malloc.arena.max", "2"), List.of("-Xmx1g")),
-        database.rows());
+  /** The same with the memory that the jar gives it. */
+  Site startAsShipped(PostgresDatabase database, Path archive) {
+    ServerSetup setup = withStandAloneBroker(database, archive).with("malloc.arena.max", "2");
+    return new Site(start(setup, List.of("-Xmx1g")), database.rows());
   }
 
   private ServerSetup withStandAloneBroker(PostgresDatabase database, Path archive) {

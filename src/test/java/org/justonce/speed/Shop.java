@@ -7,6 +7,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
@@ -34,7 +36,7 @@ final class Shop {
   /** Adds a shop to a running system. */
   static Shop open(Site site) {
     Shop shop = new Shop(site);
-    ApiKeys.add(site.rows(), shop.apiKey, shop.tenant, "orders");
+    ApiKeys.add(site.rows(), shop.apiKey, shop.tenant, "orders,payments");
     for (int product = 0; product < PRODUCTS; product++) {
       site.rows()
           .run(
@@ -69,6 +71,47 @@ final class Shop {
         {"sku":"%s","quantity":1},{"sku":"%s","quantity":1},{"sku":"%s","quantity":1}]}"""
             .formatted(key, sku(first), sku((first + 31) % PRODUCTS), sku((first + 59) % PRODUCTS));
     return HttpConnection.post(orders, apiKey, key, json);
+  }
+
+  /** The request for the first products of a shop, which may be another. */
+  byte[] orderOfMany(Shop owner, int products) {
+    String json =
+        IntStream.range(0, products)
+            .mapToObj(product -> "{\"sku\":\"%s\",\"quantity\":1}".formatted(owner.sku(product)))
+            .collect(Collectors.joining(",", "{\"currency\":\"EUR\",\"lines\":[", "]}"));
+    return HttpConnection.post(orders, apiKey, UUID.randomUUID().toString(), json);
+  }
+
+  /** The request that pays an order of one piece, under a new key. */
+  byte[] payment(HttpAnswer placed) {
+    String key = UUID.randomUUID().toString();
+    return HttpConnection.post(
+        orders.resolve(placed.location() + "/payments"),
+        apiKey,
+        key,
+        "{\"provider\":\"speed-pay\",\"providerRef\":\"%s\",\"amountMinor\":100,\"currency\":\"EUR\"}"
+            .formatted(key));
+  }
+
+  /** A GET of a path with its query. */
+  byte[] get(String target) {
+    return HttpConnection.get(orders.resolve(target), apiKey);
+  }
+
+  /** Writes unpaid orders for its products into the tables. */
+  void addUnpaid(int count) {
+    rows()
+        .run(
+            """
+            WITH placed AS (
+              INSERT INTO customer_order
+                (id, tenant, status, currency, total_minor, last_sequence, version, created_at, expires_at)
+              SELECT gen_random_uuid()::text, '%1$s', 'INVENTORY_RESERVED', 'EUR', 100, 1, 1, now(), now() + interval '1 day'
+              FROM generate_series(1, %2$d) RETURNING id)
+            INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor)
+            SELECT id, 1, '%1$s-' || to_char(floor(random() * %3$d), 'FM00'), 1, 100 FROM placed"""
+                .formatted(tenant, count, PRODUCTS));
+    rows().run("VACUUM ANALYZE customer_order, order_line");
   }
 
   /** The request that reads one of its products. */
@@ -133,11 +176,16 @@ final class Shop {
 
   /** Sees that the database holds exactly these orders, each with its piece, and these keys. */
   void require(long expectedOrders, long expectedKeys) {
-    require("orders", "SELECT COUNT(*) FROM customer_order WHERE tenant = ?", expectedOrders);
+    requireOrders(expectedOrders, expectedKeys);
     require(
         "pieces sold",
         "SELECT SUM(%d - available) FROM product WHERE sku LIKE ? || '-%%'".formatted(PIECES),
         expectedOrders);
+  }
+
+  /** The same, whatever the stock. */
+  void requireOrders(long expectedOrders, long expectedKeys) {
+    require("orders", "SELECT COUNT(*) FROM customer_order WHERE tenant = ?", expectedOrders);
     require(
         "keys answered",
         "SELECT COUNT(*) FROM idempotency_record WHERE tenant = ? AND state = 'COMPLETED'",

@@ -1,7 +1,6 @@
 package org.justonce.speed;
 
 import java.time.Duration;
-import java.util.List;
 import org.justonce.it.rig.Site;
 
 /** A server, and clients of a shop of their own. */
@@ -44,6 +43,7 @@ final class Subject {
   }
 
   Slice takePayments() {
+    Duration busy = ServerJvm.busy(site.server());
     Slice taken = payments.consume("paid-", settings.messages());
     shop.awaitEvents();
     long untilSentMs =
@@ -52,7 +52,11 @@ final class Subject {
                 """
                   SELECT CEIL(1000 * EXTRACT(EPOCH FROM
                     (SELECT MAX(sent_at) FROM outbox) - (SELECT MAX(recorded_at) FROM payment)))""");
-    return Slice.of(taken.elapsed().plusMillis(untilSentMs), List.of(taken.latenciesNs()));
+    return new Slice(
+        taken.elapsed().plusMillis(untilSentMs),
+        taken.latenciesNs(),
+        ServerJvm.busy(site.server()).minus(busy),
+        Duration.ZERO);
   }
 
   void check() {

@@ -232,7 +232,8 @@ public record ServerSetup(
   }
 
   public String brokerUrl() {
-    return settings.get("justonce.broker.acceptor");
+    return settings.getOrDefault(
+        "justonce.broker.acceptor", "tcp://127.0.0.1:" + settings.get("justonce.broker.port"));
   }
 
   /** The same under a clock that can be set. */
