@@ -13,7 +13,7 @@ info:
 externalDocs:
   description: The idempotency policy of this server
   url: /policy/idempotency
-x-problems: [unauthenticated, forbidden, too-many-failed-logins, not-acceptable, internal-error, store-unavailable]
+x-problems: [unauthenticated, forbidden, too-many-failed-logins, not-acceptable, internal-error, store-unavailable, overloaded]
 security:
   - apiKey: []
 tags:

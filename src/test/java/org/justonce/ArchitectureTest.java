@@ -135,7 +135,14 @@ class ArchitectureTest {
           entry(
               "web",
               Set.of(
-                  "admin", "inquiry", "provider", "order", "security", "application", "platform")),
+                  "admin",
+                  "inquiry",
+                  "provider",
+                  "order",
+                  "idempotency",
+                  "security",
+                  "application",
+                  "platform")),
           entry("inquiry", Set.of("order", "security", "application", "platform")),
           entry(
               "console",
@@ -169,8 +176,10 @@ class ArchitectureTest {
 
   private static final String ANNOTATION = ROOT + "idempotency.Idempotent";
 
-  /** The one class more that {@code endpoint} may use: it shows its secrets once. */
-  private static final String SECRET_ANSWER = ROOT + "idempotency.ShownOnce";
+  /** The one class more that a package may use: to show secrets once, to let reads take turns. */
+  private static final Map<String, String> ONE_MORE =
+      Map.of(
+          "endpoint", ROOT + "idempotency.ShownOnce", "web", ROOT + "idempotency.UnprotectedCalls");
 
   private final JavaClasses main =
       new ClassFileImporter()
@@ -491,7 +500,7 @@ class ArchitectureTest {
     return table.getOrDefault(usersRoom, Set.of()).contains(room)
         && (!room.equals(ANNOTATION_ONLY)
             || OPERATORS.contains(usersRoom)
-            || (usersRoom.equals("endpoint") && used.getFullName().equals(SECRET_ANSWER))
+            || used.getFullName().equals(ONE_MORE.get(usersRoom))
             || (used.getFullName() + "$").startsWith(ANNOTATION + "$"));
   }
 

@@ -12,6 +12,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Arrays;
 import org.justonce.admin.Sender;
+import org.justonce.idempotency.UnprotectedCalls;
 import org.justonce.platform.Database;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Log;
@@ -46,6 +47,7 @@ public class ConsoleFilter extends HttpFilter {
   @Inject private transient Access access;
   @Inject private transient Database database;
   @Inject private transient RecentConcerns concerns;
+  @Inject private transient UnprotectedCalls unprotected;
 
   @Override
   protected void doFilter(
@@ -82,7 +84,7 @@ public class ConsoleFilter extends HttpFilter {
             "You are not logged in. Allow scripts for this page in your browser, then open it again.");
         return;
       }
-      if (access.admits(request, response)) {
+      if (access.admits(request, response) && awaitTurn(request, response)) {
         CurrentCaller.serve(request, served, chain);
       }
     } catch (ServletException | RuntimeException e) {
@@ -91,11 +93,28 @@ public class ConsoleFilter extends HttpFilter {
       }
       answer(request, response, e);
     } finally {
+      unprotected.end(request);
       if (!KeyHeader.isSafe(request.getMethod())) {
         concerns.forget();
       }
       served.send();
     }
+  }
+
+  /** False when the request has been rejected. Scripts and styles need no turn. */
+  private boolean awaitTurn(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    if (!request.getServletPath().startsWith("/admin") || unprotected.tryBegin(request)) {
+      return true;
+    }
+    response.setHeader("Retry-After", "1");
+    ConsoleAnswer.page(
+        request,
+        response,
+        HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+        "The server is overloaded",
+        "Nothing was changed. Try again in a moment.");
+    return false;
   }
 
   private void answer(HttpServletRequest request, HttpServletResponse response, Exception e)

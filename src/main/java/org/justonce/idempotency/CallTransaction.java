@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Database;
+import org.justonce.platform.EmptyPool;
 import org.justonce.platform.Log;
 import org.justonce.platform.MixedResources;
 import org.justonce.platform.NodeSingleton;
@@ -47,17 +48,20 @@ class CallTransaction {
    * one.
    *
    * @param look whether to look before, which is cheaper for a key that is answered
-   * @throws ProblemException 503 {@code busy} or {@code idempotency-unavailable}
+   * @throws ProblemException 503 {@code busy}, {@code overloaded} or {@code
+   *     idempotency-unavailable}
    */
   IdempotencyStore.ClaimResult claim(KeyClaim claim, boolean look) {
     try {
-      transaction.begin();
       if (look) {
-        Optional<IdempotencyStore.ClaimResult.Completed> answered = store.find(claim.id());
+        Optional<IdempotencyStore.ClaimResult.Completed> answered = find(claim.id());
         if (answered.isPresent()) {
           failFast.storeWorked();
           return answered.get();
         }
+      }
+      if (!look || store.finderWithoutTransaction().isPresent()) {
+        transaction.begin();
       }
       IdempotencyStore.ClaimResult result = store.claim(claim, claimWait);
       if (result instanceof IdempotencyStore.ClaimResult.Claimed && claim.isLeased()) {
@@ -76,9 +80,24 @@ class CallTransaction {
         LOG.trace("Could not get a lock for an idempotency key in time", e);
         throw new ProblemException(CommonProblem.BUSY, "Could not get a lock in time.");
       }
+      if (EmptyPool.isCauseOf(e)) {
+        throw new ProblemException(
+            IdempotencyProblem.OVERLOADED, "No database connection is free.");
+      }
       LOG.warn("Cannot store an idempotency key", e);
-      throw unavailable();
+      throw unavailable(e);
     }
+  }
+
+  /** Begins the transaction if the store needs one for this. */
+  private Optional<IdempotencyStore.ClaimResult.Completed> find(RecordId key)
+      throws SystemException, NotSupportedException {
+    var finder = store.finderWithoutTransaction();
+    if (finder.isPresent()) {
+      return finder.get().apply(key);
+    }
+    transaction.begin();
+    return store.find(key);
   }
 
   /** Whether what the operation has done can still be committed. */
@@ -100,7 +119,7 @@ class CallTransaction {
       transaction.begin();
     } catch (SystemException | NotSupportedException e) {
       LOG.warn("Cannot begin a transaction", e);
-      throw unavailable();
+      throw unavailable(e);
     }
   }
 
@@ -129,7 +148,7 @@ class CallTransaction {
       LOG.warn("Cannot store an answer", e);
       throw switch (database.classify(e)) {
         case BUSY -> new ProblemException(CommonProblem.BUSY, "Could not get a lock in time.");
-        case UNAVAILABLE -> unavailable();
+        case UNAVAILABLE -> unavailable(e);
         case OTHER ->
             new ProblemException(CommonProblem.INTERNAL_ERROR, "The answer could not be stored.");
       };
@@ -185,7 +204,7 @@ class CallTransaction {
       case BUSY -> new ProblemException(CommonProblem.BUSY, "Could not get a lock in time.");
       case UNAVAILABLE -> {
         LOG.warn("Cannot store an answer", cause);
-        yield unavailable();
+        yield unavailable(cause);
       }
       case OTHER -> {
         Problem problem = Problem.of(CommonProblem.INTERNAL_ERROR, "The operation failed.");
@@ -195,20 +214,26 @@ class CallTransaction {
     };
   }
 
-  private ProblemException unavailable() {
-    failFast.storeFailed();
+  private ProblemException unavailable(Exception cause) {
+    noteFailure(cause);
     return new ProblemException(
         CommonProblem.IDEMPOTENCY_UNAVAILABLE, "The server cannot check idempotency keys.");
   }
 
   private ProblemException unknown(Exception cause) {
     if (database.classify(cause) == StoreFailure.UNAVAILABLE) {
-      failFast.storeFailed();
+      noteFailure(cause);
     }
     LOG.warn(
         "A commit failed, or the database connection was lost during it; a retry with the same key finds out what happened",
         cause);
     return new ProblemException(
         IdempotencyProblem.OUTCOME_UNKNOWN, "The database did not confirm the commit.");
+  }
+
+  private void noteFailure(Exception cause) {
+    if (!EmptyPool.isCauseOf(cause)) {
+      failFast.storeFailed();
+    }
   }
 }

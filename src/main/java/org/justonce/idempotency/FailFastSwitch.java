@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.CommonProblem;
+import org.justonce.platform.EmptyPool;
 import org.justonce.platform.Log;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
@@ -21,6 +22,7 @@ import org.justonce.platform.ProblemException;
  *   <li>when an operator has closed them, on all nodes, until an operator opens them;
  *   <li>when the store has failed several times in a row, until it has taken a change again;
  *   <li>as long as nobody can read what an operator has set: then they may be meant to be closed.
+ *       An {@link EmptyPool} does not count as that for a while.
  * </ul>
  *
  * <p>Nothing here lets a request through that would else be refused: what passes an open switch
@@ -40,6 +42,7 @@ public class FailFastSwitch {
   private final FailFastSettings settings;
   private final int failuresToTrip;
   private final LongSupplier nanoTime;
+  private final EmptyPool emptyPool;
   private final AtomicInteger failuresInARow = new AtomicInteger();
 
   /** Empty as long as it cannot be read. */
@@ -70,6 +73,7 @@ public class FailFastSwitch {
     this.settings = settings;
     this.failuresToTrip = failuresToTrip;
     this.nanoTime = nanoTime;
+    this.emptyPool = new EmptyPool(nanoTime);
   }
 
   /**
@@ -161,6 +165,7 @@ public class FailFastSwitch {
     lookBegan = nanoTime.getAsLong();
     try {
       setting = Optional.of(readTwice());
+      emptyPool.ended();
       if (tripped) {
         settings.proveWritable();
         failuresInARow.set(0);
@@ -179,10 +184,15 @@ public class FailFastSwitch {
     try {
       return settings.read();
     } catch (RuntimeException e) {
+      if (emptyPool.excuses(e)) {
+        throw e;
+      }
       try {
         return settings.read();
       } catch (RuntimeException again) {
-        setting = Optional.empty();
+        if (!emptyPool.excuses(again)) {
+          setting = Optional.empty();
+        }
         throw again;
       }
     }

@@ -1,81 +1,105 @@
 package org.justonce.idempotency;
 
-import jakarta.inject.Inject;
 import jakarta.servlet.AsyncContext;
-import jakarta.servlet.AsyncEvent;
-import jakarta.servlet.AsyncListener;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
-import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.WriteListener;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletResponseWrapper;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
-import org.justonce.platform.KeyAction;
-import org.justonce.platform.KeyHeader;
-import org.justonce.platform.Outcomes;
-import org.justonce.platform.Problem;
-import org.justonce.platform.ProblemResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Rejects the keyed requests of a tenant that floods the queue, before their bodies are read. The
- * 503 leaves half a second later, and takes no thread meanwhile: a client that ignores {@code
- * Retry-After} would else spend the node's time on rejections. Has its place in web.xml, after the
- * login.
+ * Sends the 503 of a tenant that floods the queue a second later, and takes no thread meanwhile: a
+ * client that ignores {@code Retry-After} would else spend the node's time on rejections. Which
+ * request is rejected is decided as ever, so the tenant's other products and routes are served. Has
+ * its place in web.xml.
  */
 public class FloodFilter implements Filter {
 
-  private static final Duration DELAY = Duration.ofMillis(500);
-
-  @Inject private Permits permits;
-  @Inject private KeyHeader keyHeader;
-  @Inject private Outcomes outcomes;
+  private static final Duration DELAY = Duration.ofSeconds(1);
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    if (request.isAsyncSupported() && isPartOfFlood((HttpServletRequest) request)) {
-      outcomes.count(ApiOutcome.OVERLOADED);
+    HeldResponse held = new HeldResponse(request, (HttpServletResponse) response);
+    chain.doFilter(request, held);
+    if (held.body != null) {
       AsyncContext later = request.startAsync(request, response);
-      later.addListener(new Rejection(), request, response);
-      later.setTimeout(DELAY.toMillis());
-    } else {
-      chain.doFilter(request, response);
+      byte[] body = held.body.bytes.toByteArray();
+      // not by a timeout of the request, of which Weld would warn each time
+      CompletableFuture.delayedExecutor(DELAY.toMillis(), TimeUnit.MILLISECONDS, later::start)
+          .execute(() -> send(body, later));
     }
   }
 
-  private boolean isPartOfFlood(HttpServletRequest request) {
-    return !KeyHeader.isSafe(request.getMethod())
-        && keyHeader.isPresent(request)
-        && permits.isFlooding(Permits.tenantOf(request));
+  private static void send(byte[] body, AsyncContext later) {
+    try {
+      later.getResponse().setContentLength(body.length);
+      later.getResponse().getOutputStream().write(body);
+    } catch (IOException e) {
+      // the client has hung up
+    } finally {
+      later.complete();
+    }
   }
 
-  private static final class Rejection implements AsyncListener {
+  /** Keeps back the body of a rejection in a flood, and passes on all others. */
+  private static final class HeldResponse extends HttpServletResponseWrapper {
+    private final ServletRequest request;
+    private HeldBody body;
+
+    HeldResponse(ServletRequest request, HttpServletResponse response) {
+      super(response);
+      this.request = request;
+    }
+
     @Override
-    public void onTimeout(AsyncEvent event) {
-      try {
-        ProblemResponse.write(
-            Problem.of(IdempotencyProblem.OVERLOADED, "Too many of your requests are waiting.")
-                .withKeyAction(KeyAction.REUSE),
-            (HttpServletRequest) event.getSuppliedRequest(),
-            (HttpServletResponse) event.getSuppliedResponse());
-      } catch (UncheckedIOException e) {
-        // the client has hung up
-      } finally {
-        event.getAsyncContext().complete();
+    public ServletOutputStream getOutputStream() throws IOException {
+      if (body == null
+          && ProtectedRequest.of(request).isRejectedInFlood
+          && request.isAsyncSupported()) {
+        body = new HeldBody();
+      }
+      return body == null ? super.getOutputStream() : body;
+    }
+
+    @Override
+    public void flushBuffer() throws IOException {
+      if (body == null) {
+        super.flushBuffer();
       }
     }
+  }
+
+  private static final class HeldBody extends ServletOutputStream {
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     @Override
-    public void onError(AsyncEvent event) {}
+    public void write(int one) {
+      bytes.write(one);
+    }
 
     @Override
-    public void onComplete(AsyncEvent event) {}
+    public void write(byte[] some, int offset, int length) {
+      bytes.write(some, offset, length);
+    }
 
     @Override
-    public void onStartAsync(AsyncEvent event) {}
+    public boolean isReady() {
+      return true;
+    }
+
+    @Override
+    public void setWriteListener(WriteListener listener) {
+      throw new IllegalStateException("a problem is written at once");
+    }
   }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The records in the database of the effect, whose transaction they share, and their state machine:
@@ -83,6 +84,11 @@ public interface IdempotencyStore {
    * @throws PersistenceException when the store fails, at once when it cannot be reached
    */
   Optional<ClaimResult.Completed> find(RecordId key);
+
+  /** A way to {@link #find} while no transaction is active; empty if the store needs one. */
+  default Optional<Function<RecordId, Optional<ClaimResult.Completed>>> finderWithoutTransaction() {
+    return Optional.empty();
+  }
 
   /**
    * Records the answer under the claim, and flushes all that the operation has changed.

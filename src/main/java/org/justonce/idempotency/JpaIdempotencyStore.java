@@ -1,5 +1,6 @@
 package org.justonce.idempotency;
 
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
@@ -9,7 +10,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
@@ -54,6 +57,9 @@ class JpaIdempotencyStore implements IdempotencyStore {
 
   private volatile RecordAccess records;
 
+  /** Of the persistence unit, if the application offers it. */
+  private Optional<DataSource> dataSource = Optional.empty();
+
   /** For the container. */
   JpaIdempotencyStore() {}
 
@@ -61,6 +67,11 @@ class JpaIdempotencyStore implements IdempotencyStore {
   void takeFrom(PostponedChanges changes) {
     expectPostponed = changes::expect;
     postponed = changes::take;
+  }
+
+  @Inject
+  void readFrom(@LayersUnit Instance<DataSource> offered) {
+    dataSource = offered.stream().findFirst();
   }
 
   /** On the given entity manager. */
@@ -141,6 +152,17 @@ class JpaIdempotencyStore implements IdempotencyStore {
   public Optional<ClaimResult.Completed> find(RecordId key) {
     database.connect();
     return records().read(key).filter(StandingRecord::isAnswered).map(StandingRecord::completed);
+  }
+
+  /** Saves a replay the round trip of its rollback. */
+  @Override
+  public Optional<Function<RecordId, Optional<ClaimResult.Completed>>> finderWithoutTransaction() {
+    return dataSource.map(
+        source ->
+            key ->
+                RecordRows.read(source, key)
+                    .filter(StandingRecord::isAnswered)
+                    .map(StandingRecord::completed));
   }
 
   /** States again, for the row as it is now, what {@link StandingRecord#against} has found. */

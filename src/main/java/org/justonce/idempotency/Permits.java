@@ -5,22 +5,24 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 
 /**
- * How many protected operations run at once on this node: fewer than the pool has connections, so
- * that other operations and health keep theirs. Leased ones, which wait for other systems rather
- * than hold a connection, have permits of their own and cannot use up the others'.
+ * How many requests run at once on this node: fewer than the pool has connections, so that health
+ * checks and background work keep theirs. Leased operations, which wait for other systems rather
+ * than hold a connection, and unprotected ones have permits of their own.
  */
 @NodeSingleton
 class Permits {
 
   private final Duration admissionWait;
-  private final FairQueue inTransaction;
-  private final FairQueue leased;
+  private final FairQueue.Lane inTransaction;
+  private final FairQueue.Lane unprotected;
+  private final FairQueue.Lane leased;
 
   @Inject
   Permits(
@@ -28,13 +30,16 @@ class Permits {
           int maxConcurrent,
       @ConfigProperty(name = "justonce.idempotency.max-concurrent-leased", defaultValue = "16")
           int maxConcurrentLeased,
+      @ConfigProperty(name = "justonce.idempotency.max-concurrent-unprotected", defaultValue = "16")
+          int maxConcurrentUnprotected,
       @ConfigProperty(name = "justonce.idempotency.max-queued", defaultValue = "200") int maxQueued,
       @ConfigProperty(name = "justonce.idempotency.admission-wait", defaultValue = "PT3S")
           Duration admissionWait) {
-
     this.admissionWait = admissionWait;
-    this.inTransaction = new FairQueue(maxConcurrent, maxQueued);
-    this.leased = new FairQueue(maxConcurrentLeased, maxConcurrentLeased);
+    FairQueue queue = new FairQueue(maxQueued);
+    this.inTransaction = queue.lane(maxConcurrent);
+    this.unprotected = queue.lane(maxConcurrentUnprotected);
+    this.leased = new FairQueue(maxConcurrentLeased).lane(maxConcurrentLeased);
   }
 
   /**
@@ -43,15 +48,35 @@ class Permits {
    * the server. For leased operations, which last, the queue is as long as there are permits.
    */
   Optional<FairQueue.Permit> take(Idempotent.Hold hold, String tenant, Set<String> rows) {
-    return (hold == Idempotent.Hold.LEASED ? leased : inTransaction)
-        .take(tenant, rows, admissionWait);
+    return take(hold == Idempotent.Hold.LEASED ? leased : inTransaction, tenant, rows);
+  }
+
+  /**
+   * The same for an unprotected operation. A report may run long, so a tenant's requests count as
+   * those for one row, and leave the reserve to others.
+   */
+  Optional<FairQueue.Permit> takeUnprotected(String tenant) {
+    return take(unprotected, tenant, Set.of(tenant));
+  }
+
+  private Optional<FairQueue.Permit> take(FairQueue.Lane lane, String tenant, Set<String> rows) {
+    return Optional.of(lane.request(tenant, rows)).filter(permit -> permit.await(admissionWait));
   }
 
   boolean isFlooding(String tenant) {
-    return inTransaction.isFlooding(tenant);
+    return Stream.of(inTransaction, unprotected, leased).anyMatch(lane -> lane.isFlooding(tenant));
   }
 
-  /** Whose share a request takes. Callers that nobody knows have one together. */
+  /** The 503 for a request that got no permit. {@link FloodFilter} delays that of a flood. */
+  ProblemException rejection(HttpServletRequest request) {
+    boolean isFlooding = isFlooding(tenantOf(request));
+    ProtectedRequest.of(request).isRejectedInFlood = isFlooding;
+    return new ProblemException(
+        IdempotencyProblem.OVERLOADED,
+        isFlooding ? "Too many of your requests are waiting." : "Too many requests are running.");
+  }
+
+  /** Whose share a request takes. Callers that nobody knows have one together, with no name. */
   static String tenantOf(HttpServletRequest request) {
     try {
       return CallerTenant.keyScope(request);

@@ -20,6 +20,7 @@ import org.justonce.platform.RequestBody;
 public class ProtectedCallGuard implements Filter {
 
   @Inject private ProtectedCalls calls;
+  @Inject private UnprotectedCalls unprotected;
   @Inject private OperationTimer timer;
 
   @Override
@@ -30,6 +31,7 @@ public class ProtectedCallGuard implements Filter {
     try {
       chain.doFilter(RequestBody.keptIn((HttpServletRequest) request), response);
     } finally {
+      unprotected.end((HttpServletRequest) request);
       calls.end((HttpServletRequest) request);
       timer.ended(
           (HttpServletRequest) request,

@@ -97,10 +97,7 @@ class ProtectedCalls {
     FairQueue.Permit permit =
         permits
             .take(operation.hold(), tenant, LockedRows.of(request))
-            .orElseThrow(
-                () ->
-                    new ProblemException(
-                        IdempotencyProblem.OVERLOADED, "Too many requests are running."));
+            .orElseThrow(() -> permits.rejection(request));
     if (permit.isOfBusiest()) {
       pace.await();
     }

@@ -19,6 +19,12 @@ final class ProtectedRequest {
   /** Null before its admission, and after its end. */
   ProtectedCall call;
 
+  /** Null unless it has its turn among the {@link UnprotectedCalls}. */
+  FairQueue.Permit unprotected;
+
+  /** Whether it got no permit, and its tenant goes on sending all the same. */
+  boolean isRejectedInFlood;
+
   /** The longest that it was made to wait for a concurrent request; empty if it has not waited. */
   OptionalInt waitedSeconds = OptionalInt.empty();
 

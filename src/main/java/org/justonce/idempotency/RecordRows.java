@@ -1,6 +1,10 @@
 package org.justonce.idempotency;
 
+import jakarta.persistence.PersistenceException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Optional;
+import javax.sql.DataSource;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.SqlQuery;
@@ -52,6 +56,17 @@ record RecordRows(Database database) implements RecordAccess {
   public Optional<StandingRecord> read(RecordId key) {
     return first(database, new SqlQuery<>(database.exact(STANDING.sql()), STANDING.reader()), key)
         .map(StandingRecord::of);
+  }
+
+  /** The same on PostgreSQL or Derby. Transaction: none may be active. */
+  static Optional<StandingRecord> read(DataSource source, RecordId key) {
+    try (Connection connection = source.getConnection()) {
+      return STANDING.on(connection, key.tenant(), key.key()).stream()
+          .findFirst()
+          .map(StandingRecord::of);
+    } catch (SQLException e) {
+      throw new PersistenceException(e);
+    }
   }
 
   @Override

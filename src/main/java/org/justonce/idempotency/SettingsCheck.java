@@ -59,6 +59,7 @@ public class SettingsCheck {
     duration("max-wait", Duration.ZERO, LONGEST_WAIT);
     number("max-concurrent", 1, Integer.MAX_VALUE);
     number("max-concurrent-leased", 1, Integer.MAX_VALUE);
+    number("max-concurrent-unprotected", 1, Integer.MAX_VALUE);
     number("fail-fast-failures", 1, Integer.MAX_VALUE);
     require(
         "rate-limit",

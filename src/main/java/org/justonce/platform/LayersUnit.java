@@ -6,8 +6,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Qualifies the entity manager of the persistence unit that has the tables of the layers. */
+/**
+ * Qualifies the entity manager of the persistence unit that has the tables of the layers, and its
+ * data source.
+ */
 @Qualifier
 @Retention(RetentionPolicy.RUNTIME)
-@Target({ElementType.FIELD, ElementType.METHOD})
+@Target({ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER})
 public @interface LayersUnit {}

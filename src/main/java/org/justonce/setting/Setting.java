@@ -158,6 +158,7 @@ public enum Setting {
   CLAIM_WAIT("justonce.idempotency.claim-wait", "PT0.1S", duration("PT0.001S", "PT10S")),
   MAX_CONCURRENT("justonce.idempotency.max-concurrent", "18", atLeast(1)),
   MAX_CONCURRENT_LEASED("justonce.idempotency.max-concurrent-leased", "16", atLeast(1)),
+  MAX_CONCURRENT_UNPROTECTED("justonce.idempotency.max-concurrent-unprotected", "16", atLeast(1)),
   MAX_QUEUED("justonce.idempotency.max-queued", "200", atLeast(0)),
   RATE_LIMIT(
       "justonce.idempotency.rate-limit",

@@ -27,6 +27,8 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.http.FileBody;
 import org.justonce.application.http.FileUpload;
 import org.justonce.application.http.IgnoredParameters;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.idempotency.UnprotectedCalls;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.OrderedSkus;
@@ -36,6 +38,7 @@ import org.justonce.order.value.OrderProblem;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.KeyHeader;
 import org.justonce.platform.LockedRows;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.RequestBody;
@@ -60,6 +63,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   @Inject private Ownership ownership;
   @Inject private RequestBody body;
   @Inject private ReplayedPayments replayedPayments;
+  @Inject private UnprotectedCalls unprotected;
 
   @Override
   public void filter(ContainerRequestContext context) throws IOException {
@@ -78,6 +82,10 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
       LockedRows.announce(request, () -> OrderedSkus.in(context.getEntityStream()));
     }
     readBody(context);
+    // a client that sends or receives slowly has no turn meanwhile
+    if (KeyHeader.isSafe(context.getMethod()) || annotation(Idempotent.class) == null) {
+      unprotected.begin(request);
+    }
   }
 
   @Override
@@ -85,10 +93,11 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
       throws IOException {
     if (response.getHeaders().containsKey("Idempotent-Replayed")) {
       PaymentDoor channel = annotation(PaymentDoor.class);
-      if (channel != null) {
+      if (channel != null && unprotected.tryBegin(request)) {
         replayedPayments.note(channel.value(), context, request);
       }
     }
+    unprotected.end(request);
     FileUpload.deleteUnlessTaken(request);
     forbidCaching(context, response.getHeaders());
   }
@@ -110,7 +119,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
             .map(ApiClient::scope)
             .orElse(TenantScope.ALL);
     OfOwnTenant rows = annotation(OfOwnTenant.class);
-    if (!tenant.isAll() && rows != null && id != null && !ownership.has(tenant, rows.value(), id)) {
+    if (!tenant.isAll() && rows != null && id != null && !owns(tenant, rows, id)) {
       throw new ProblemException(
           switch (rows.value()) {
             case CUSTOMER_ORDER, PAYMENT_ATTEMPT -> OrderProblem.ORDER_NOT_FOUND;
@@ -119,6 +128,15 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
             case APPROVAL -> ApprovalProblem.APPROVAL_NOT_FOUND;
           },
           "Your tenant has nothing with this id.");
+    }
+  }
+
+  private boolean owns(TenantScope tenant, OfOwnTenant rows, String id) {
+    unprotected.begin(request);
+    try {
+      return ownership.has(tenant, rows.value(), id);
+    } finally {
+      unprotected.end(request);
     }
   }
 

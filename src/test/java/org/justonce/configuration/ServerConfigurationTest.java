@@ -244,6 +244,12 @@ class ServerConfigurationTest {
             + sessions;
     int pool = Integer.parseInt(database.defaultOf("justonce.db.pool.size").orElseThrow());
     assertThat(used).isLessThan(pool);
+    assertThat(
+            used
+                - defaultOf("justonce.idempotency.max-concurrent-leased")
+                + defaultOf("justonce.idempotency.max-concurrent-unprotected"))
+        .as("with reads, while leased operations wait for other systems")
+        .isLessThan(pool);
     assertThat(database.only("connectionManager").getAttribute("maxPoolSize"))
         .isEqualTo("${justonce.db.pool.size}");
   }
@@ -254,7 +260,8 @@ class ServerConfigurationTest {
     XmlFile http = XmlFile.ofServer("http.xml");
     int inside =
         defaultOf("justonce.idempotency.max-concurrent")
-            + defaultOf("justonce.idempotency.max-concurrent-leased");
+            + defaultOf("justonce.idempotency.max-concurrent-leased")
+            + defaultOf("justonce.idempotency.max-concurrent-unprotected");
     int waiting =
         defaultOf("justonce.idempotency.max-queued")
             + defaultOf("justonce.idempotency.max-concurrent-leased")

@@ -28,6 +28,7 @@ abstract class FailFastSwitchContract {
 
     private final TestDatabase database;
     private int failingReads;
+    private String failure = "cut";
     private boolean takesChanges = true;
     private Runnable whileReading = () -> {};
 
@@ -40,7 +41,7 @@ abstract class FailFastSwitchContract {
       whileReading.run();
       if (failingReads > 0) {
         failingReads--;
-        throw new PersistenceException("cut");
+        throw new PersistenceException(failure);
       }
       return database.commit(manager -> new JpaFailFastSettings(manager).read());
     }
@@ -189,6 +190,26 @@ abstract class FailFastSwitchContract {
     assertClosedFor(FailFastCause.UNREADABLE);
     node.look();
     assertOpen();
+  }
+
+  @Test
+  void anEmptyPoolClosesItOnlyIfThatLasts() {
+    node.look();
+    settings.failure = "IJ000655: No managed connections available";
+
+    for (int drought = 0; drought < 2; drought++) {
+      settings.failingReads = Integer.MAX_VALUE;
+      node.look();
+      clock.addAndGet(Duration.ofSeconds(29).toNanos());
+      node.look();
+      assertOpen();
+
+      clock.addAndGet(Duration.ofSeconds(1).toNanos());
+      node.look();
+      assertClosedFor(FailFastCause.UNREADABLE);
+      settings.failingReads = 0;
+      node.look();
+    }
   }
 
   @Test

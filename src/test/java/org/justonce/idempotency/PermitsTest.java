@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
@@ -33,7 +34,11 @@ class PermitsTest {
 
   /** A caller that waits by now. */
   private Future<Optional<Permit>> waiter(String tenant, String... rows) {
-    FutureTask<Optional<Permit>> waiting = new FutureTask<>(() -> take(tenant, rows));
+    return waiter(() -> take(tenant, rows));
+  }
+
+  private static Future<Optional<Permit>> waiter(Callable<Optional<Permit>> taking) {
+    FutureTask<Optional<Permit>> waiting = new FutureTask<>(taking);
     Thread thread = new Thread(waiting);
     thread.setDaemon(true);
     thread.start();
@@ -43,7 +48,7 @@ class PermitsTest {
 
   @Test
   void oneTenantGetsAllPermitsAndNoMore() {
-    permits = new Permits(3, 1, 9, Duration.ZERO);
+    permits = new Permits(3, 1, 3, 9, Duration.ZERO);
     List<Permit> all = Stream.generate(() -> take("a")).limit(4).flatMap(Optional::stream).toList();
 
     assertThat(all).hasSize(3);
@@ -53,7 +58,7 @@ class PermitsTest {
 
   @Test
   void leasedOperationsAndTheOthersDoNotUseUpOneAnothersPermits() {
-    permits = new Permits(1, 1, 9, Duration.ZERO);
+    permits = new Permits(1, 1, 3, 9, Duration.ZERO);
     Permit leased = permits.take(LEASED, "a", Set.of()).orElseThrow();
 
     assertThat(permits.take(LEASED, "a", Set.of())).isEmpty();
@@ -65,7 +70,7 @@ class PermitsTest {
 
   @Test
   void noMoreWaitThanTheQueueHolds() throws Exception {
-    permits = new Permits(1, 1, 2, LONG);
+    permits = new Permits(1, 1, 3, 2, LONG);
     Permit running = take("a").orElseThrow();
     Future<Optional<Permit>> first = waiter("a");
     Future<Optional<Permit>> second = waiter("a");
@@ -78,7 +83,7 @@ class PermitsTest {
 
   @Test
   void aQuietTenantTakesThePlaceOfTheFloodsNewestAndRunsNext() throws Exception {
-    permits = new Permits(2, 1, 2, LONG);
+    permits = new Permits(2, 1, 3, 2, LONG);
     Permit running = take("flood").orElseThrow();
     take("flood");
     Future<Optional<Permit>> oldest = waiter("flood");
@@ -94,7 +99,7 @@ class PermitsTest {
 
   @Test
   void requestsForAHotRowLeavePermitsAndPlacesToOthers() throws Exception {
-    permits = new Permits(3, 1, 1, LONG);
+    permits = new Permits(3, 1, 3, 1, LONG);
     take("a", "hot");
     take("a", "hot");
     Future<Optional<Permit>> third = waiter("a", "hot", "tea");
@@ -109,7 +114,7 @@ class PermitsTest {
 
   @Test
   void aTenantFloodsWhenItGoesOnBeingShedUntilItsQueueIsEmpty() {
-    permits = new Permits(1, 1, 1, LONG);
+    permits = new Permits(1, 1, 3, 1, LONG);
     Permit running = take("a").orElseThrow();
     assertThat(waiter("a")).isNotDone();
     take("a");
@@ -123,8 +128,52 @@ class PermitsTest {
   }
 
   @Test
+  void oneTenantsReadsLeaveTheReserveToOthersAndAllPermitsToOrders() {
+    permits = new Permits(1, 1, 12, 9, Duration.ZERO);
+
+    assertThat(
+            Stream.generate(() -> permits.takeUnprotected("a")).limit(20).flatMap(Optional::stream))
+        .hasSize(8);
+    assertThat(permits.takeUnprotected("b")).isPresent();
+    assertThat(take("a")).isPresent();
+  }
+
+  @Test
+  void readsThatFillTheQueueMakeRoomForAnOrderOfTheirOwnTenant() throws Exception {
+    permits = new Permits(1, 1, 1, 2, LONG);
+    Permit running = take("a").orElseThrow();
+    permits.takeUnprotected("a").orElseThrow();
+    Future<Optional<Permit>> oldest = waiter(() -> permits.takeUnprotected("a"));
+    Future<Optional<Permit>> newest = waiter(() -> permits.takeUnprotected("a"));
+
+    Future<Optional<Permit>> order = waiter("a");
+    running.giveBack();
+
+    assertThat(newest.get()).isEmpty();
+    assertThat(order.get()).isPresent();
+    assertThat(oldest).isNotDone();
+  }
+
+  @Test
+  void aTenantFloodsAlsoWithOneHotProductOrWithReads() {
+    permits = new Permits(3, 1, 1, 2, LONG);
+    take("a", "hot");
+    take("a", "hot");
+    permits.takeUnprotected("b").orElseThrow();
+    assertThat(waiter("a", "hot")).isNotDone();
+    assertThat(waiter(() -> permits.takeUnprotected("b"))).isNotDone();
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(take("a", "hot")).isEmpty();
+      assertThat(permits.takeUnprotected("b")).isEmpty();
+    }
+
+    assertThat(Stream.of("a", "b", "c").filter(permits::isFlooding)).containsExactly("a", "b");
+  }
+
+  @Test
   void timeoutsAndSheddingLoseNoPermit() {
-    permits = new Permits(3, 1, 3, Duration.ofNanos(20_000));
+    permits = new Permits(3, 1, 3, 3, Duration.ofNanos(20_000));
     try (Rivals rivals = new Rivals()) {
       rivals.race(
           8,

@@ -50,6 +50,7 @@ class SettingsCheckTest {
         "purge-pause | -PT1S",
         "purge-batch | 0",
         "max-concurrent-leased | -1",
+        "max-concurrent-unprotected | 0",
         "max-waiting | -1",
         "max-response-bytes | 0",
         "max-response-bytes | 3000000000",

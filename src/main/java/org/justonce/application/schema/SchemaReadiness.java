@@ -8,6 +8,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
+import org.justonce.platform.EmptyPool;
 
 /**
  * Ready means that the database has the schema that this build needs, or that of a later build: an
@@ -18,6 +19,8 @@ import org.eclipse.microprofile.health.Readiness;
 public class SchemaReadiness implements HealthCheck {
 
   @EJB private SchemaMigration schema;
+  private final EmptyPool emptyPool = new EmptyPool(System::nanoTime);
+  private volatile boolean wasReady = true;
 
   @Override
   public HealthCheckResponse call() {
@@ -26,9 +29,11 @@ public class SchemaReadiness implements HealthCheck {
     try {
       Optional<String> applied = schema.applied();
       applied.ifPresent(version -> response.withData("applied", version));
-      return response.status(applied.filter(schema::suffices).isPresent()).build();
+      emptyPool.ended();
+      wasReady = applied.filter(schema::suffices).isPresent();
+      return response.status(wasReady).build();
     } catch (SQLException | RuntimeException e) {
-      return response.down().build();
+      return response.status(wasReady && emptyPool.excuses(e)).build();
     }
   }
 }

@@ -18,6 +18,6 @@ public class StoreReadiness implements HealthCheck {
 
   @Override
   public HealthCheckResponse call() {
-    return replication.health(store.isReachable());
+    return replication.health(store.isHealthy());
   }
 }

@@ -108,7 +108,20 @@ class OtherConditionsIT {
     assertThat(first.get(3))
         .as("one round trip for all writes")
         .contains("UPDATE product", "INSERT INTO customer_order", "UPDATE idempotency_record");
-    assertThat(replay).hasSize(1 + 1 + 1);
+    assertThat(replay).as("without a transaction").hasSize(1);
+  }
+
+  @Test
+  void aNewReferenceAddsOneRoundTripToAnOrder() {
+    String order =
+        """
+        {"currency":"EUR","reference":"%s","lines":[{"sku":"%s","quantity":1}]}"""
+            .formatted(id, TestArchive.sku(0));
+    assertThat(site.acme().post("/api/v1/orders", order).send().status()).isEqualTo(201);
+
+    assertThat(log.transactionsWith("INSERT INTO order_reference"))
+        .singleElement()
+        .satisfies(sent -> assertThat(sent).hasSize(1 + OF_AN_ORDER + 1 + 1));
   }
 
   /** A claim that waited for the product would give up as if a twin held its key. */

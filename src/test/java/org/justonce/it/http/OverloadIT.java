@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -31,8 +33,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Admission with three permits and two places in the queue, while locks of the test hold requests
- * up. On the shipped WAR: with the test archive's filters, WildFly lets no request be asynchronous.
+ * Admission while locks of the test hold requests up. On the shipped WAR: with the test archive's
+ * filters, WildFly lets no request be asynchronous.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -84,14 +86,12 @@ class OverloadIT {
 
       IntStream.range(0, 5).forEach(i -> begin(order(site.acme(), 0)));
       awaitShed(1);
+      Call flooding = flood(() -> order(site.acme(), 0));
+      assertThat(flooding.send().text()).contains("overloaded", "of your requests", "reuse");
       assertThat(order(site.acme(), 2).send().status()).as("another product").isEqualTo(201);
 
       begin(order(site.acme(), 1));
       await().until(() -> site.waitingForLocks() == 3);
-      IntStream.range(0, 100).forEach(i -> order(site.acme(), 0).send());
-      Call flooding = order(site.acme(), 0);
-      assertThat(flooding.send().text()).contains("overloaded", "of your requests", "reuse");
-
       Future<Answer> quiet = callers.submit(() -> order(site.globex(), 2).send());
       awaitShed(2);
       rival.rollback();
@@ -101,6 +101,70 @@ class OverloadIT {
           .containsExactlyInAnyOrder(201, 201, 201, 201, 503, 503);
       assertThat(flooding.send().status()).as("its key is free").isEqualTo(201);
       aRateLimitLeavesTheKeyFree(site);
+
+      held.clear();
+      locking.execute("LOCK TABLE order_history");
+      readsTakeOnlyTheirShare(site, flooding.send().orderId());
+      rival.rollback();
+      assertThat(held).map(answer -> answer.get().status()).containsOnly(200, 503);
+      assertThat(server.log()).doesNotContain("WELD-0007");
+    }
+  }
+
+  /** Sends requests that are shed until their rejections are delayed; returns one of these. */
+  private static Call flood(Supplier<Call> calls) {
+    assertThat(
+            Stream.generate(calls)
+                .limit(100)
+                .anyMatch(call -> call.send().text().contains("of your requests")))
+        .isTrue();
+    Call call = calls.get();
+    long sent = System.nanoTime();
+    Answer rejection = call.send();
+    assertThat(Duration.ofNanos(System.nanoTime() - sent)).isGreaterThan(Duration.ofMillis(900));
+    assertThat(rejection.summary()).isEqualTo("503 overloaded");
+    assertThat(rejection.header("Retry-After")).contains("1");
+    return call;
+  }
+
+  /** Eleven of them run and wait for the lock, and two are queued. */
+  private void readsTakeOnlyTheirShare(Site site, String order) {
+    Supplier<Call> read = () -> site.acme().get("/api/v1/orders/" + order + "/history");
+    IntStream.range(0, 60).forEach(i -> begin(read.get()));
+    awaitShed(47);
+    flood(read);
+
+    assertThat(site.globex().get("/api/v1/orders").send().status()).isEqualTo(200);
+    assertThat(order(site.acme(), 2).send().status()).isEqualTo(201);
+  }
+
+  @Test
+  void anEmptyPoolIsNoFailureOfTheStore(TestBed bed) throws Exception {
+    PostgresDatabase database = bed.postgres().create("empty_pool");
+    ServerSetup setup =
+        ServerSetup.postgres("empty-pool", TestArchive.product(), database)
+            .with("justonce.idempotency.max-concurrent", "90")
+            .with("justonce.idempotency.fail-fast-failures", "1")
+            .with("justonce.db.lock.timeout", "60s");
+    try (AppServer server = bed.start(setup);
+        Connection rival = database.dataSource().getConnection();
+        Statement locking = rival.createStatement()) {
+      database.rows().run(TestArchive.products());
+      Site site = new Site(server, database.rows());
+      assertThat(order(site.acme(), 0).send().status()).isEqualTo(201);
+      rival.setAutoCommit(false);
+      locking.execute("SELECT 1 FROM product FOR UPDATE");
+
+      IntStream.range(0, 52).forEach(i -> begin(order(site.acme(), 0)));
+      await().until(() -> held.stream().anyMatch(Future::isDone));
+      // each waits two seconds for a connection, and so does the switch meanwhile
+      for (int i = 0; i < 3; i++) {
+        assertThat(site.as(null).get("/health/ready").send().status()).isEqualTo(200);
+      }
+      rival.rollback();
+
+      assertThat(held).map(answer -> answer.get().summary()).contains("201", "503 overloaded");
+      assertThat(server.log()).doesNotContain("Refusing protected operations");
     }
   }
 

@@ -1,0 +1,21 @@
+package org.justonce.application;
+
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
+import javax.sql.DataSource;
+import org.justonce.platform.LayersUnit;
+
+/** Lets the API layer read a stored response without a transaction. */
+@Dependent
+class UnitDataSource {
+
+  @Resource(name = "jdbc/justonce")
+  private DataSource dataSource;
+
+  @Produces
+  @LayersUnit
+  DataSource dataSource() {
+    return dataSource;
+  }
+}

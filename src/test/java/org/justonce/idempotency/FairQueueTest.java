@@ -1,0 +1,94 @@
+package org.justonce.idempotency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.idempotency.FairQueue.Permit;
+
+/** Random floods on one thread, in which the oldest request always ends first. */
+class FairQueueTest {
+
+  private static final int PERMITS = 18;
+  private static final int PLACES = 40;
+
+  private final FairQueue.Lane lane = new FairQueue(PLACES).lane(PERMITS);
+  private final Deque<Permit> running = new ArrayDeque<>();
+  private final List<Permit> waiting = new ArrayList<>();
+
+  private Permit send(String tenant, Set<String> rows) {
+    Permit permit = lane.request(tenant, rows);
+    waiting.add(permit);
+    noteDecisions();
+    return permit;
+  }
+
+  private void endOldest() {
+    running.remove().giveBack();
+    noteDecisions();
+  }
+
+  private void noteDecisions() {
+    List<Permit> decided = waiting.stream().filter(permit -> !permit.isWaiting()).toList();
+    waiting.removeAll(decided);
+    decided.stream().filter(permit -> permit.await(Duration.ZERO)).forEach(running::add);
+    assertThat(running).hasSizeLessThanOrEqualTo(PERMITS);
+  }
+
+  private static Set<String> some(Random random, int count, int products) {
+    return random.ints(count, 0, products).mapToObj(String::valueOf).collect(Collectors.toSet());
+  }
+
+  static IntStream seeds() {
+    return IntStream.range(0, 60);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aQuietTenantRunsBeforeTheFloodHasBeenServedOnceMore(int seed) {
+    Random random = new Random(seed * 7919L);
+    int products = 1 + seed % 20;
+    int lines = 1 + random.nextInt(3);
+    int flooders = 1 + random.nextInt(2);
+    Runnable flood =
+        () ->
+            IntStream.range(0, 3)
+                .forEach(
+                    i -> send("flood" + random.nextInt(flooders), some(random, lines, products)));
+    IntStream.range(0, PLACES).forEach(i -> flood.run());
+
+    for (int order = 0; order < 10; order++) {
+      Permit quiet = send("quiet", some(random, 1 + random.nextInt(12), products));
+      for (int ended = 0; ended < PERMITS && quiet.isWaiting(); ended++) {
+        flood.run();
+        endOldest();
+      }
+      assertThat(running).as("order " + order).contains(quiet);
+      while (running.contains(quiet)) {
+        flood.run();
+        endOldest();
+      }
+    }
+  }
+
+  @Test
+  void manyTenantsThatWantOneRowLeavePermitsForOtherRows() {
+    for (int step = 0; step < 100; step++) {
+      IntStream.range(0, 30).forEach(tenant -> send("t" + tenant, Set.of("hot")));
+      assertThat(running).hasSizeBetween(12, 15);
+      endOldest();
+    }
+
+    assertThat(send("other", Set.of("tea"))).isIn(running);
+  }
+}
