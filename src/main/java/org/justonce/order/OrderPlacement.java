@@ -83,12 +83,19 @@ class OrderPlacement {
   Draft reserve(String tenant, PlaceOrder command) {
     Map<String, Product> products =
         inventory.lockForSale(command.productLines().stream().map(PlaceOrder.Line::sku).toList());
+    // most references are new, and then their insert tells so
+    Draft first = reserveNew(tenant, command, products, Optional.empty());
     String reference = command.details().reference();
-    Optional<OrderReference> newest =
-        reference == null ? Optional.empty() : references.newest(tenant, reference);
-    return newest
-        .flatMap(known -> placedBefore(command, known))
-        .orElseGet(() -> reserveNew(tenant, command, products, newest));
+    if (reference == null || first instanceof Draft.Reserved) {
+      return first;
+    }
+    return references
+        .newest(tenant, reference)
+        .map(
+            known ->
+                placedBefore(command, known)
+                    .orElseGet(() -> reserveNew(tenant, command, products, Optional.of(known))))
+        .orElse(first);
   }
 
   /**
@@ -135,8 +142,9 @@ class OrderPlacement {
     }
     String reference = command.details().reference();
     if (reference != null && !references.give(tenant, reference, newest, order.id())) {
-      return references
-          .newest(tenant, reference)
+      // after a first try the caller looks for the rival itself
+      return newest
+          .flatMap(replaced -> references.newest(tenant, reference))
           .flatMap(known -> placedBefore(command, known))
           .orElseGet(
               () ->
