@@ -24,6 +24,7 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
+import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
@@ -108,6 +109,17 @@ class OverloadIT {
       rival.rollback();
       assertThat(held).map(answer -> answer.get().status()).containsOnly(200, 503);
       assertThat(server.log()).doesNotContain("WELD-0007");
+
+      held.clear();
+      ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
+      String page = "order.xhtml?id=" + flooding.send().orderId();
+      assertThat(console.open(page).status()).isEqualTo(200);
+      locking.execute("LOCK TABLE order_history");
+      IntStream.range(0, 14).forEach(i -> held.add(callers.submit(() -> console.open(page))));
+      awaitShed(1);
+      assertThat(console.open(page).text()).contains("The server is overloaded");
+      rival.rollback();
+      assertThat(held).map(answer -> answer.get().status()).containsOnly(200, 503);
     }
   }
 
