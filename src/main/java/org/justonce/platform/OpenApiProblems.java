@@ -84,7 +84,9 @@ public class OpenApiProblems implements OASFilter {
   private static boolean ofLogin(ProblemType type) {
     return type == CommonProblem.UNAUTHENTICATED
         || type == CommonProblem.FORBIDDEN
-        || type == CommonProblem.TOO_MANY_FAILED_LOGINS;
+        || type == CommonProblem.TOO_MANY_FAILED_LOGINS
+// only callers that are logged in take turns
+|| type.code().equals("overloaded");
   }
 
   /** The document may only name what the application can answer with. */

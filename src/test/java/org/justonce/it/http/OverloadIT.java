@@ -76,6 +76,8 @@ class OverloadIT {
         Connection rival = database.dataSource().getConnection();
         Statement locking = rival.createStatement()) {
       database.rows().run(TestArchive.products());
+      // the server's own count would wait for the test's locks too
+      database.rows().run("UPDATE product SET opening = available");
       Site site = new Site(server, database.rows());
       // a cold server's first order may outlast the socket timeout of those that are held up
       assertThat(order(site.acme(), 2).send().status()).isEqualTo(201);
