@@ -85,8 +85,8 @@ public class OpenApiProblems implements OASFilter {
     return type == CommonProblem.UNAUTHENTICATED
         || type == CommonProblem.FORBIDDEN
         || type == CommonProblem.TOO_MANY_FAILED_LOGINS
-// only callers that are logged in take turns
-|| type.code().equals("overloaded");
+        // only callers that are logged in take turns
+        || type.code().equals("overloaded");
   }
 
   /** The document may only name what the application can answer with. */

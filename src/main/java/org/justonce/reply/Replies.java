@@ -29,6 +29,12 @@ class Replies {
   private static final String DUE = "SELECT r FROM Reply r WHERE r.dueAt <= CURRENT_TIMESTAMP ";
   private static final String IN_TURN = "ORDER BY r.dueAt";
 
+  /**
+   * For so long an answer is left to the node that has got the request. Another may have a broker
+   * of its own, which would create the queue and take the answer.
+   */
+  private static final Duration HEAD_START = Duration.ofSeconds(10);
+
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
@@ -60,7 +66,7 @@ class Replies {
         INSERT INTO reply (id, consumer, message_id, status, body, trace_context,
           destination, topic, correlation_id, correlation, correlation_asked, asked, asked_at, due_at)
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, %s, %s)"""
-            .formatted(database.now(), to.isPresent() ? database.now() : "NULL"),
+            .formatted(database.now(), to.isPresent() ? database.nowPlus(HEAD_START) : "NULL"),
         Identifiers.next(),
         delivery.consumer(),
         delivery.messageId(),
@@ -74,7 +80,7 @@ class Replies {
         1,
         to.isPresent() ? 1 : 0);
     if (to.isPresent()) {
-      appended.fire(new ReplyAppended());
+      appended.fire(new ReplyAppended(delivery.consumer(), delivery.messageId()));
     }
   }
 
@@ -86,16 +92,16 @@ class Replies {
     database.execute(
         """
         UPDATE reply SET destination = ?, topic = ?, correlation_id = ?, correlation = ?,
-          correlation_asked = asked + 1, asked = asked + 1, asked_at = %1$s, due_at = %1$s, failure = NULL
+          correlation_asked = asked + 1, asked = asked + 1, asked_at = %1$s, due_at = %2$s, failure = NULL
         WHERE consumer = ? AND message_id = ?"""
-            .formatted(database.now()),
+            .formatted(database.now(), database.nowPlus(HEAD_START)),
         to.destination(),
         to.isTopic() ? 1 : 0,
         to.correlation().column(),
         to.correlation().json(),
         delivery.consumer(),
         delivery.messageId());
-    appended.fire(new ReplyAppended());
+    appended.fire(new ReplyAppended(delivery.consumer(), delivery.messageId()));
   }
 
   /**
@@ -127,10 +133,13 @@ class Replies {
    * @param duration after which another node may send them; whole seconds
    * @param limit above 0
    * @param butTo addresses whose answers stay
+   * @param asked of this node since its last claim; their head start ends
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<Reply> claim(Duration duration, int limit, Collection<String> butTo) {
+  List<Reply> claim(
+      Duration duration, int limit, Collection<String> butTo, List<ReplyAppended> asked) {
     database.connect();
+    makeDue(asked);
     List<Reply> due =
         due(butTo).setMaxResults(limit).getResultList().stream()
             .sorted(Comparator.comparing(Reply::id))
@@ -152,6 +161,17 @@ class Replies {
       }
     }
     return own;
+  }
+
+  private void makeDue(List<ReplyAppended> asked) {
+    if (!asked.isEmpty()) {
+      database.updateUnlocked(
+          "reply",
+          "id",
+          "due_at = asked_at",
+          "consumer = ? AND message_id = ? AND due_at IS NOT NULL",
+          asked.stream().map(one -> new Object[] {one.consumer(), one.messageId()}).toList());
+    }
   }
 
   private TypedQuery<Reply> due(Collection<String> butTo) {

@@ -1,4 +1,4 @@
 package org.justonce.reply;
 
-/** An answer is to be sent; after the commit it is time to do it. */
-public record ReplyAppended() {}
+/** The answer to a message is to be sent; after the commit it is time to do it. */
+public record ReplyAppended(String consumer, String messageId) {}

@@ -16,10 +16,13 @@ import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import org.justonce.application.Configured;
 import org.justonce.messaging.OutgoingMessage;
@@ -76,6 +79,7 @@ public class ReplyRelay {
   private volatile List<UndeliverableReplies> undeliverable = List.of();
 
   private final WakeUp wakeUp = new WakeUp();
+  private final BlockingQueue<ReplyAppended> asked = new LinkedBlockingQueue<>();
   private final LeftToOthers leftToOthers = new LeftToOthers();
 
   @PostConstruct
@@ -98,15 +102,19 @@ public class ReplyRelay {
 
   /** For the container. */
   public void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReplyAppended reply) {
+    asked.add(reply);
     wakeUp.now();
   }
 
   private void relay() {
     List<Reply> claimed;
     do {
-      claimed = replies.claim(CLAIM, BATCH, leftToOthers.now());
+      List<ReplyAppended> own = new ArrayList<>();
+      asked.drainTo(own, BATCH);
+      claimed = replies.claim(CLAIM, BATCH, leftToOthers.now(), own);
       send(claimed);
-    } while (claimed.size() == BATCH && !Thread.currentThread().isInterrupted());
+    } while ((claimed.size() == BATCH || !asked.isEmpty())
+        && !Thread.currentThread().isInterrupted());
   }
 
   /** One transaction for each destination. When the broker is away, the rest is given back. */

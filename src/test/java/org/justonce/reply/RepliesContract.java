@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.TestedMessaging;
+import org.justonce.platform.SqlQuery;
 import org.justonce.platform.TestDatabase;
 import org.justonce.platform.Transactions;
 
@@ -48,7 +49,43 @@ abstract class RepliesContract {
   }
 
   private List<Reply> claim() {
-    return replies.claim(Duration.ofHours(1), 10, List.of());
+    return claim(List.of(), List.of(new ReplyAppended(delivery.consumer(), delivery.messageId())));
+  }
+
+  private List<Reply> claim(List<String> butTo, List<ReplyAppended> asked) {
+    return replies.claim(Duration.ofHours(1), 10, butTo, asked);
+  }
+
+  private List<Reply> claimOnAnotherNode() {
+    return claim(List.of(), List.of());
+  }
+
+  private boolean isLeftToItsNode() {
+    String due = "SELECT asked_at, due_at FROM reply WHERE message_id = ?";
+    SqlQuery<Duration> headStart =
+        new SqlQuery<>(
+            due,
+            row ->
+                Duration.between(row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant()));
+    return transactions
+            .commit(() -> transactions.database.read(headStart, delivery.messageId()))
+            .get(0)
+            .toSeconds()
+        >= 9;
+  }
+
+  @Test
+  void aReplyIsLeftToTheNodeThatWasAskedUnlessThatLeavesItsAddressToOthers() {
+    add(Optional.of(PARTNER), "{}");
+    assertThat(isLeftToItsNode()).isTrue();
+    replies.end(claim());
+    repeat(PARTNER);
+    assertThat(isLeftToItsNode()).isTrue();
+
+    ReplyAppended asked = new ReplyAppended(delivery.consumer(), delivery.messageId());
+    assertThat(claim(List.of(PARTNER.destination()), List.of(asked))).isEmpty();
+
+    assertThat(claimOnAnotherNode()).extracting(Reply::to).containsExactly(PARTNER);
   }
 
   @Test
@@ -63,7 +100,7 @@ abstract class RepliesContract {
               assertThat(reply.to()).isEqualTo(PARTNER);
               assertThat(reply.messages().get(0).body()).isEqualTo(body);
             });
-    assertThat(claim()).isEmpty();
+    assertThat(claimOnAnotherNode()).isEmpty();
   }
 
   @Test
