@@ -50,7 +50,12 @@ public final class FailureAnswer {
     return switch (database.classify(thrown)) {
       case BUSY -> failed(CommonProblem.BUSY, "Could not get a lock in time.", thrown);
       case UNAVAILABLE ->
-          failed(CommonProblem.STORE_UNAVAILABLE, "The database did not answer.", thrown);
+          failed(
+              CommonProblem.STORE_UNAVAILABLE,
+              EmptyPool.isCauseOf(thrown)
+                  ? "No database connection is free."
+                  : "The database did not answer.",
+              thrown);
       case OTHER ->
           wasEndedByTheContainer(thrown)
               ? failed(CommonProblem.BUSY, "The transaction took too long.", thrown)

@@ -142,7 +142,7 @@ class PermitsTest {
   void readsThatFillTheQueueMakeRoomForAnOrderOfTheirOwnTenant() throws Exception {
     permits = new Permits(1, 1, 1, 2, LONG);
     Permit running = take("a").orElseThrow();
-    permits.takeUnprotected("a").orElseThrow();
+    assertThat(permits.takeUnprotected("a")).isPresent();
     Future<Optional<Permit>> oldest = waiter(() -> permits.takeUnprotected("a"));
     Future<Optional<Permit>> newest = waiter(() -> permits.takeUnprotected("a"));
 
@@ -159,7 +159,7 @@ class PermitsTest {
     permits = new Permits(3, 1, 1, 2, LONG);
     take("a", "hot");
     take("a", "hot");
-    permits.takeUnprotected("b").orElseThrow();
+    assertThat(permits.takeUnprotected("b")).isPresent();
     assertThat(waiter("a", "hot")).isNotDone();
     assertThat(waiter(() -> permits.takeUnprotected("b"))).isNotDone();
 
