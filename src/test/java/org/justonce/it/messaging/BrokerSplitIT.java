@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -112,6 +113,13 @@ class BrokerSplitIT {
   }
 
   private void theSplitIsNoticedAndBothBrokersAreConsumed() {
+    // a look at the frozen primary takes long; if it wakes up before that ends, it has never left
+    await("the takeover is noted")
+        .until(
+            () ->
+                site.rows()
+                    .run("SELECT address FROM broker_term")
+                    .equals(List.of("127.0.0.1:" + pair.backup.port())));
     pair.primary.resume();
     awaitHealth("split:true");
     awaitHealth("degraded:true");
