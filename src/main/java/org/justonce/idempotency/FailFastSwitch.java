@@ -128,7 +128,7 @@ public class FailFastSwitch {
 
   /**
    * Sets the mode for all nodes. The others see it within two seconds, this one at its next {@link
-   * #look}.
+   * #look}. A node with an empty pool cannot read it, and closes after 30 seconds.
    *
    * <p>Transaction: required; the caller's, if it has one.
    *

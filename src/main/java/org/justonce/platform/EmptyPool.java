@@ -17,7 +17,7 @@ public final class EmptyPool {
   /** Longer than the driver waits for a database that hangs. */
   static final Duration LONGEST = Duration.ofSeconds(30);
 
-  /** What the pools of Open Liberty, WildFly and Payara throw when they have waited in vain. */
+  /** What the pools of Open Liberty, WildFly and Payara throw on a connection wait timeout. */
   private static final Pattern TIMEOUT =
       Pattern.compile(
           "ConnectionWaitTimeoutException|IJ000655|In-use connections equal max-pool-size");
