@@ -1,6 +1,7 @@
 package org.justonce.broker;
 
 import jakarta.jms.Connection;
+import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.Log;
 
@@ -12,13 +13,13 @@ final class ActiveBroker {
 
   private static final Log LOG = Log.of(ActiveBroker.class);
 
-  private final ArtemisPair pair;
+  private final List<ArtemisPair> adapters;
   private volatile String used;
   private volatile boolean responds;
   private boolean isReleased;
 
-  ActiveBroker(ArtemisPair pair) {
-    this.pair = pair;
+  ActiveBroker(List<ArtemisPair> adapters) {
+    this.adapters = adapters;
   }
 
   boolean isUsed(BrokerProbe broker) {
@@ -39,7 +40,9 @@ final class ActiveBroker {
       responds = open.isPresent();
     } else if (open.isPresent() && !responds && !isReleased) {
       try {
-        pair.leadTo(broker.address(), open.get());
+        for (ArtemisPair adapter : adapters) {
+          adapter.leadTo(broker.address(), open.get());
+        }
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException(
             "This version of Artemis' resource adapter does not show its connections", e);
@@ -56,6 +59,6 @@ final class ActiveBroker {
   /** Leaves the choice to the adapter from now on. */
   synchronized void release() {
     isReleased = true;
-    pair.release();
+    adapters.forEach(ArtemisPair::release);
   }
 }

@@ -59,6 +59,19 @@ final class ArtemisPair {
         .filter(pair -> pair.configured.size() > 1);
   }
 
+  /**
+   * This, and the adapter of the other factory if that is another one for the same brokers. WildFly
+   * gives each factory an adapter of its own.
+   */
+  List<ArtemisPair> withAdapterOf(ConnectionFactory other) throws ReflectiveOperationException {
+    return behind(other)
+        // adapters with the same properties are equal
+        .filter(twin -> twin.adapter != adapter)
+        .filter(twin -> twin.configured.keySet().equals(configured.keySet()))
+        .map(twin -> List.of(this, twin))
+        .orElse(List.of(this));
+  }
+
   /** A new probe for each broker, in the configured order. */
   List<BrokerProbe> probes() throws ReflectiveOperationException {
     String user = (String) call(adapter, "getUserName");

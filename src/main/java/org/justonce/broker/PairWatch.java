@@ -24,6 +24,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.QueueReader;
 import org.justonce.platform.Database;
@@ -55,6 +57,10 @@ public class PairWatch {
   @ConfigProperty(name = "justonce.broker.kind", defaultValue = "remote")
   private String kind;
 
+  @Inject
+  @ConfigProperty(name = "justonce.outbox.transacted-factory")
+  private Optional<String> sendersFactory;
+
   private final List<BrokerProbe> probes = new ArrayList<>();
   private ActiveBroker active;
   private SplitDetector detector;
@@ -69,7 +75,7 @@ public class PairWatch {
       if (pair.isPresent()) {
         watch(pair.get());
       }
-    } catch (ReflectiveOperationException | RuntimeException e) {
+    } catch (ReflectiveOperationException | NamingException | RuntimeException e) {
       LOG.warn(
           "Cannot read the brokers of the resource adapter, so a pair would not be watched", e);
     }
@@ -79,7 +85,7 @@ public class PairWatch {
         () -> currentSplit().isPresent() ? 1 : 0);
   }
 
-  private void watch(ArtemisPair pair) throws ReflectiveOperationException {
+  private void watch(ArtemisPair pair) throws ReflectiveOperationException, NamingException {
     Map<String, BrokerProbe> ofDetector = new LinkedHashMap<>();
     pair.probes().forEach(broker -> ofDetector.put(broker.address(), broker));
     detector =
@@ -89,7 +95,11 @@ public class PairWatch {
             terms,
             database::time);
     // with probes of its own: a failover must not wait for the database
-    active = new ActiveBroker(pair);
+    active =
+        new ActiveBroker(
+            sendersFactory.isPresent()
+                ? pair.withAdapterOf(InitialContext.doLookup(sendersFactory.get()))
+                : List.of(pair));
     probes.addAll(pair.probes());
     for (BrokerProbe broker : probes) {
       work.every(INTERVAL, "Watch of " + broker.address(), () -> active.look(broker));

@@ -61,6 +61,10 @@ class WatchedQueueIT {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final PairAdapter adapter = new PairAdapter();
+
+  /** As on WildFly. */
+  private final PairAdapter sendersAdapter = new PairAdapter();
+
   private final ConsumerActivity activity = new ConsumerActivity();
   private Runnable beforeAnEndpoint = () -> {};
 
@@ -136,9 +140,11 @@ class WatchedQueueIT {
       firstPort = proxy.port();
       first.start();
       ConnectionFactory outbound = activate();
+      ConnectionFactory senders = start(sendersAdapter);
       ArtemisPair pair = ArtemisPair.behind(outbound).orElseThrow();
       List<BrokerProbe> probes = pair.probes();
-      ActiveBroker active = new ActiveBroker(pair);
+      ActiveBroker active = new ActiveBroker(pair.withAdapterOf(senders));
+      assertThat(pair.withAdapterOf(outbound)).containsExactly(pair);
       probes.forEach(active::look);
       await().until(() -> first.locateQueue(QUEUE).getConsumerCount() == SESSIONS);
       proxy.hold();
@@ -149,9 +155,19 @@ class WatchedQueueIT {
       for (int connection = 0; connection < 4; connection++) {
         assertThat(new BrokerQuestions(outbound).obstacle(QUEUE)).isEmpty();
       }
+      proxy.release();
+      for (int connection = 0; connection < 16; connection++) {
+        try (JMSContext jms = senders.createContext()) {
+          jms.createProducer().send(jms.createQueue("replies"), "after the first has woken up");
+        }
+      }
+      assertThat(first.locateQueue("replies")).isNull();
+      await().until(() -> second.locateQueue("replies").getMessageCount() == 16);
+
       active.release();
       probes.forEach(BrokerProbe::close);
       assertThat(ArtemisPair.behind(outbound)).as("for the next deployment").isPresent();
+      assertThat(ArtemisPair.behind(senders)).isPresent();
     } finally {
       stop(first, second);
     }
@@ -229,6 +245,7 @@ class WatchedQueueIT {
 
   private void stop(ActiveMQServer first, ActiveMQServer second) throws Exception {
     adapter.stop();
+    sendersAdapter.stop();
     threads.shutdownNow();
     second.stop();
     first.stop();
@@ -247,18 +264,7 @@ class WatchedQueueIT {
 
   /** As a server does it, with the values of ra.xml. */
   private ConnectionFactory activate() throws Exception {
-    adapter.setConnectorClassName(NettyConnectorFactory.class.getName());
-    adapter.setConnectionParameters(
-        "host=127.0.0.1:%d,127.0.0.1:%d;port=%d".formatted(firstPort, secondPort, firstPort));
-    adapter.setReconnectAttempts(-1);
-    WorkManager work =
-        with(
-            WorkManager.class,
-            "scheduleWork",
-            (self, method, arguments) -> threads.submit((Runnable) arguments[0]));
-    adapter.start(
-        with(BootstrapContext.class, "getWorkManager", (self, method, arguments) -> work));
-
+    ConnectionFactory outbound = start(adapter);
     ActiveMQActivationSpec specification = new ActiveMQActivationSpec();
     specification.setResourceAdapter(adapter);
     specification.setConnectorClassName(adapter.getConnectorClassName());
@@ -285,6 +291,21 @@ class WatchedQueueIT {
             }),
         specification);
 
+    return outbound;
+  }
+
+  private ConnectionFactory start(PairAdapter adapter) throws Exception {
+    adapter.setConnectorClassName(NettyConnectorFactory.class.getName());
+    adapter.setConnectionParameters(
+        "host=127.0.0.1:%d,127.0.0.1:%d;port=%d".formatted(firstPort, secondPort, firstPort));
+    adapter.setReconnectAttempts(-1);
+    WorkManager work =
+        with(
+            WorkManager.class,
+            "scheduleWork",
+            (self, method, arguments) -> threads.submit((Runnable) arguments[0]));
+    adapter.start(
+        with(BootstrapContext.class, "getWorkManager", (self, method, arguments) -> work));
     ActiveMQRAManagedConnectionFactory outbound = new ActiveMQRAManagedConnectionFactory();
     outbound.setResourceAdapter(adapter);
     outbound.setConnectorClassName(adapter.getConnectorClassName());
