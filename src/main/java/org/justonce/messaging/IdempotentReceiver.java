@@ -57,6 +57,7 @@ public class IdempotentReceiver {
   @Inject private Database database;
   @Inject private Outcomes outcomes;
   @Inject private PostponedChanges postponed;
+  @Inject private CommittingTransaction transaction;
 
   /** For the container. */
   public IdempotentReceiver() {}
@@ -101,8 +102,8 @@ public class IdempotentReceiver {
    * @param effect what the message does; what it throws rolls everything back
    * @param onDuplicate what is done instead when the message has taken effect before
    * @throws DeliveryFailedException redelivered: the message has no usable id or no text, came with
-   *     the id of another one, its effect threw, or met a lock or broke the connection several
-   *     times, or the server stops while the database is down
+   *     the id of another one, its effect threw or was rolled back, or met a lock or broke the
+   *     connection several times, or the server stops while the database is down
    */
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void receive(
@@ -186,9 +187,11 @@ public class IdempotentReceiver {
       postponed.postpone(
           List.of(MessageFailures.forgetting(delivery.consumer(), MessageIdentity.of(delivery))));
       effect.accept(delivery);
+      transaction.requireActive();
       postponed.run();
     } else {
       effect.accept(delivery);
+      transaction.requireActive();
       failures.forget(delivery);
     }
   }

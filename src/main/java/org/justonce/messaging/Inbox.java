@@ -2,11 +2,15 @@ package org.justonce.messaging;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.FlushModeType;
 import jakarta.transaction.Transactional;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.justonce.platform.Database;
@@ -14,6 +18,7 @@ import org.justonce.platform.LayersUnit;
 import org.justonce.platform.MixedResources;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.Outcomes;
+import org.justonce.platform.OwnApplication;
 import org.justonce.platform.SetupException;
 import org.justonce.platform.Sha256;
 
@@ -36,6 +41,14 @@ public class Inbox {
   /** What counts at once. */
   private Consumer<MessageOutcome> refused = outcome -> {};
 
+  /** Runs work in a transaction that must commit. */
+  private Consumer<Runnable> inTransaction = Runnable::run;
+
+  /** Throws if the transaction is marked for rollback. */
+  private Runnable requireActive = () -> {};
+
+  private boolean effectsMayHideErrors = true;
+
   /** For the container. */
   public Inbox() {}
 
@@ -43,6 +56,13 @@ public class Inbox {
   void countIn(Event<Outcome> events, Outcomes outcomes) {
     committed = events::fire;
     refused = outcomes::count;
+  }
+
+  @Inject
+  void runIn(CommittingTransaction transaction, Instance<OwnApplication> own) {
+    inTransaction = transaction::run;
+    requireActive = transaction::requireActive;
+    effectsMayHideErrors = own.isUnsatisfied();
   }
 
   /** On the given entity manager; counts nothing. */
@@ -62,38 +82,40 @@ public class Inbox {
    *
    * @return what the effect returned; empty for a duplicate, whose effect was not run
    * @throws MessageIdReusedException when the id came before with another body
+   * @throws jakarta.persistence.RollbackException when the effect returns but its transaction
+   *     cannot commit, for example because the effect has caught the exception of a transactional
+   *     bean
    * @throws jakarta.persistence.PersistenceException when the database fails
    */
-  @Transactional(Transactional.TxType.REQUIRED)
   public <T> Optional<T> once(Delivery delivery, Supplier<T> effect) {
-    return apply(delivery, effect);
-  }
-
-  private <T> Optional<T> apply(Delivery delivery, Supplier<T> effect) {
-    if (!isFirst(delivery)) {
-      return Optional.empty();
-    }
-    // a listener's own session may be there already: what it has received comes again
-    int before = MixedResources.count();
-    T result = effect.get();
-    MixedResources.requireNoMoreThan(before);
-    return Optional.of(result);
+    AtomicReference<T> result = new AtomicReference<>();
+    inTransaction.accept(
+        () -> apply(delivery, () -> result.set(Objects.requireNonNull(effect.get())), () -> {}));
+    return Optional.ofNullable(result.get());
   }
 
   /**
    * As {@link #once(Delivery, Supplier)}, with something to be done for a duplicate instead, in the
    * same transaction.
    */
-  @Transactional(Transactional.TxType.REQUIRED)
   public void once(Delivery delivery, Runnable effect, Runnable onDuplicate) {
-    if (apply(
-            delivery,
-            () -> {
-              effect.run();
-              return true;
-            })
-        .isEmpty()) {
+    inTransaction.accept(() -> apply(delivery, effect, onDuplicate));
+  }
+
+  private void apply(Delivery delivery, Runnable effect, Runnable onDuplicate) {
+    if (!isFirst(delivery)) {
       onDuplicate.run();
+      return;
+    }
+    // a listener's own session may be there already: what it has received comes again
+    int before = MixedResources.count();
+    effect.run();
+    requireActive.run();
+    MixedResources.requireNoMoreThan(before);
+    // After a JDBC error that the effect has caught, the database may have rolled back without the
+    // server's knowledge. Then this query fails, or no longer finds the row.
+    if (effectsMayHideErrors && bodyHashes(delivery.consumer(), delivery.messageId()).isEmpty()) {
+      throw CommittingTransaction.rolledBack();
     }
   }
 
@@ -154,6 +176,7 @@ public class Inbox {
             String.class)
         .setParameter("consumer", consumer)
         .setParameter("messageId", messageId)
+        .setFlushMode(FlushModeType.COMMIT)
         .getResultList();
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.persistence.EntityManager;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.List;
@@ -83,6 +85,28 @@ abstract class InboxContract {
     assertThat(runOnly(new Delivery("webhook:demo", id, "{\"a\":2}"))).isPresent();
     assertThat(runOnly(new Delivery("payment-results", id.toUpperCase() + "X", "b"))).isPresent();
     assertThat(runOnly(new Delivery("payment-results", id.toUpperCase() + "x", "b"))).isPresent();
+  }
+
+  /** MySQL and Derby roll back the loser of a deadlock, and let it go on in a new transaction. */
+  @Test
+  void anEffectThatGoesOnAfterTheDatabaseHasRolledBackIsNoSuccess() {
+    assertThatThrownBy(
+            () ->
+                database.commit(
+                    em ->
+                        new Inbox(em)
+                            .once(
+                                delivery,
+                                () -> {
+                                  try {
+                                    em.unwrap(Connection.class).rollback();
+                                  } catch (SQLException e) {
+                                    throw new AssertionError(e);
+                                  }
+                                  return effect(em);
+                                })))
+        .hasMessageContaining("its transaction was rolled back");
+    assertThat(effects()).isZero();
   }
 
   @Test

@@ -60,6 +60,7 @@ class RecordedResultsTest {
   }
 
   private void correct(String text) throws IOException {
-    Files.writeString(Files.createDirectory(folder.resolve("corrections")).resolve("bank.txt"), text);
+    Files.writeString(
+        Files.createDirectory(folder.resolve("corrections")).resolve("bank.txt"), text);
   }
 }

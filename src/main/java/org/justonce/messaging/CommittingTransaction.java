@@ -1,0 +1,83 @@
+package org.justonce.messaging;
+
+import jakarta.annotation.Resource;
+import jakarta.inject.Inject;
+import jakarta.persistence.RollbackException;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import jakarta.transaction.Transactional;
+import org.justonce.platform.NodeSingleton;
+
+/**
+ * Runs work in a transaction, and throws if that transaction does not commit. {@link Transactional}
+ * alone rolls back a transaction that was marked for rollback, and then returns normally.
+ */
+@NodeSingleton
+class CommittingTransaction {
+
+  @Resource private TransactionSynchronizationRegistry transactions;
+  @Inject private Boundary boundary;
+
+  /** For the container. */
+  CommittingTransaction() {}
+
+  CommittingTransaction(TransactionSynchronizationRegistry transactions, Boundary boundary) {
+    this.transactions = transactions;
+    this.boundary = boundary;
+  }
+
+  /**
+   * Transaction: required. If it is the caller's, it can still commit when this method returns.
+   *
+   * @throws RollbackException if the transaction was rolled back, or is marked for rollback
+   */
+  void run(Runnable work) {
+    Completion completion = new Completion();
+    boundary.run(
+        () -> {
+          requireActive();
+          transactions.registerInterposedSynchronization(completion);
+          work.run();
+          requireActive();
+        });
+    // A timeout can mark the transaction between the last check and the commit.
+    if (completion.failed) {
+      throw rolledBack();
+    }
+  }
+
+  /** Throws a {@link RollbackException} unless the current transaction can still commit. */
+  void requireActive() {
+    if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
+      throw rolledBack();
+    }
+  }
+
+  static RollbackException rolledBack() {
+    return new RollbackException(
+        "The effect returned, but its transaction was rolled back. It may have timed out, or"
+            + " caught an exception of a transactional bean or of the database.");
+  }
+
+  /** Begins a transaction if the caller has none. */
+  @NodeSingleton
+  static class Boundary {
+    @Transactional(Transactional.TxType.REQUIRED)
+    public void run(Runnable work) {
+      work.run();
+    }
+  }
+
+  private static final class Completion implements Synchronization {
+    private volatile boolean failed;
+
+    @Override
+    public void beforeCompletion() {}
+
+    @Override
+    public void afterCompletion(int status) {
+      failed = status != Status.STATUS_COMMITTED;
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package org.justonce.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import jakarta.persistence.RollbackException;
+import jakarta.transaction.Status;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.OneTransaction;
+
+class CommittingTransactionTest {
+
+  private final OneTransaction transaction = new OneTransaction();
+
+  @Test
+  void workThatCommitsReturns() {
+    AtomicInteger runs = new AtomicInteger();
+
+    endingWith(Status.STATUS_COMMITTED).run(runs::incrementAndGet);
+
+    assertThat(runs).hasValue(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {Status.STATUS_ROLLEDBACK, Status.STATUS_UNKNOWN})
+  void aTransactionThatTheContainerEndsSilentlyWithoutACommitThrows(int outcome) {
+    assertThatThrownBy(() -> endingWith(outcome).run(() -> {}))
+        .isInstanceOf(RollbackException.class);
+  }
+
+  @Test
+  void workThatDoomsTheCallersTransactionThrows() {
+    CommittingTransaction joining =
+        new CommittingTransaction(transaction, new CommittingTransaction.Boundary());
+
+    assertThatThrownBy(() -> joining.run(transaction::setRollbackOnly))
+        .isInstanceOf(RollbackException.class);
+  }
+
+  private CommittingTransaction endingWith(int outcome) {
+    return new CommittingTransaction(
+        transaction,
+        new CommittingTransaction.Boundary() {
+          @Override
+          public void run(Runnable work) {
+            work.run();
+            transaction.end(outcome);
+          }
+        });
+  }
+}
