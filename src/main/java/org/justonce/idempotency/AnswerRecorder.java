@@ -2,39 +2,40 @@ package org.justonce.idempotency;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.InternalServerErrorException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.AnswerException;
+import org.justonce.platform.OwnApplication;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
 /**
  * The way out of a protected operation: the whole answer is written into memory, recorded and
- * committed, and only then sent. An answer without a body, and a problem, end in the response
- * filter already. Of an answer that shows secrets, {@link ShownOnce}, another body is recorded than
- * is sent.
+ * committed, and only then sent. This is the last response filter and the outermost writer
+ * interceptor, so the record has all that the application does to a response. An answer without a
+ * body ends in the response filter already. Of an answer that shows secrets, {@link ShownOnce},
+ * another body is recorded than is sent.
  */
 @Idempotent
 @Provider
 @ApplicationScoped
-@Priority(Priorities.USER)
+@Priority(Integer.MIN_VALUE)
 public class AnswerRecorder implements ContainerResponseFilter, WriterInterceptor {
 
   @Context private HttpServletRequest request;
@@ -46,82 +47,102 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
   @ConfigProperty(name = "justonce.idempotency.max-response-bytes", defaultValue = "1048576")
   private int maxResponseBytes;
 
+  private boolean responsesMayBeRewritten;
+
+  @Inject
+  void runIn(Instance<OwnApplication> own) {
+    responsesMayBeRewritten = own.isUnsatisfied();
+  }
+
   int maxResponseBytes() {
     return maxResponseBytes;
   }
 
   @Override
   public void filter(ContainerRequestContext context, ContainerResponseContext response) {
-    ProtectedCall call = ProtectedCall.of(request);
-    if (call == null || !call.isClaimed()) {
-      return;
-    }
-    call.answering(response.getStatus(), storedHeaders.of(response.getStringHeaders()));
-    if (!response.hasEntity()) {
-      completeBeforeWriting(call, response, new byte[0]);
-    } else if (response.getEntity() instanceof Problem problem) {
-      completeBeforeWriting(call, response, problem.toBytes(request.getContextPath()));
-    }
-  }
-
-  /**
-   * An answer whose bytes are known now is recorded now. A problem has to be: it may stand for an
-   * exception, and what is thrown while such an answer is written is not mapped again.
-   */
-  private void completeBeforeWriting(
-      ProtectedCall call, ContainerResponseContext response, byte[] body) {
-    try {
-      if (body.length > maxResponseBytes && ProtectedCalls.isStored(response.getStatus())) {
-        throw tooLarge();
+    ProtectedRequest state = ProtectedRequest.of(request);
+    ProtectedCall call = state.call;
+    if (state.replayed != null && responsesMayBeRewritten) {
+      state.finished = FinishedResponse.replaying(state.replayed, state.replayed.isVerbatim());
+    } else if (call != null && call.isClaimed()) {
+      call.answering(response);
+      if (!response.hasEntity()) {
+        state.finished = complete(call, answer(call, null, new byte[0])).orElse(null);
       }
-      calls
-          .complete(request, call.answer(body))
-          .ifPresent(earlier -> replace(response, earlier.replay()));
-    } catch (ProblemException e) {
-      Problem problem = e.problem().withKeyAction(e.problem().type().keyAction());
-      replace(response, problem.toResponse());
     }
-  }
-
-  private static void replace(ContainerResponseContext response, Response other) {
-    response.setStatusInfo(other.getStatusInfo());
-    response.getHeaders().clear();
-    response.getHeaders().putAll(other.getHeaders());
-    response.setEntity(other.getEntity());
+    if (state.finished != null) {
+      state.finished.restore(response, storedHeaders.names());
+    }
   }
 
   @Override
   public void aroundWriteTo(WriterInterceptorContext context) throws IOException {
-    ProtectedCall call = ProtectedCall.of(request);
-    if (call == null || !call.isClaimed()) {
+    ProtectedRequest state = ProtectedRequest.of(request);
+    if (state.finished != null) {
+      state.finished.write(context, storedHeaders.names());
+    } else if (state.call != null && state.call.isClaimed()) {
+      recordAndSend(state.call, context);
+    } else {
       context.proceed();
+    }
+  }
+
+  private void recordAndSend(ProtectedCall call, WriterInterceptorContext context)
+      throws IOException {
+    BoundedBuffer buffer = write(context);
+    byte[] written = buffer.bytes();
+    boolean whole = !buffer.isOverLimit();
+    byte[] body = whole && hasNegotiatedGzip(call) ? GzipCoding.decode(written) : written;
+    Optional<FinishedResponse> other =
+        whole && body.length <= maxResponseBytes
+            ? complete(call, answer(call, context.getMediaType(), body))
+            : Optional.of(failure(call, tooLarge()));
+    if (other.isEmpty()) {
+      context.getOutputStream().write(written);
       return;
     }
-    OutputStream wire = context.getOutputStream();
-    BoundedBuffer buffer = new BoundedBuffer(maxResponseBytes);
-    context.setOutputStream(buffer);
-    write(context);
-    if (buffer.isOverLimit()) {
-      throw tooLarge();
+    if (GzipCoding.isAppliedTo(written)) {
+      context.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
     }
-    byte[] body = buffer.bytes();
-    byte[] recorded = context.getEntity() instanceof ShownOnce once ? once.recorded() : body;
-    Optional<StoredAnswer> earlier =
-        calls.complete(request, withMediaType(call, context, recorded));
-    earlier.ifPresent(AnswerRecorder::sendInstead);
-    context.setOutputStream(wire);
-    wire.write(body);
+    call.response().setStatus(other.get().status());
+    other.get().sendInPlaceOf(new byte[0], context, storedHeaders.names());
   }
 
   /** Whatever the entity throws now, with whatever status: it is a failure, and no refusal. */
-  private static void write(WriterInterceptorContext context) throws IOException {
+  private BoundedBuffer write(WriterInterceptorContext context) throws IOException {
+    BoundedBuffer buffer = new BoundedBuffer(maxResponseBytes);
     try {
-      context.proceed();
+      buffer.capture(context);
+      return buffer;
     } catch (WebApplicationException e) {
       IllegalStateException failure = new IllegalStateException("the answer cannot be written");
       failure.addSuppressed(e);
-      throw failure;
+      throw new InternalServerErrorException(failure);
     }
+  }
+
+  /** Records and commits. Returns what to send instead if that fails, or the key has a response. */
+  private Optional<FinishedResponse> complete(ProtectedCall call, StoredAnswer answer) {
+    try {
+      Optional<StoredAnswer> earlier = calls.complete(request, answer);
+      earlier.ifPresent(any -> call.removeOperationHeaders());
+      return earlier.map(stored -> FinishedResponse.replaying(stored, true));
+    } catch (ProblemException e) {
+      return Optional.of(failure(call, e));
+    }
+  }
+
+  /**
+   * While a success is written, the problem is thrown, so that it passes the application's filters.
+   * Any other response may stand for an exception, after which a server maps no second one.
+   */
+  private FinishedResponse failure(ProtectedCall call, ProblemException failure) {
+    Problem problem = failure.problem().withKeyAction(failure.problem().type().keyAction());
+    if (call.ofOperation().status() < 300 && call.response().hasEntity()) {
+      throw new AnswerException(problem.toResponse());
+    }
+    call.removeOperationHeaders();
+    return FinishedResponse.of(problem, request.getContextPath());
   }
 
   /** Ends the call, so that nothing of it is committed. */
@@ -133,20 +154,32 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
             "The answer exceeds the limit of " + maxResponseBytes + " bytes."));
   }
 
-  /** The writer may have chosen the media type after the response filter ran. */
-  private StoredAnswer withMediaType(
-      ProtectedCall call, WriterInterceptorContext context, byte[] body) {
-    StoredAnswer answer = call.answer(body);
-    if (answer.hasHeader(HttpHeaders.CONTENT_TYPE) || context.getMediaType() == null) {
-      return answer;
+  /**
+   * The response as it is recorded.
+   *
+   * @param mediaType which the writer may have chosen after the response filters ran; null for none
+   */
+  private StoredAnswer answer(ProtectedCall call, MediaType mediaType, byte[] body) {
+    ContainerResponseContext response = call.response();
+    List<StoredAnswer.Header> headers = storedHeaders.of(response.getStringHeaders());
+    if (mediaType != null && !response.getHeaders().containsKey(HttpHeaders.CONTENT_TYPE)) {
+      headers.add(new StoredAnswer.Header(HttpHeaders.CONTENT_TYPE, mediaType.toString()));
     }
-    List<StoredAnswer.Header> headers = new ArrayList<>(answer.headers());
-    headers.add(
-        new StoredAnswer.Header(HttpHeaders.CONTENT_TYPE, context.getMediaType().toString()));
-    return new StoredAnswer(answer.status(), headers, body);
+    Optional<ShownOnce> secrets = body.length == 0 ? Optional.empty() : call.secrets();
+    Optional<byte[]> verbatim =
+        secrets.isEmpty() ? Optional.of(body) : secrets.get().redactIn(body);
+    if (hasNegotiatedGzip(call) || verbatim.isEmpty()) {
+      headers.removeIf(header -> header.name().equalsIgnoreCase(HttpHeaders.CONTENT_ENCODING));
+    }
+    if (responsesMayBeRewritten && verbatim.isPresent()) {
+      headers.add(StoredAnswer.VERBATIM);
+    }
+    return new StoredAnswer(
+        response.getStatus(), headers, verbatim.orElseGet(() -> secrets.orElseThrow().recorded()));
   }
 
-  private static void sendInstead(StoredAnswer earlier) {
-    throw new AnswerException(earlier.replay());
+  private static boolean hasNegotiatedGzip(ProtectedCall call) {
+    return call.ofOperation().contentEncoding() == null
+        && GzipCoding.isDeclaredIn(call.response().getHeaders());
   }
 }

@@ -1,6 +1,8 @@
 package org.justonce.idempotency;
 
+import jakarta.ws.rs.ext.WriterInterceptorContext;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 
 /** Keeps what is written to it up to a limit, and tells whether there was more. */
@@ -35,5 +37,18 @@ final class BoundedBuffer extends OutputStream {
 
   byte[] bytes() {
     return kept.toByteArray();
+  }
+
+  /** Lets the remaining interceptors and the writer write the entity into this buffer. */
+  void capture(WriterInterceptorContext context) throws IOException {
+    OutputStream wire = context.getOutputStream();
+    context.setOutputStream(this);
+    try {
+      context.proceed();
+      // An interceptor may wrap the stream, and count on the server to close it.
+      context.getOutputStream().close();
+    } finally {
+      context.setOutputStream(wire);
+    }
   }
 }

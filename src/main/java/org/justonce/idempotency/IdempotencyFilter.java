@@ -51,11 +51,12 @@ public class IdempotencyFilter implements ContainerRequestFilter {
 
   @Override
   public void filter(ContainerRequestContext context) {
-    if (KeyHeader.isSafe(context.getMethod())) {
+    ProtectedRequest state = ProtectedRequest.of(request);
+    boolean admittedEarlier = state.operation != null;
+    if (KeyHeader.isSafe(context.getMethod()) || admittedEarlier) {
       return;
     }
     ProtectedOperation operation = operations.of(routed);
-    ProtectedRequest state = ProtectedRequest.of(request);
     state.operation = operation;
     try {
       failFast.requireOpen();
@@ -103,6 +104,7 @@ public class IdempotencyFilter implements ContainerRequestFilter {
 
   private void replay(ContainerRequestContext context, StoredAnswer answer) {
     outcomes.count(ApiOutcome.REPLAYED);
+    ProtectedRequest.of(request).replayed = answer;
     context.abortWith(answer.replay());
   }
 

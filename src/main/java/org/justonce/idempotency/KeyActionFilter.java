@@ -14,7 +14,10 @@ import org.justonce.platform.KeyAction;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Problem;
 
-/** Tells the sender of a keyed request, in every problem, what to do with its key. */
+/**
+ * Notes what the operation's response means for its key, before the application's usual filters can
+ * change that response. Each problem tells the sender what to do with the key.
+ */
 @Provider
 @ApplicationScoped
 @Priority(Priorities.USER + 100)
@@ -23,15 +26,23 @@ public class KeyActionFilter implements ContainerResponseFilter {
   @Context private HttpServletRequest request;
 
   @Inject private KeyHeader keyHeader;
+  @Inject private ProtectedCalls calls;
 
   @Override
   public void filter(ContainerRequestContext context, ContainerResponseContext response) {
+    ProtectedCall call = ProtectedCall.of(request);
+    boolean claimed = call != null && call.isClaimed();
     if (response.getEntity() instanceof Problem problem && keyHeader.isPresent(request)) {
-      ProtectedCall call = ProtectedCall.of(request);
-      boolean usedUp =
-          call != null && call.isClaimed() && ProtectedCalls.isStored(response.getStatus());
+      boolean usedUp = claimed && call.isStored(response.getStatus());
       response.setEntity(
           problem.withKeyAction(usedUp ? KeyAction.ROTATE : problem.type().keyAction()));
+    }
+    if (claimed) {
+      call.operationResponded(response);
+      // Any other entity may still need the transaction while it is written.
+      if (!response.hasEntity() || response.getEntity() instanceof Problem) {
+        calls.rollBackIfFailed(request);
+      }
     }
   }
 }

@@ -10,10 +10,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
 
-/**
- * Tells a caller that it was made to wait as it preferred, on whatever answer it gets. Comes after
- * the filters that choose the answer.
- */
+/** Tells a caller that it was made to wait as it preferred, on whatever answer it gets. */
 @Provider
 @ApplicationScoped
 @Priority(Priorities.USER - 100)

@@ -1,8 +1,9 @@
 package org.justonce.idempotency;
 
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.container.ContainerResponseContext;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 
 /**
  * One call of a protected operation on this node: what it holds, and how far it is. Used by the
@@ -17,8 +18,9 @@ final class ProtectedCall {
   private boolean claimed;
   private boolean settled;
   private boolean ended;
-  private int status;
-  private List<StoredAnswer.Header> headers = List.of();
+  private boolean storesEachRejection;
+  private OperationResponse ofOperation;
+  private ContainerResponseContext response;
 
   private ProtectedCall(ProtectedOperation operation, KeyClaim claim, FairQueue.Permit permit) {
     this.permit = permit;
@@ -91,13 +93,46 @@ final class ProtectedCall {
     return first;
   }
 
-  /** Notes what the answer's head is, before its body is written. */
-  void answering(int answerStatus, List<StoredAnswer.Header> answerHeaders) {
-    status = answerStatus;
-    headers = answerHeaders;
+  /** Lets the call commit and be recorded with any 4xx. */
+  void storeEachRejection() {
+    storesEachRejection = true;
   }
 
-  StoredAnswer answer(byte[] body) {
-    return new StoredAnswer(status, headers, body);
+  /** Whether a response with this status is the result of the call. */
+  boolean isStored(int status) {
+    return storesEachRejection ? status < 500 : ProtectedCalls.isStored(status);
+  }
+
+  /** Notes the response before the application's usual response filters. */
+  void operationResponded(ContainerResponseContext unfiltered) {
+    ofOperation = OperationResponse.of(unfiltered);
+  }
+
+  /** Notes the response after all response filters, before its body is written. */
+  void answering(ContainerResponseContext filtered) {
+    response = filtered;
+    if (ofOperation == null) {
+      operationResponded(filtered);
+    }
+  }
+
+  OperationResponse ofOperation() {
+    return ofOperation;
+  }
+
+  ContainerResponseContext response() {
+    return response;
+  }
+
+  /** The entity with secrets, also if a filter has replaced it. */
+  Optional<ShownOnce> secrets() {
+    Object entity =
+        ofOperation.entity() instanceof ShownOnce ? ofOperation.entity() : response.getEntity();
+    return entity instanceof ShownOnce once ? Optional.of(once) : Optional.empty();
+  }
+
+  /** Leaves only the headers that filters have added, such as those of CORS. */
+  void removeOperationHeaders() {
+    ofOperation.headerNames().forEach(response.getHeaders()::remove);
   }
 }

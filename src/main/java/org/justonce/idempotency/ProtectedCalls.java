@@ -36,6 +36,7 @@ class ProtectedCalls {
   @Inject private Outcomes outcomes;
   @Inject private Pace pace;
   @Inject private EffectCheck effect;
+  @Inject private FormerScope formerScope;
 
   /** Whether an answer with this status is the result of its request. */
   static boolean isStored(int status) {
@@ -83,7 +84,7 @@ class ProtectedCalls {
     ProtectedRequest.of(request).call = call;
     EffectCheck.expect(request, claim.isLeased() ? OnFailure.REPEATABLE : OnFailure.ROLLED_BACK);
     try {
-      return claim(call);
+      return formerScope.check(request, claim).orElseGet(() -> claim(call));
     } finally {
       if (!call.isClaimed()) {
         end(request);
@@ -126,6 +127,19 @@ class ProtectedCalls {
   }
 
   /**
+   * Rolls a failed operation back, so that what later response filters write is not lost with it.
+   */
+  void rollBackIfFailed(HttpServletRequest request) {
+    ProtectedCall call = ProtectedCall.of(request);
+    if (!call.isStored(call.ofOperation().status())) {
+      outcomes.count(ApiOutcome.NOT_STORED);
+      end(request);
+    } else if (!transaction.isActive()) {
+      transaction.rollBack();
+    }
+  }
+
+  /**
    * Completes a claimed call with the operation's answer: records it and commits, or rolls back
    * when such an answer is not stored. Nothing of the answer may have left the server yet.
    *
@@ -143,7 +157,7 @@ class ProtectedCalls {
     ProtectedCall call = ProtectedCall.of(request);
     boolean repeatable = effect.isRepeatable(request);
     try {
-      if (!isStored(answer.status())) {
+      if (!call.isStored(answer.status()) || !call.isStored(call.ofOperation().status())) {
         outcomes.count(ApiOutcome.NOT_STORED);
         return Optional.empty();
       }
@@ -164,7 +178,7 @@ class ProtectedCalls {
       return Optional.empty();
     }
     transaction.rollBack();
-    if (answer.status() < 400) {
+    if (answer.status() < 400 && call.ofOperation().status() < 400) {
       throw new ProblemException(
           CommonProblem.INTERNAL_ERROR, "The transaction of the operation was rolled back.");
     }

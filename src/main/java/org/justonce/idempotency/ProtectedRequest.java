@@ -19,6 +19,15 @@ final class ProtectedRequest {
   /** Null before its admission, and after its end. */
   ProtectedCall call;
 
+  /** The stored response that the request gets; null unless it is a retry. */
+  StoredAnswer replayed;
+
+  /** What is sent whatever the application's filters do; null for nothing. */
+  FinishedResponse finished;
+
+  /** The scope in which 1.0.0 has stored this caller's keys; null unless that is another scope. */
+  String formerScope;
+
   /** Null unless it has its turn among the {@link UnprotectedCalls}. */
   FairQueue.Permit unprotected;
 

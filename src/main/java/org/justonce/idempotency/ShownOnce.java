@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -55,7 +56,24 @@ public final class ShownOnce implements StreamingOutput {
   /** Writes the answer with its secrets. */
   @Override
   public void write(OutputStream out) throws IOException {
-    out.write(bytes(JSON.createObjectBuilder(answer).add(SHOWN, false)));
+    out.write(shown());
+  }
+
+  private byte[] shown() {
+    return bytes(JSON.createObjectBuilder(answer).add(SHOWN, false));
+  }
+
+  /**
+   * A body that contains this answer, such as an envelope, without the secrets. Empty if the
+   * application has encoded the answer, so that the secrets cannot be found.
+   */
+  Optional<byte[]> redactIn(byte[] body) {
+    String octets = new String(body, StandardCharsets.ISO_8859_1);
+    String shown = new String(shown(), StandardCharsets.ISO_8859_1);
+    String redacted = new String(recorded(), StandardCharsets.ISO_8859_1);
+    return octets.contains(shown)
+        ? Optional.of(octets.replace(shown, redacted).getBytes(StandardCharsets.ISO_8859_1))
+        : Optional.empty();
   }
 
   /** The answer as it is recorded, without its secrets. */

@@ -23,17 +23,15 @@ public record StoredAnswer(int status, List<Header> headers, byte[] body) {
   /** The header that marks a replay. */
   public static final String REPLAYED = "Idempotent-Replayed";
 
+  /** Marks a record that {@link #isVerbatim}. A replay leaves this header out. */
+  static final Header VERBATIM = new Header("Idempotent-Verbatim", "true");
+
   /** One header field. */
   public record Header(String name, String value) {}
 
-  /** Whether it has a header that is spelled exactly so. */
-  boolean hasHeader(String name) {
-    for (Header header : headers) {
-      if (header.name().equals(name)) {
-        return true;
-      }
-    }
-    return false;
+  /** Whether it was recorded after all of the application's filters and interceptors. */
+  boolean isVerbatim() {
+    return headers.contains(VERBATIM);
   }
 
   /** The headers as the record's column holds them: a JSON array of names and values in turn. */
@@ -65,7 +63,9 @@ public record StoredAnswer(int status, List<Header> headers, byte[] body) {
   Response replay() {
     Response.ResponseBuilder response = Response.status(status);
     for (Header header : headers) {
-      response.header(header.name(), header.value());
+      if (!header.equals(VERBATIM)) {
+        response.header(header.name(), header.value());
+      }
     }
     if (body.length > 0) {
       response.entity(body);

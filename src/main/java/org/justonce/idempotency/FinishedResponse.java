@@ -1,0 +1,90 @@
+package org.justonce.idempotency;
+
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.ext.WriterInterceptorContext;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Set;
+import org.justonce.platform.Log;
+import org.justonce.platform.Problem;
+
+/**
+ * A replay, or the problem of a failed commit, whose bytes the application must not change any
+ * more. Its response filters and writer interceptors still run, because they add headers that are
+ * not stored. What they do to the status, the stored headers and the body is undone.
+ *
+ * @param verbatim false for a record of 1.1.0 or earlier, which lacks the work of the outer filters
+ *     and interceptors. They do that work again, and only a replaced entity is undone
+ */
+@SuppressWarnings("ArrayRecordComponent") // It is never compared, and its bytes are only read.
+record FinishedResponse(
+    int status, MultivaluedMap<String, Object> headers, byte[] body, boolean verbatim) {
+
+  private static final Log LOG = Log.of(FinishedResponse.class);
+
+  static FinishedResponse replaying(StoredAnswer stored, boolean verbatim) {
+    return new FinishedResponse(
+        stored.status(), stored.replay().getHeaders(), stored.body(), verbatim);
+  }
+
+  static FinishedResponse of(Problem problem, String contextPath) {
+    return new FinishedResponse(
+        problem.status(), problem.toResponse().getHeaders(), problem.toBytes(contextPath), true);
+  }
+
+  /** Undoes the work of the response filters. */
+  void restore(ContainerResponseContext response, Set<String> storedNames) {
+    if (verbatim) {
+      response.setStatus(status);
+      response.setEntity(body.length == 0 ? null : body);
+      restoreHeaders(response.getHeaders(), storedNames);
+    } else if (body.length > 0 && response.getHeaders().containsKey(StoredAnswer.REPLAYED)) {
+      response.setEntity(body);
+    }
+  }
+
+  /** Runs the writer interceptors, undoes their work, and sends the body. */
+  void write(WriterInterceptorContext context, Set<String> storedNames) throws IOException {
+    Object entity = context.getEntity();
+    BoundedBuffer written = new BoundedBuffer(Integer.MAX_VALUE);
+    try {
+      written.capture(context);
+    } catch (RuntimeException e) {
+      LOG.trace("A writer interceptor does not accept the bytes of a stored response", e);
+      context.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
+      sendInPlaceOf(new byte[0], context, storedNames);
+      return;
+    }
+    if (verbatim || (body.length > 0 && !entity.equals(context.getEntity()))) {
+      sendInPlaceOf(written.bytes(), context, storedNames);
+    } else {
+      context.getOutputStream().write(written.bytes());
+    }
+  }
+
+  /** Sends the body, compressed if the application has compressed what it has written. */
+  void sendInPlaceOf(byte[] written, WriterInterceptorContext context, Set<String> storedNames)
+      throws IOException {
+    restoreHeaders(context.getHeaders(), storedNames);
+    context
+        .getOutputStream()
+        .write(
+            hasNegotiatedGzip(context.getHeaders()) ? GzipCoding.encodeLike(written, body) : body);
+  }
+
+  private void restoreHeaders(MultivaluedMap<String, Object> sent, Set<String> storedNames) {
+    boolean gzip = hasNegotiatedGzip(sent);
+    storedNames.forEach(sent::remove);
+    sent.remove(HttpHeaders.CONTENT_LENGTH);
+    headers.forEach((name, values) -> sent.put(name, new ArrayList<>(values)));
+    if (gzip) {
+      sent.putSingle(HttpHeaders.CONTENT_ENCODING, "gzip");
+    }
+  }
+
+  private boolean hasNegotiatedGzip(MultivaluedMap<String, Object> sent) {
+    return GzipCoding.isDeclaredIn(sent) && !headers.containsKey(HttpHeaders.CONTENT_ENCODING);
+  }
+}

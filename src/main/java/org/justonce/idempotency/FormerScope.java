@@ -1,0 +1,61 @@
+package org.justonce.idempotency;
+
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Optional;
+import org.justonce.idempotency.IdempotencyStore.ClaimResult;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.ProblemException;
+
+/**
+ * Keeps a retry from running again whose first attempt reached version 1.0.0. That version claimed
+ * keys before a login filter without a priority had run, and so under another scope.
+ */
+@NodeSingleton
+class FormerScope {
+
+  @Inject private CallTransaction transaction;
+
+  /**
+   * Looks for the request in the caller's former scope. The response that is stored there is never
+   * replayed, because it may be another caller's.
+   *
+   * <p>Transaction: its own, which it rolls back.
+   *
+   * @return the result of the claim; empty if the key is to be claimed as usual
+   * @throws ProblemException 503 {@code effect-unknown} if only that scope has the request
+   */
+  Optional<ClaimResult> check(HttpServletRequest request, KeyClaim claim) {
+    String scope = ProtectedRequest.of(request).formerScope;
+    if (scope == null) {
+      return Optional.empty();
+    }
+    ClaimResult former = probe(new RecordId(scope, claim.id().key()), claim);
+    boolean running = former instanceof ClaimResult.Running held && !held.otherRequest();
+    boolean ran =
+        former instanceof ClaimResult.Abandoned
+            || (former instanceof ClaimResult.Completed completed
+                && completed.fingerprint().isSameAs(claim.fingerprint()));
+    if ((!running && !ran) || !(probe(claim.id(), claim) instanceof ClaimResult.Claimed)) {
+      return Optional.empty();
+    }
+    if (running) {
+      return Optional.of(former);
+    }
+    throw new ProblemException(
+        CommonProblem.EFFECT_UNKNOWN,
+        "This request was sent with this key before, by a caller that was not identified.");
+  }
+
+  /** Unlike a query, a claim also notices a request that is still running on another node. */
+  private ClaimResult probe(RecordId key, KeyClaim claim) {
+    try {
+      return transaction.claim(
+          KeyClaim.of(key, claim.fingerprint(), null, claim.retention()).takingNothingOver(),
+          false);
+    } finally {
+      transaction.rollBack();
+    }
+  }
+}

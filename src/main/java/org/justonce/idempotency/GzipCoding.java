@@ -1,0 +1,58 @@
+package org.justonce.idempotency;
+
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * The compression that an application negotiates for each request. It is left out of the record,
+ * because a retry may accept other codings than the first request.
+ */
+final class GzipCoding {
+
+  private GzipCoding() {}
+
+  static boolean isDeclaredIn(MultivaluedMap<String, Object> headers) {
+    return "gzip".equalsIgnoreCase(String.valueOf(headers.getFirst(HttpHeaders.CONTENT_ENCODING)));
+  }
+
+  /**
+   * Whether the bytes are compressed already. They are not where a response filter has wrapped the
+   * server's stream. Source: RFC 1952, section 2.3.1.
+   */
+  static boolean isAppliedTo(byte[] body) {
+    return body.length > 1 && body[0] == 0x1f && body[1] == (byte) 0x8b;
+  }
+
+  /** Returns bytes that are not compressed as they are. */
+  static byte[] decode(byte[] body) throws IOException {
+    if (!isAppliedTo(body)) {
+      return body;
+    }
+    try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(body))) {
+      return plain.readAllBytes();
+    }
+  }
+
+  /** Encodes a body the way that the application has encoded {@code written}. */
+  static byte[] encodeLike(byte[] written, byte[] body) throws IOException {
+    if (!isAppliedTo(written)) {
+      return body;
+    }
+    if (Arrays.equals(decode(written), body)) {
+      return written;
+    }
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    try (OutputStream gzip = new GZIPOutputStream(compressed)) {
+      gzip.write(body);
+    }
+    return compressed.toByteArray();
+  }
+}
