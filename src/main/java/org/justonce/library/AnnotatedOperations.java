@@ -2,12 +2,15 @@ package org.justonce.library;
 
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.justonce.idempotency.Idempotent;
@@ -17,6 +20,13 @@ import org.justonce.platform.SetupException;
 
 /** Reads from a class which of its methods {@link Idempotent} is meant to protect. */
 final class AnnotatedOperations {
+
+  /**
+   * Begins the names of the supertypes and annotations of classes that take requests or messages.
+   */
+  private static final Pattern OF_AN_ENDPOINT =
+      Pattern.compile(
+          "jakarta\\.(ws\\.rs|servlet|jws|websocket|jms)\\.|org\\.springframework\\.(web\\.|stereotype\\.Controller)");
 
   private AnnotatedOperations() {}
 
@@ -32,10 +42,11 @@ final class AnnotatedOperations {
   }
 
   /**
-   * Passes if Jakarta REST can read each annotation of the class. On a provider or an application
-   * it is a name binding.
+   * Checks that Jakarta REST can read each annotation of the class. On a provider or an application
+   * it is a name binding. On a service it does no harm, and is only logged.
    *
-   * @throws SetupException for one on a controller, a servlet, a service or a sub-resource locator
+   * @throws SetupException for one on a controller, a servlet or a sub-resource locator, which
+   *     would take requests unprotected, unless the application has chosen the behaviour of 1.0.0
    */
   static void requireNoneMisplaced(Class<?> type) {
     if (Modifier.isAbstract(type.getModifiers())) {
@@ -43,27 +54,62 @@ final class AnnotatedOperations {
     }
     List<String> inherited = ProtectedOperationCheck.unprotectedIn(type);
     if (!inherited.isEmpty()) {
-      throw new SetupException("Justonce cannot start. " + String.join(". ", inherited));
+      report(String.join(". ", inherited) + ".", true);
     }
+    boolean isResource =
+        Stream.of(type.getMethods()).anyMatch(method -> httpMethod(type, method).isPresent());
     for (Method method : type.getDeclaredMethods()) {
       if (isAnnotated(method) && httpMethod(type, method).isEmpty()) {
-        throw misplaced(type.getName() + "." + method.getName());
+        report(
+            misplaced(type.getName() + "." + method.getName()),
+            isLocator(type, method) || (!isResource && isEndpoint(type)));
       }
     }
     if (isAnnotated(type)
         && ancestry(type).noneMatch(one -> one.getName().startsWith("jakarta.ws.rs."))
-        && Stream.of(type.getMethods()).allMatch(method -> httpMethod(type, method).isEmpty())) {
-      throw misplaced(type.getName());
+        && !isResource) {
+      report(misplaced(type.getName()), isEndpoint(type));
     }
   }
 
-  private static SetupException misplaced(String name) {
-    return new SetupException(
-        "Justonce cannot start. @Idempotent on "
-            + name
-            + " would protect nothing. Put it on a Jakarta REST method with @POST, @PUT, @PATCH or"
-            + " @DELETE. "
-            + ContainerCheck.GATEWAY);
+  private static boolean isEndpoint(Class<?> type) {
+    Stream<Class<?>> annotations =
+        Stream.<AnnotatedElement>concat(ancestry(type), Stream.of(type.getMethods()))
+            .flatMap(element -> Stream.of(element.getAnnotations()))
+            .map(Annotation::annotationType);
+    return Stream.concat(ancestry(type), annotations)
+        .anyMatch(one -> OF_AN_ENDPOINT.matcher(one.getName()).lookingAt());
+  }
+
+  private static void report(String fault, boolean takesRequests) {
+    if (takesRequests && !Compatibility.readVersion100()) {
+      throw new SetupException("Justonce cannot start. " + fault + Compatibility.HINT);
+    }
+    Warnings.once(fault);
+  }
+
+  private static String misplaced(String name) {
+    return "@Idempotent on "
+        + name
+        + " would protect nothing. Put it on a Jakarta REST method with @POST, @PUT, @PATCH or"
+        + " @DELETE. "
+        + ContainerCheck.GATEWAY;
+  }
+
+  /** Logs the protected operations that are neither {@code @Transactional} nor of an EJB. */
+  static void reportThoseWithoutTransaction(Class<?> type, TransactionBoundaries boundaries) {
+    String names =
+        Stream.of(type.getMethods())
+            .filter(method -> isProtected(type, method) && !boundaries.includes(type, method))
+            .map(Method::getName)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", "));
+    if (!names.isEmpty() && !Modifier.isAbstract(type.getModifiers())) {
+      Warnings.once(
+          "Add @Transactional to these @Idempotent operations of %s, so that they save the same with and without a key: %s"
+              .formatted(type.getName(), names));
+    }
   }
 
   /** That of the method, or of one that it overrides. */

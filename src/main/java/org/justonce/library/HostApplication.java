@@ -26,6 +26,7 @@ import jakarta.interceptor.Interceptor;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.UserTransaction;
 import jakarta.ws.rs.core.Application;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,6 +59,7 @@ public class HostApplication implements Extension {
       @Observes @WithAnnotations(Idempotent.class) ProcessAnnotatedType<T> event) {
     Class<T> type = event.getAnnotatedType().getJavaClass();
     AnnotatedOperations.requireNoneMisplaced(type);
+    AnnotatedOperations.reportThoseWithoutTransaction(type, boundaries);
     if (!Modifier.isFinal(type.getModifiers())) {
       event
           .configureAnnotatedType()
@@ -95,6 +97,11 @@ public class HostApplication implements Extension {
     } else if (isSessionBean) {
       unseenBeans.noteSessionBean(type, boundaries.isSessionBean(type));
     }
+  }
+
+  /** Whether the container begins a transaction for the operation if there is none. */
+  boolean isTransactional(Method operation) {
+    return boundaries.includes(operation.getDeclaringClass(), operation);
   }
 
   UnseenBeans unseenBeans() {

@@ -60,6 +60,8 @@ public class JustonceStartCheck {
 
   @PostConstruct
   void check() {
+    // An unknown version stops the start, instead of failing each request.
+    Compatibility.readVersion100();
     if (wanted && guest.isResolvable()) {
       findings().ifPresent(StartReport::requireNothingMissing);
     }

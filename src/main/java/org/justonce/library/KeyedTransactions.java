@@ -7,6 +7,7 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.reflect.Method;
 import java.util.Optional;
 import org.justonce.platform.LayersUnit;
 
@@ -22,18 +23,25 @@ class KeyedTransactions {
   @Inject private Instance<HostApplication> host;
 
   @Inject @LayersUnit private EntityManager entityManager;
+  @Inject private Compatibility compatibility;
 
   /**
    * Begins to follow an operation.
    *
-   * @return empty unless the layer has begun a transaction for it
+   * @return empty unless the layer has begun a transaction for it, and with the behaviour of 1.0.0
    */
-  Optional<KeyedWork> begin(boolean keyRequired) {
-    if (!host.isResolvable() || transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
+  Optional<KeyedWork> begin(Method operation, boolean keyRequired) {
+    if (!host.isResolvable()
+        || compatibility.isVersion100()
+        || transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
       return Optional.empty();
     }
-    KeyedWork work =
-        new KeyedWork(transactions, entityManager, host.get().unseenBeans(), keyRequired);
+    UnseenBeans unseen = host.get().unseenBeans();
+    ContextPerBean context = new ContextPerBean(operation, entityManager, unseen, keyRequired);
+    if (!host.get().isTransactional(operation)) {
+      context.watchQueries();
+    }
+    KeyedWork work = new KeyedWork(transactions, operation, context, unseen);
     transactions.putResource(KeyedWork.class, work);
     return Optional.of(work);
   }

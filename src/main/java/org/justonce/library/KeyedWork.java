@@ -1,103 +1,73 @@
 package org.justonce.library;
 
 import jakarta.interceptor.InvocationContext;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.FlushModeType;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.TransactionalException;
-import java.util.ArrayList;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.justonce.idempotency.HostRequest;
 
 /**
- * Makes an operation see its entities as it does without a key, although all its work joins the
- * transaction of the key. Without a key each outermost transactional bean has a persistence context
- * of its own. So that context is flushed and cleared when such a bean returns, and what is changed
- * between two of them is not saved. Where such a change may be meant to last, the request is
- * rejected.
+ * Follows the calls of transactional beans in the transaction of a key, and decides by their
+ * exceptions whether it commits. {@link ContextPerBean} looks after their entities.
  */
 final class KeyedWork {
 
-  /** What becomes of the entities when an outermost bean returns. */
-  private enum Mode {
-    /** They are flushed and detached. */
-    DETACH,
-    /**
-     * They are flushed and stay managed, since somebody may count on that: an operation that never
-     * runs without a key, or code that runs in the bean's transaction after the bean. A change that
-     * no bean takes up is rejected.
-     */
-    WATCH,
-    /** Nothing: the transaction of the key is the operation's own. */
-    LEAVE
-  }
-
   private final TransactionSynchronizationRegistry transactions;
   private final Object transaction;
-  private final ManagedEntities entities;
-  private final EntityManager entityManager;
+  private final Method operation;
+  private final ContextPerBean context;
   private final UnseenBeans unseen;
-  private final boolean keyRequired;
-  private final FlushModeType flushMode;
-  private final List<DetachedChange> unsaved = new ArrayList<>();
 
-  private Mode mode;
   private boolean inABean;
-  private boolean calledABean;
   private boolean calledInVain;
-  private boolean wroteBetweenBeans;
   private Exception failure;
+
+  /** The last exception of a bean that was declared not to roll back. */
+  private Exception harmless;
+
+  private boolean calledABeanSinceHarmless;
 
   KeyedWork(
       TransactionSynchronizationRegistry transactions,
-      EntityManager entityManager,
-      UnseenBeans unseen,
-      boolean keyRequired) {
+      Method operation,
+      ContextPerBean context,
+      UnseenBeans unseen) {
     this.transactions = transactions;
     this.transaction = transactions.getTransactionKey();
-    this.entityManager = entityManager;
-    this.entities = new ManagedEntities(entityManager);
+    this.operation = operation;
+    this.context = context;
     this.unseen = unseen;
-    this.keyRequired = keyRequired;
-    this.flushMode = entityManager.getFlushMode();
-    if (unseen.exist() || !entities.areKnown()) {
-      mode = Mode.LEAVE;
-    } else {
-      mode = keyRequired || unseen.observeBeforeCompletion() ? Mode.WATCH : Mode.DETACH;
-      if (!keyRequired) {
-        flushOnlyAtTheEnd();
-      }
-    }
   }
 
   /** Calls a bean that would begin a transaction if there were none. */
   Object call(InvocationContext bean) throws Exception {
     if (inABean) {
-      return bean.proceed();
+      return proceed(bean);
     }
     if (!isActive()) {
       calledInVain = true;
       return bean.proceed();
     }
-    if (mode != Mode.LEAVE) {
-      enter(bean);
-    }
-    calledABean = true;
+    context.beforeBean(bean);
+    calledABeanSinceHarmless = true;
     failure = null;
     inABean = true;
     Object result;
     try {
-      result = bean.proceed();
+      result = proceed(bean);
     } catch (Exception e) {
       // the container decides later whether it rolls back; a checked one does not
       failure = e;
-      leave().ifPresent(e::addSuppressed);
+      leave(bean).ifPresent(e::addSuppressed);
       throw e;
     }
-    Optional<RuntimeException> notWritten = leave();
+    Optional<RuntimeException> notWritten = leave(bean);
     if (notWritten.isPresent()) {
       failure = notWritten.get();
       throw unseen.beanOf(bean.getTarget().getClass()).isPresent()
@@ -107,57 +77,33 @@ final class KeyedWork {
     return result;
   }
 
-  private void enter(InvocationContext bean) {
-    entityManager.setFlushMode(flushMode);
-    boolean wrapped = unseen.wrap(bean.getTarget().getClass(), bean.getMethod());
-    boolean writes = wroteOutsideBeans(mode);
-    if ((writes && !calledABean && !wrapped) || unseen.isInOne()) {
-      mode = Mode.LEAVE;
-      return;
-    }
-    List<Object> changed = entities.changed();
-    if (writes) {
-      wroteBetweenBeans |= !changed.isEmpty() || (mode == Mode.DETACH && !wrapped);
-    } else if (!changed.isEmpty()) {
-      entityManager.clear();
-      changed.forEach(entity -> unsaved.add(DetachedChange.of(entity, entities)));
-      entityManager.clear();
-    } else if (mode == Mode.DETACH) {
-      entityManager.clear();
-    }
-    if (wrapped || unseen.mayHaveJoined()) {
-      mode = Mode.WATCH;
-    }
-  }
-
-  /** What a bean has written is still there unless it was detached. */
-  private boolean wroteOutsideBeans(Mode since) {
-    return entities.haveInsertsOrDeletes()
-        || ((since == Mode.DETACH || !calledABean) && entities.includeAWrittenOne());
-  }
-
-  private Optional<RuntimeException> leave() {
-    inABean = false;
-    if (mode == Mode.LEAVE || !isActive()) {
-      return Optional.empty();
-    }
+  private Object proceed(InvocationContext bean) throws Exception {
     try {
-      unsaved.removeIf(change -> change.isTakenUp(entities));
-      entityManager.flush();
-      if (mode == Mode.DETACH) {
-        entityManager.clear();
+      return bean.proceed();
+    } catch (Exception e) {
+      // The container dooms the transaction for an unchecked exception, unless it has a
+      // declaration.
+      if (e instanceof RuntimeException
+          || NoRollbackDeclarations.isDeclaredByBean(bean, e)
+          || NoRollbackDeclarations.isDeclaredByClass(e)) {
+        harmless = e;
+        calledABeanSinceHarmless = false;
       }
-      flushOnlyAtTheEnd();
+      throw e;
+    }
+  }
+
+  private Optional<RuntimeException> leave(InvocationContext bean) {
+    inABean = false;
+    try {
+      if (isActive()) {
+        context.afterBean(bean);
+      }
       return Optional.empty();
     } catch (RuntimeException e) {
       transactions.setRollbackOnly();
       return Optional.of(e);
     }
-  }
-
-  /** Or a query between two beans would save what the operation has changed there. */
-  private void flushOnlyAtTheEnd() {
-    entityManager.setFlushMode(FlushModeType.COMMIT);
   }
 
   /** As CDI reports it without a key. An EJB container wraps the cause by itself. */
@@ -185,32 +131,45 @@ final class KeyedWork {
    * Ends the operation, before its response is recorded.
    *
    * @param thrown whether the response is an error that stands for an exception
-   * @return whether it has left a change that may or may not be meant to last
+   * @param causes that exception and its causes; empty if the operation is not intercepted
+   * @return the reason to reject the request, if it has left a change that cannot be saved
    */
-  boolean endsInDoubt(int status, boolean thrown) {
-    Mode last = mode;
-    mode = Mode.LEAVE;
+  Optional<Remedy> end(
+      HttpServletRequest request, int status, boolean thrown, List<Throwable> causes) {
     if (!isActive()) {
-      return false;
+      return Optional.empty();
     }
-    if (status >= 500 || thrown) {
+    boolean declared = status >= 400 && endsByAHarmlessException(causes);
+    if (status >= 500 || (thrown && !declared)) {
+      reportRollback(status, declared);
       transactions.setRollbackOnly();
-      return false;
+      return Optional.empty();
     }
-    if (last == Mode.LEAVE) {
-      return !unsaved.isEmpty() || wroteBetweenBeans;
+    if (declared && context.hasWritten()) {
+      // A 403 usually rolls back. What commits must use up its key, or a retry would repeat it.
+      HostRequest.storeEachRejection(request);
     }
-    entityManager.setFlushMode(flushMode);
-    boolean writes = wroteOutsideBeans(last);
-    if (!calledABean && (writes || keyRequired)) {
-      return false;
+    return context.end(status < 400);
+  }
+
+  /** The operation may also have turned such an exception into an error of its own. */
+  private boolean endsByAHarmlessException(List<Throwable> causes) {
+    return (harmless != null && (!calledABeanSinceHarmless || causes.contains(harmless)))
+        || (!causes.isEmpty() && NoRollbackDeclarations.isDeclaredByClass(causes.get(0)));
+  }
+
+  private void reportRollback(int status, boolean declared) {
+    if (declared && context.hasWritten()) {
+      Warnings.once(
+          operation,
+          "was rolled back in spite of a declaration, because a 5xx lets the caller retry. Map the exception to a 4xx.");
+    } else if (HostRequest.isStored(status) && context.hasWritten()) {
+      Warnings.once(
+          operation,
+          "threw an exception, so its changes were rolled back. To keep them, declare the"
+              + " exception by dontRollbackOn or @ApplicationException."
+              + Compatibility.HINT);
     }
-    boolean changes = !unsaved.isEmpty() || !entities.changed().isEmpty();
-    if (last == Mode.WATCH) {
-      return changes || wroteBetweenBeans;
-    }
-    entityManager.clear();
-    return writes || wroteBetweenBeans || (changes && status < 400);
   }
 
   private boolean isActive() {

@@ -5,6 +5,7 @@ import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
 import java.util.List;
+import java.util.stream.Stream;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.KeyActionFilter;
@@ -18,7 +19,13 @@ import org.justonce.platform.ProblemBodyWriter;
  */
 public class LibraryFeature implements Feature {
 
-  /** Each provider in the library's jar. */
+  /**
+   * The providers that only the behaviour of 1.0.0 requires. A released list of classes lacks them.
+   */
+  static final List<Class<?>> EARLY_PROVIDERS =
+      List.of(EarlyCallerFilter.class, EarlyIdempotencyFilter.class);
+
+  /** Each other provider in the library's jar. */
   static final List<Class<?>> PROVIDERS =
       List.of(
           AnswerRecorder.class,
@@ -37,7 +44,7 @@ public class LibraryFeature implements Feature {
     if (configuration.getRuntimeType() != RuntimeType.SERVER) {
       return false;
     }
-    PROVIDERS.stream()
+    Stream.concat(PROVIDERS.stream(), EARLY_PROVIDERS.stream())
         .filter(provider -> !configuration.isRegistered(provider))
         .forEach(context::register);
     return true;

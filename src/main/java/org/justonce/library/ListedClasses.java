@@ -46,7 +46,9 @@ final class ListedClasses {
     if (!needed || listed.contains(LibraryFeature.class)) {
       return List.of();
     }
-    return LibraryFeature.PROVIDERS.stream()
+    List<Class<?>> early =
+        Compatibility.readVersion100() ? LibraryFeature.EARLY_PROVIDERS : List.of();
+    return Stream.concat(LibraryFeature.PROVIDERS.stream(), early.stream())
         .filter(provider -> !listed.contains(provider))
         .map(Class::getName)
         .toList();

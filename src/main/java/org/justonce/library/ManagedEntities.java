@@ -2,10 +2,16 @@ package org.justonce.library;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
+import jakarta.persistence.metamodel.EntityType;
+import java.lang.reflect.Array;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -77,14 +83,93 @@ record ManagedEntities(EntityManager entityManager) {
         && (loaded != value || is(loaded, "isDirty"));
   }
 
-  /** Whether it holds an entity of that row. */
-  boolean include(Class<?> type, Object id) {
+  /** Whether a flush, or a query that updates or deletes, has written since the last clear. */
+  boolean haveFlushedWrites() {
+    if (isOf("org.hibernate.")) {
+      return includeAWrittenOne()
+          || is(ask(provider(), "getActionQueue"), "hasAfterTransactionActions");
+    }
+    Object work = ask(provider(), "getUnitOfWork");
+    Object flushed = ask(work, "getCumulativeUOWChangeSet");
+    return is(work, "wasNonObjectLevelModifyQueryExecuted")
+        || (flushed != null && is(flushed, "hasChanges"));
+  }
+
+  /** All its entities, also those that were removed since the last flush. */
+  List<Object> all() {
     Collection<?> all =
         isOf("org.hibernate.")
             ? ((Map<?, ?>) ask(ask(provider(), "getPersistenceContext"), "getEntitiesByKey"))
                 .values()
             : ((Map<?, ?>) ask(ask(provider(), "getUnitOfWork"), "getCloneMapping")).keySet();
-    return all.stream().anyMatch(entity -> type.isInstance(entity) && id.equals(idOf(entity)));
+    Set<Class<?>> types =
+        entityManager.getMetamodel().getEntities().stream()
+            .<Class<?>>map(EntityType::getJavaType)
+            .collect(Collectors.toSet());
+    return all.stream()
+        .<Object>map(entity -> entity)
+        .filter(entity -> types.contains(entity.getClass()))
+        .toList();
+  }
+
+  /** The entity behind a proxy of Hibernate, whose own fields are empty; else the entity itself. */
+  static Object withoutProxy(Object entity) {
+    return entity.getClass().getName().contains("$HibernateProxy")
+        ? ask(ask(entity, "getHibernateLazyInitializer"), "getImplementation")
+        : entity;
+  }
+
+  /** Runs the action before each query of the application. Loading by id or lazily is no query. */
+  void beforeEachQuery(Runnable action) {
+    if (isOf("org.hibernate.")) {
+      Object listener = listener("org.hibernate.SessionEventListener", "partialFlushStart", action);
+      Object listeners = Array.newInstance(listener.getClass().getInterfaces()[0], 1);
+      Array.set(listeners, 0, listener);
+      ask(provider(), "addEventListeners", listeners);
+      return;
+    }
+    Runnable filtered =
+        () -> {
+          if (isAtTheStartOfAQuery()) {
+            action.run();
+          }
+        };
+    ask(
+        ask(ask(provider(), "getUnitOfWork"), "getEventManager"),
+        "addListener",
+        listener(
+            "org.eclipse.persistence.sessions.SessionEventListener", "preExecuteQuery", filtered));
+  }
+
+  /** EclipseLink also reports the statements that it runs inside a query or a flush. */
+  private static boolean isAtTheStartOfAQuery() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .takeWhile(
+                        frame ->
+                            !Set.of("internalExecuteQuery", "flush")
+                                .contains(frame.getMethodName()))
+                    .anyMatch(frame -> frame.getClassName().endsWith(".internal.jpa.QueryImpl")));
+  }
+
+  private Object listener(String type, String event, Runnable action) {
+    ClassLoader loader = provider().getClass().getClassLoader();
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals(event)) {
+            action.run();
+          }
+          return method.getDeclaringClass() == Object.class
+              ? method.invoke(action, arguments)
+              : null;
+        };
+    try {
+      return Proxy.newProxyInstance(loader, new Class<?>[] {loader.loadClass(type)}, handler);
+    } catch (ClassNotFoundException e) {
+      throw new PersistenceException("Cannot listen to the persistence context", e);
+    }
   }
 
   Object idOf(Object entity) {
@@ -103,7 +188,7 @@ record ManagedEntities(EntityManager entityManager) {
     return (Boolean) ask(target, method);
   }
 
-  private static Object ask(Object target, String name, Object... arguments) {
+  static Object ask(Object target, String name, Object... arguments) {
     try {
       Method question =
           arguments.length == 0

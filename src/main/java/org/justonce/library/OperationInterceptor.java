@@ -11,7 +11,6 @@ import java.lang.StackWalker.Option;
 import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,18 +26,22 @@ class OperationInterceptor implements Serializable {
 
   private static final long serialVersionUID = 1L;
 
-  private static final StackWalker STACK =
-      StackWalker.getInstance(Set.of(Option.RETAIN_CLASS_REFERENCE, Option.SHOW_REFLECT_FRAMES));
+  private static final StackWalker STACK = StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE);
 
   /** In the names of the proxies that Weld and the servers make. */
   private static final Pattern GENERATED = Pattern.compile("\\$\\$|\\$Proxy|\\.EJS|_Generated_");
+
+  /** In the names of the classes with which the servers implement Jakarta REST. */
+  private static final Pattern JAKARTA_REST =
+      Pattern.compile(
+          "org\\.jboss\\.resteasy\\.|org\\.glassfish\\.jersey\\.|\\.cxf\\.|\\.restfulWS");
 
   @Inject private RoutedOperation routed;
 
   @AroundInvoke
   Object guard(InvocationContext call) throws Exception {
     if (!isAdmitted()) {
-      if (isCalledByAFramework(call)) {
+      if (isCalledByJakartaRest(call)) {
         throw Remedy.NO_FILTER.rejection(call.getMethod());
       }
       return call.proceed();
@@ -59,19 +62,21 @@ class OperationInterceptor implements Serializable {
   }
 
   /**
-   * A framework that routes requests calls by reflection. The application's own code calls
-   * directly, and to it the operation is a method like any other.
+   * To any other caller, such as a Faces page, a timer or the application's own code, the operation
+   * is a method like any other.
    */
-  private static boolean isCalledByAFramework(InvocationContext call) {
+  private static boolean isCalledByJakartaRest(InvocationContext call) {
     List<StackFrame> frames = STACK.walk(Stream::toList);
     for (int i = frames.size() - 2; i >= 0; i--) {
       if (isOfItsProxy(frames.get(i), call)) {
-        String caller = frames.get(i + 1).getClassName();
-        return caller.startsWith("jdk.internal.reflect.")
-            || caller.startsWith("java.lang.reflect.");
+        return isOfJakartaRest(frames.get(i + 1));
       }
     }
-    return true;
+    return frames.stream().anyMatch(OperationInterceptor::isOfJakartaRest);
+  }
+
+  private static boolean isOfJakartaRest(StackFrame frame) {
+    return JAKARTA_REST.matcher(frame.getClassName()).find();
   }
 
   private static boolean isOfItsProxy(StackFrame frame, InvocationContext call) {

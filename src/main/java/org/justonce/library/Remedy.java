@@ -17,7 +17,8 @@ enum Remedy {
           + " not found. Declare the listener org.justonce.library.WebModuleSetup in web.xml."),
   LATE_LOGIN(
       "its caller or tenant was set after the key was claimed. Set both in a request filter with"
-          + " @Priority(Priorities.AUTHENTICATION)."),
+          + " @Priority(Priorities.AUTHENTICATION)."
+          + Compatibility.HINT),
   OWN_TRANSACTION(
       "it uses a UserTransaction or calls a bean that forbids a transaction, but with a key it runs"
           + " in the transaction of the key. Use @Transactional with its default type instead."),
@@ -26,9 +27,10 @@ enum Remedy {
           + " the exception end the operation, or declare it harmless by"
           + " @Transactional(dontRollbackOn = ...) or @ApplicationException."),
   UNSAVED_CHANGE(
-      "it changed or persisted an entity outside its own transactions, and the transaction of the key would save"
-          + " that. To save the change, put @Transactional on the operation. Otherwise change a"
-          + " copy.");
+      "it changed an entity outside its transactional beans, and the change concerns a relationship, or"
+          + " a query or a bean may have used the old value. To save the change, put @Transactional on"
+          + " the operation. Otherwise change a copy."
+          + Compatibility.HINT);
 
   private static final Log LOG = Log.of(Remedy.class);
 

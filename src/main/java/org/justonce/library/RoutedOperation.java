@@ -3,6 +3,7 @@ package org.justonce.library;
 import jakarta.ejb.EJBException;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.persistence.PersistenceException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.NotSupportedException;
@@ -79,7 +80,7 @@ class RoutedOperation {
     effect.operationBegins(request);
     if (caller != null) {
       admitted = Thread.currentThread();
-      work = keyed ? transactions.begin(requiresKey(resource)) : Optional.empty();
+      work = keyed ? transactions.begin(method, requiresKey(resource)) : Optional.empty();
     }
   }
 
@@ -146,8 +147,13 @@ class RoutedOperation {
     boolean wentOn =
         hasCaughtAFatalFailure(ended) && (status < 400 || unmapped || ended.calledABeanInVain());
     boolean thrown = status >= 400 && (failure != null || mapped.getAsBoolean());
-    Optional<Remedy> remedy =
-        ended.endsInDoubt(status, thrown) ? Optional.of(Remedy.UNSAVED_CHANGE) : Optional.empty();
+    Optional<Remedy> remedy;
+    try {
+      remedy = ended.end(request, status, thrown, causes().toList());
+    } catch (PersistenceException e) {
+      return Optional.of(
+          (Problem) new FailureAnswer(request, database, effect, LOG).to(e).getEntity());
+    }
     if (caller.wasReplacedBy(now.get())) {
       remedy = Optional.of(Remedy.LATE_LOGIN);
     } else if (wantedNoTransaction()) {

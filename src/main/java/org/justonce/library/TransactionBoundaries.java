@@ -4,11 +4,14 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
-import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.transaction.Transactional;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,42 +48,60 @@ final class TransactionBoundaries {
         .collect(Collectors.toSet());
   }
 
+  /** By the annotations that CDI sees, which other extensions may have changed. */
   boolean includes(AnnotatedType<?> bean, AnnotatedMethod<?> method) {
-    int modifiers = method.getJavaMember().getModifiers();
+    return includes(
+        bean.getJavaClass(),
+        bean.getAnnotations(),
+        method.getJavaMember(),
+        method.getAnnotations());
+  }
+
+  /** By the annotations of the source code. */
+  boolean includes(Class<?> bean, Method method) {
+    return includes(bean, List.of(bean.getAnnotations()), method, List.of(method.getAnnotations()));
+  }
+
+  private boolean includes(
+      Class<?> bean,
+      Collection<Annotation> ofBean,
+      Method method,
+      Collection<Annotation> ofMethod) {
+    int modifiers = method.getModifiers();
     if (Modifier.isPrivate(modifiers)
         || Modifier.isStatic(modifiers)
         || Modifier.isFinal(modifiers)
-        || method.getJavaMember().getDeclaringClass() == Object.class) {
+        || method.getDeclaringClass() == Object.class) {
       return false;
     }
-    if (isSessionBean(bean.getJavaClass())) {
-      return Modifier.isPublic(modifiers) && isRequiredByAttribute(bean, method);
+    if (!isSessionBean(bean)) {
+      return find(Transactional.class, ofMethod, ofBean)
+          .filter(found -> found.value() == Transactional.TxType.REQUIRED)
+          .isPresent();
     }
-    return transactional(method)
-        .or(() -> transactional(bean))
-        .filter(found -> found.value() == Transactional.TxType.REQUIRED)
-        .isPresent();
+    return Modifier.isPublic(modifiers)
+        && find(TransactionManagement.class, List.of(), ofBean)
+            .map(found -> found.value() == TransactionManagementType.CONTAINER)
+            .orElse(true)
+        && find(
+                TransactionAttribute.class,
+                ofMethod,
+                List.of(method.getDeclaringClass().getAnnotations()))
+            .map(found -> found.value() == TransactionAttributeType.REQUIRED)
+            .orElse(true);
   }
 
-  private static boolean isRequiredByAttribute(AnnotatedType<?> bean, AnnotatedMethod<?> method) {
-    TransactionManagement management = bean.getAnnotation(TransactionManagement.class);
-    TransactionAttribute attribute = method.getAnnotation(TransactionAttribute.class);
-    if (attribute == null) {
-      attribute =
-          method.getJavaMember().getDeclaringClass().getAnnotation(TransactionAttribute.class);
-    }
-    return (management == null || management.value() == TransactionManagementType.CONTAINER)
-        && (attribute == null || attribute.value() == TransactionAttributeType.REQUIRED);
-  }
-
-  /** Itself, or by a stereotype. */
-  private static Optional<Transactional> transactional(Annotated element) {
-    return Stream.concat(
-            Stream.ofNullable(element.getAnnotation(Transactional.class)),
-            element.getAnnotations().stream()
-                .flatMap(
-                    one ->
-                        Stream.ofNullable(one.annotationType().getAnnotation(Transactional.class))))
+  /** The annotation of the method, else that of its class. Either may come from a stereotype. */
+  static <A extends Annotation> Optional<A> find(
+      Class<A> wanted, Collection<Annotation> ofMethod, Collection<Annotation> ofClass) {
+    return Stream.of(ofMethod, ofClass)
+        .flatMap(
+            all ->
+                Stream.concat(
+                    all.stream(),
+                    all.stream().map(one -> one.annotationType().getAnnotation(wanted))))
+        .filter(wanted::isInstance)
+        .map(wanted::cast)
         .findFirst();
   }
 }

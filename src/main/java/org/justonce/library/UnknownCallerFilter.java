@@ -11,13 +11,10 @@ import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
 import java.lang.reflect.Parameter;
-import java.security.Principal;
 import java.util.stream.Stream;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.platform.CallerTenant;
 import org.justonce.platform.KeyHeader;
 
 /**
@@ -35,17 +32,12 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
   @Context private ResourceInfo resource;
   @Context private Configuration configuration;
   @Inject private RoutedOperation routed;
-
-  @Inject
-  @ConfigProperty(name = "justonce.idempotency.anonymous-keys", defaultValue = "true")
-  private boolean anonymousKeys;
+  @Inject private KeyScopes scopes;
+  @Inject private LateFilters lateFilters;
 
   @Override
   public void filter(ContainerRequestContext context) {
-    Principal caller = context.getSecurityContext().getUserPrincipal();
-    if (anonymousKeys || CallerTenant.isNamed(caller)) {
-      CallerTenant.setIfUnknown(request, caller);
-    }
+    Caller caller = scopes.afterAllFilters(context, request);
     if (KeyHeader.isSafe(context.getMethod())) {
       return;
     }
@@ -57,7 +49,8 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
         && !WebModuleSetup.hasGuard(request.getServletContext())) {
       throw Remedy.NO_SERVLET_FILTER.rejection(resource.getResourceMethod());
     }
-    routed.isCalledBy(Caller.of(context, request));
+    lateFilters.reportOnce(configuration);
+    routed.isCalledBy(caller);
   }
 
   /** The layer consumes the body, and hands it on by itself only to an entity parameter. */

@@ -13,7 +13,7 @@ import org.justonce.platform.Log;
 
 /**
  * Knows of code that works in a bean's transaction where {@link BoundaryInterceptor} does not
- * enclose it. {@link KeyedWork} would detach entities that such code goes on to change.
+ * enclose it. {@link ContextPerBean} would detach entities that such code goes on to change.
  */
 final class UnseenBeans {
 

@@ -48,6 +48,9 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
     ContainerCheck.requireContainer();
     if (annotated != null) {
       annotated.forEach(AnnotatedOperations::requireNoneMisplaced);
+      TransactionBoundaries boundaries = new TransactionBoundaries();
+      annotated.forEach(
+          type -> AnnotatedOperations.reportThoseWithoutTransaction(type, boundaries));
     }
     setUp(module);
     module.addListener(new Start());

@@ -95,9 +95,16 @@ class AnnotatedOperationsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Locator.class, Service.class, OrderServlet.class})
-  void anythingElseStopsTheStart(Class<?> type) {
+  @ValueSource(classes = {Locator.class, OrderServlet.class})
+  void anEndpointThatWouldRunUnprotectedStopsTheStart(Class<?> type) {
     assertThatThrownBy(() -> AnnotatedOperations.requireNoneMisplaced(type))
-        .hasMessageContainingAll(type.getName(), "would protect nothing", "gateway");
+        .hasMessageContainingAll(
+            type.getName(), "would protect nothing", "gateway", "compatibility=1.0.0");
+  }
+
+  @Test
+  void anAnnotatedServiceDoesNotStopTheStart() {
+    assertThatCode(() -> AnnotatedOperations.requireNoneMisplaced(Service.class))
+        .doesNotThrowAnyException();
   }
 }

@@ -10,6 +10,7 @@ import jakarta.ws.rs.ext.Provider;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.example.notes.NoteResource;
 import org.example.notes.NotesApplication;
 import org.example.notes.listing.ForgetfulApplication;
@@ -112,6 +113,9 @@ class ListedClassesTest {
                     .filter(type -> type.isAnnotatedWith(Provider.class))
                     .filter(type -> !type.isEquivalentTo(ThrowableMapper.class))
                     .map(JavaClass::getName))
-        .containsExactlyInAnyOrderElementsOf(PROVIDERS);
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(
+                    PROVIDERS.stream(), LibraryFeature.EARLY_PROVIDERS.stream().map(Class::getName))
+                .toList());
   }
 }

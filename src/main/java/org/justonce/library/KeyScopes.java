@@ -1,0 +1,75 @@
+package org.justonce.library;
+
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import java.security.Principal;
+import java.util.Optional;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.idempotency.HostRequest;
+import org.justonce.platform.CallerTenant;
+import org.justonce.platform.NodeSingleton;
+
+/**
+ * Gives a scope to the keys of callers that have no tenant: that of their principal, else one for
+ * all of them. Notices when the application's usual filters change the scope.
+ */
+@NodeSingleton
+class KeyScopes {
+
+  private static final String EARLY_CALLER = KeyScopes.class.getName();
+  private static final String SHARED = CallerTenant.scopeOf("");
+
+  @Inject private Compatibility compatibility;
+
+  @Inject
+  @ConfigProperty(name = "justonce.idempotency.anonymous-keys", defaultValue = "true")
+  private boolean anonymousKeys;
+
+  void beforeUsualFilters(ContainerRequestContext context, HttpServletRequest request) {
+    if (compatibility.isVersion100()) {
+      assignScope(context, request);
+    }
+    request.setAttribute(EARLY_CALLER, Caller.of(context, request));
+  }
+
+  /** Returns the caller, with the scope of its keys. */
+  Caller afterAllFilters(ContainerRequestContext context, HttpServletRequest request) {
+    Caller early = (Caller) request.getAttribute(EARLY_CALLER);
+    boolean replaced = early == null || early.wasReplacedBy(Caller.of(context, request));
+    assignScope(context, request);
+    Caller caller = Caller.of(context, request);
+    if (replaced && compatibility.isVersion100()) {
+      Warnings.once(
+          "A filter sets the caller too late for the behaviour of 1.0.0, so callers may share their"
+              + " keys and get each other's responses. Give it @Priority(Priorities.AUTHENTICATION).");
+    } else if (replaced) {
+      formerScope(early)
+          .filter(scope -> !scope.equals(caller.keyScope()))
+          .ifPresent(scope -> HostRequest.setFormerScope(request, scope));
+    }
+    return caller;
+  }
+
+  private void assignScope(ContainerRequestContext context, HttpServletRequest request) {
+    Principal principal = context.getSecurityContext().getUserPrincipal();
+    if (anonymousKeys || CallerTenant.isNamed(principal)) {
+      CallerTenant.setIfUnknown(request, principal);
+    }
+  }
+
+  /**
+   * The scope that 1.0.0 gave to this caller; empty if it rejected the caller's keys.
+   *
+   * @param early null in an application that lists its providers without {@link EarlyCallerFilter}
+   */
+  private Optional<String> formerScope(Caller early) {
+    Optional<Caller> known = Optional.ofNullable(early);
+    return known
+        .map(Caller::keyScope)
+        .or(
+            () ->
+                known.map(Caller::name).filter(name -> !name.isBlank()).map(CallerTenant::scopeOf))
+        .or(() -> anonymousKeys ? Optional.of(SHARED) : Optional.empty());
+  }
+}
