@@ -28,4 +28,9 @@ public class Finder {
   public void persist(Item item) {
     entityManager.persist(item);
   }
+
+  /** Fails unless its caller has a transaction. */
+  public void flush() {
+    entityManager.flush();
+  }
 }

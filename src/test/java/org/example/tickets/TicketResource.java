@@ -3,6 +3,7 @@ package org.example.tickets;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.transaction.Transactional;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
@@ -46,6 +47,7 @@ public class TicketResource {
   @POST
   @Path("{id}/shipment")
   @Idempotent(hold = Idempotent.Hold.LEASED)
+  @Transactional
   public Response ship(@PathParam("id") String id) {
     String carriersKey = DownstreamKey.of(request).orElseThrow();
     boxOffice.ship(id, carriersKey);

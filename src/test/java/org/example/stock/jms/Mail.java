@@ -13,12 +13,17 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.example.stock.Item;
 import org.example.stock.Items;
+import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.Outbox;
 
@@ -28,12 +33,20 @@ public class Mail {
 
   private final AtomicInteger received = new AtomicInteger();
 
+  /** What the listener does with the next message, in place of stocking it. */
+  private final AtomicReference<Consumer<Message>> next = new AtomicReference<>();
+
   @Inject private IdempotentReceiver receiver;
   @Inject private Items items;
   @Inject private Outbox outbox;
 
   /** Stocks each delivery once, and tells of it by an event. */
   public void take(Message message) {
+    Consumer<Message> instead = next.getAndSet(null);
+    if (instead != null) {
+      instead.accept(message);
+      return;
+    }
     receiver.receive("deliveries", message, delivery -> stock(delivery.body()));
     received.incrementAndGet();
   }
@@ -57,6 +70,26 @@ public class Mail {
       Message event = events.receive(Duration.ofMinutes(1).toMillis());
       return event == null ? "no event" : event.getBody(String.class);
     }
+  }
+
+  /** Sends a message with this effect. Returns whether the receiver lets it be acknowledged. */
+  public boolean deliverOnce(String id, Runnable effect) throws NamingException {
+    CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();
+    next.set(
+        message -> {
+          try {
+            receiver.receive("deliveries", message, delivery -> effect.run());
+            acknowledged.complete(true);
+          } catch (DeliveryFailedException e) {
+            acknowledged.complete(false);
+          }
+        });
+    ConnectionFactory broker = InitialContext.doLookup("java:app/env/jms/justonce");
+    Queue deliveries = InitialContext.doLookup("jms/deliveries");
+    try (JMSContext jms = broker.createContext()) {
+      jms.createProducer().setProperty("messageId", id).send(deliveries, id);
+    }
+    return acknowledged.orTimeout(1, TimeUnit.MINUTES).join();
   }
 
   /** How many messages the listener has taken or dropped. */

@@ -31,6 +31,19 @@ public class Clerk {
 
   /** The shelf has the items {@code taken} and {@code first}, whose id is given. */
   public Response follow(String text, String shelf, long first) throws ComplaintException {
+    return follow(text, shelf, first, () -> {});
+  }
+
+  /**
+   * The same for a caller with a transaction, in which a new item has its id only after a flush.
+   */
+  public Response followInATransaction(String text, String shelf, long first)
+      throws ComplaintException {
+    return follow(text, shelf, first, finder::flush);
+  }
+
+  private Response follow(String text, String shelf, long first, Runnable assignIds)
+      throws ComplaintException {
     Script script = Script.valueOf(text);
     Item item = Item.copyOf(first, shelf, "first");
     StringBuilder notes = new StringBuilder("notes");
@@ -41,7 +54,10 @@ public class Clerk {
         case ADD_BY_EJB -> item = warehouse.get().add(shelf, name);
         case ADD_BY_AUDITED_EJB -> item = audited.get().add(shelf, name);
         case ADD_AND_ANNOUNCE -> item = items.addAndAnnounce(shelf, name);
-        case RENAME -> item = items.rename(item.getId(), name);
+        case RENAME -> {
+          assignIds.run();
+          item = items.rename(item.getId(), name);
+        }
         case READ -> item = items.read(first);
         case FIND_WITHOUT_TRANSACTION -> item = finder.find(first);
         case COUNT_WITHOUT_TRANSACTION -> notes.append(' ').append(finder.count(shelf));

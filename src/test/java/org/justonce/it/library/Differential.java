@@ -2,6 +2,7 @@ package org.justonce.it.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,11 +12,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.example.stock.web.Rewriter;
 import org.example.stock.web.Script;
 import org.example.stock.web.Script.Ending;
 import org.example.stock.web.Script.Step;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Call;
+import org.justonce.it.rig.Gzip;
 
 /**
  * Runs scripts of ordinary code once without a key and once with one, and compares status, headers,
@@ -23,23 +26,44 @@ import org.justonce.it.rig.Call;
  *
  * @param resource which operation follows the scripts
  * @param keyRequired whether the request with the key goes to an operation that requires one
+ * @param rewrite what {@link Rewriter} does to the responses
  */
-record Differential(Stock stock, String resource, boolean keyRequired) {
+record Differential(Stock stock, String resource, boolean keyRequired, String rewrite) {
 
   private static final Pattern ID = Pattern.compile("(?<=\"id\":|/items/)\\d+");
   private static final Pattern OF_THE_OCCURRENCE =
-      Pattern.compile(",\"(instance|keyAction)\":\"[^\"]*\"");
+      Pattern.compile(",\"(instance|keyAction)\":\"[^\"]*\"|nonce-[-0-9a-f]{36}");
   private static final Set<String> OF_THE_CONNECTION =
       Set.of("date", "content-length", "transfer-encoding", "connection");
   private static final Set<Ending> THROWN_ERRORS =
       Set.of(Ending.THROW_400, Ending.THROW_MAPPED, Ending.THROW_CHECKED);
+  private static final List<String> REPEATED =
+      List.of(
+          "Content-Type",
+          "Content-Encoding",
+          "ETag",
+          "Location",
+          "Signature",
+          "Access-Control-Allow-Origin",
+          "Idempotent-Verbatim");
   private static final String REJECTED = "500 idempotency-unsupported";
 
   /** What can be seen of a request; generated ids are replaced by the names of their rows. */
   private record Result(String summary, String response, List<String> rows) {}
 
   Differential(Stock stock, String resource) {
-    this(stock, resource, false);
+    this(stock, resource, false, "nothing");
+  }
+
+  /** Each change at each priority, and some that are compressed afterwards. */
+  static Stream<String> rewrites() {
+    return Stream.concat(
+        Stream.of("Outermost", "Coder", "Usual", "Inner")
+            .flatMap(
+                provider ->
+                    Stream.of(Rewriter.Change.values()).map(change -> provider + "." + change)),
+        Stream.of(
+            "Coder.GZIP Usual.ENVELOPE", "Coder.GZIP Usual.PREFIX", "Coder.SIGN Inner.ENVELOPE"));
   }
 
   /** Each step with each ending, and each pair of steps. */
@@ -83,7 +107,11 @@ record Differential(Stock stock, String resource, boolean keyRequired) {
         endsByAThrow(script) ? new Result(plain.summary, plain.response, Stock.UNTOUCHED) : plain;
     boolean rejected = keyed.summary.equals(REJECTED) && keyed.rows.equals(Stock.UNTOUCHED);
     if (!plain.summary.startsWith("5")
-        && (keyed.equals(expected) || (rejected && mayBeRejected(script)))) {
+        && (keyed.equals(expected)
+            || (rejected && mayBeRejected(script))
+            || (!endsByAThrow(script)
+                && mayCountOnTheKey(script)
+                && savesAsATransaction(script, keyed, plain)))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -98,11 +126,39 @@ record Differential(Stock stock, String resource, boolean keyRequired) {
         || (script.steps().contains(Step.CATCH_UNCHECKED) && script.ending() == Ending.RETURN_402);
   }
 
-  /** It goes on in a doomed transaction, or leaves a change unsaved that may be meant to last. */
+  /**
+   * It goes on in a doomed transaction, or may have read the old value of a change that is to be
+   * saved.
+   */
   private boolean mayBeRejected(Script script) {
+    return script.steps().contains(Step.CATCH_UNCHECKED)
+        || (!keyRequired
+            && mayCountOnTheKey(script)
+            && script.toString().matches(".*HIDE_SECRET.*(HIDE_SECRET|COUNT|READ|RENAME|FIND).*"));
+  }
+
+  /**
+   * Whether it has stored what it would with {@code @Transactional}, where versions count less
+   * often.
+   */
+  private boolean savesAsATransaction(Script script, Result keyed, Result plain) {
+    Stock.Shelf shelf = stock.shelf();
+    shelf
+        .post("effects", "", new Script(script.steps(), Ending.CREATED).toString())
+        .key(shelf.name())
+        .send();
+    return keyed.summary.equals(plain.summary)
+        && withoutVersions(keyed.rows).equals(withoutVersions(shelf.items()));
+  }
+
+  private static List<String> withoutVersions(List<String> rows) {
+    return rows.stream().map(row -> row.replaceFirst(" \\d+", "")).toList();
+  }
+
+  /** It changes a managed entity outside its beans, which only the key's transaction can save. */
+  private boolean mayCountOnTheKey(Script script) {
     String steps = script.toString();
-    return steps.contains("CATCH_UNCHECKED")
-        || steps.matches(".*AUDITED_EJB.*HIDE_SECRET.*")
+    return steps.matches(".*AUDITED_EJB.*HIDE_SECRET.*")
         || (keyRequired && steps.matches(".*HIDE_SECRET(?! SAVE).*"))
         || steps.matches(
             ".*FIND_WITHOUT_TRANSACTION ((COUNT\\w+|ANNOUNCE) )*HIDE_SECRET(?! SAVE).*");
@@ -111,17 +167,35 @@ record Differential(Stock stock, String resource, boolean keyRequired) {
   private Result run(Script script, boolean keyed) {
     Stock.Shelf shelf = stock.shelf();
     Call call =
-        shelf.post(resource, keyed && keyRequired ? "/key-required" : "", script.toString());
+        shelf
+            .post(resource, keyed && keyRequired ? "/key-required" : "", script.toString())
+            .header("Rewrite", rewrite);
     Answer response = (keyed ? call.key(shelf.name()) : call).send();
     if (keyed && response.status() < 500) {
       Answer replay = call.send();
       assertThat(replay.isReplay()).as("%s is replayed", script).isTrue();
-      assertThat(replay.status() + replay.text()).isEqualTo(response.status() + response.text());
+      assertThat(replay.status()).as("%s", script).isEqualTo(response.status());
+      assertThat(replay.body())
+          .as("%s: %s, then %s", script, response.text(), replay.text())
+          .isEqualTo(response.body());
+      for (String name : REPEATED) {
+        assertThat(replay.headers(name))
+            .as("%s: %s", script, name)
+            .isEqualTo(response.headers(name));
+      }
     }
     Map<String, List<String>> headers = new TreeMap<>(response.response().headers().map());
     headers.keySet().removeIf(name -> OF_THE_CONNECTION.contains(name.toLowerCase(Locale.ROOT)));
-    String body = OF_THE_OCCURRENCE.matcher(response.text()).replaceAll("");
-    String text = ID.matcher(headers + body).replaceAll(id -> shelf.nameOf(id.group()));
-    return new Result(response.summary(), text, shelf.items());
+    String body =
+        response.header("Content-Encoding").isPresent()
+            ? new String(Gzip.unpack(response.body()), StandardCharsets.UTF_8)
+            : response.text();
+    String text =
+        ID.matcher(OF_THE_OCCURRENCE.matcher(headers + body).replaceAll(""))
+            .replaceAll(id -> shelf.nameOf(id.group()));
+    return new Result(
+        response.status() < 500 ? String.valueOf(response.status()) : response.summary(),
+        text,
+        shelf.items());
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.example.stock.Mishaps.Mishap;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
@@ -27,6 +28,12 @@ record Stock(AppServer server, Rows rows, String root) {
     /** An operation, as {@code items} and {@code /new}. */
     Call post(String resource, String operation, String body) {
       return stock.post("/%s/%s%s?first=%s".formatted(resource, name, operation, first), body);
+    }
+
+    /** To a channel of {@code EffectResource}; the empty one is its protected operation. */
+    Call postEffect(String channel, String script, Mishap mishap) {
+      return stock.post(
+          "/effects/%s%s?first=%s&mishap=%s".formatted(name, channel, first, mishap), script);
     }
 
     /** To an operation that reads the form from the servlet request. */

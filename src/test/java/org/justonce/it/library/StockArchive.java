@@ -156,7 +156,7 @@ final class StockArchive {
     return export(archive, archive.getName());
   }
 
-  private static Path export(Archive<?> archive, String name) throws IOException {
+  static Path export(Archive<?> archive, String name) throws IOException {
     Path folder = ServerFolder.ofTests().resolve("stock-" + UUID.randomUUID());
     Path file = Files.createDirectories(folder).resolve(name);
     archive.as(ZipExporter.class).exportTo(file.toFile(), true);

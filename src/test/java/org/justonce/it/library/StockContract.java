@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.example.stock.Mishaps.Mishap;
 import org.example.stock.web.Script;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -19,10 +21,13 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
+import org.justonce.it.rig.Gzip;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
@@ -118,24 +123,98 @@ abstract class StockContract {
     Stream<Script> scripts =
         Differential.longScripts(150).map(script -> Script.valueOf("READ " + script));
 
-    assertThat(new Differential(usual, "items", true).differences(scripts)).isEmpty();
+    assertThat(new Differential(usual, "items", true, "nothing").differences(scripts)).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "/key-required, ADD HIDE_SECRET CREATED",
-    "/key-required, ADD HIDE_SECRET RETURN_402",
-    "/key-required, FIND_WITHOUT_TRANSACTION HIDE_SECRET READ CREATED",
-    "/late-insert, ''"
+    "items, /key-required, ADD HIDE_SECRET CREATED, 201, item-0 \\d",
+    "items, /key-required, ADD HIDE_SECRET RETURN_402, 402, item-0 \\d",
+    "items, /key-required, FIND_WITHOUT_TRANSACTION HIDE_SECRET READ CREATED, 201, first 2",
+    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET CREATED, 201, first 2",
+    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET ADD CREATED, 201, first 2",
+    "items, /late-insert, '', 204, before \\d changed",
+    "manual, /joined-transaction, '', 204, joined \\d changed"
   })
-  void anOperationThatMayCountOnTheTransactionOfTheKeyLosesNoChangeSilently(
-      String operation, String script) {
+  void anOperationThatCountsOnTheTransactionOfTheKeyLosesNoChange(
+      String resource, String operation, String script, int status, String saved) {
     Stock.Shelf shelf = usual.shelf();
-    Call call = shelf.post("items", operation, script).key(shelf.name());
 
-    usual.assertRejected(call, UNSUPPORTED, "put @Transactional on the operation");
+    Answer response = shelf.post(resource, operation, script).key(shelf.name()).send();
 
+    assertThat(response.status()).as(response.text()).isEqualTo(status);
+    assertThat(shelf.items()).anyMatch(item -> item.matches(saved));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/listener", "/inbox"})
+  void aMessageIsAcknowledgedOnlyIfItsWholeEffectIsStored(String channel) {
+    assertThat(new InboxDifferential(usual, channel).differences()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  void aDoomedOperationIsNoSuccessThoughAnInterceptorSendsEarly(Mishap mishap) {
+    Stock.Shelf shelf = usual.shelf();
+
+    Answer response =
+        shelf
+            .postEffect("", "ADD CREATED", mishap)
+            .key(shelf.name())
+            .header("Rewrite", "Outermost.PREFIX")
+            .send();
+
+    assertThat(response.status()).isIn(500, 503);
+    assertThat(response.text()).contains("keyAction");
     assertThat(shelf.items()).isEqualTo(Stock.UNTOUCHED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RETURN_402, Coder.GZIP", "RETURN_402, Coder.PREFIX", "CREATED, Coder.DROP_BODY"})
+  void aFailedCommitReplacesTheResponseAndKeepsTheHeadersOfFilters(String ending, String rewrite) {
+    Stock.Shelf shelf = usual.shelf();
+
+    Answer response =
+        shelf
+            .postEffect("", "ADD " + ending, Mishap.VETO_COMMIT)
+            .key(shelf.name())
+            .header("Rewrite", rewrite)
+            .send();
+
+    assertThat(response.summary()).isEqualTo("503 outcome-unknown");
+    assertThat(response.response().headers().map())
+        .containsKeys("Access-Control-Allow-Origin", "Retry-After")
+        .doesNotContainKeys("Location", "Notes", "Content-Encoding");
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.justonce.it.library.Differential#rewrites")
+  void aReplayHasTheFirstBytesWhateverTheApplicationDoesToResponses(String rewrite) {
+    Stream<Script> scripts =
+        Stream.of(
+                "CREATED",
+                "RETURN_402",
+                "THROW_303",
+                "THROW_MAPPED",
+                "THROW_CHECKED",
+                "TRANSLATE_UNCHECKED CREATED")
+            .map(end -> Script.valueOf("ADD " + end));
+
+    assertThat(new Differential(usual, "items", false, rewrite).differences(scripts)).isEmpty();
+  }
+
+  @Test
+  void aRetryGetsTheCodingThatItAcceptsAndNoSecret() {
+    Stock.Shelf shelf = usual.shelf();
+    Call call = shelf.post("effects", "/secret", "").key(shelf.name());
+
+    byte[] first = Gzip.unpack(call.replacing("Rewrite", "Coder.GZIP Usual.PREFIX").send().body());
+    Answer retry = call.replacing("Rewrite", "Usual.PREFIX").send();
+
+    String shown = new String(first, StandardCharsets.UTF_8);
+    assertThat(shown).startsWith("nonce-").contains("hush");
+    assertThat(retry.text()).isEqualTo(shown.replace("\"hush\"", "null").replace("false", "true"));
+    assertThat(retry.header("Content-Encoding")).isEmpty();
   }
 
   @Test
@@ -150,10 +229,10 @@ abstract class StockContract {
   @ParameterizedTest
   @CsvSource({
     "items, '', ADD CATCH_UNCHECKED ADD CREATED, Let the exception end the operation",
-    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET CREATED, change a copy",
-    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET ADD CREATED, change a copy",
+    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET COUNT_WITHOUT_TRANSACTION CREATED, the old value",
+    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET ADD COUNT_WITHOUT_TRANSACTION CREATED, the old value",
+    "items, '', FIND_WITHOUT_TRANSACTION HIDE_SECRET READ CREATED, the old value",
     "manual, /own-transaction, '', it uses a UserTransaction",
-    "manual, /joined-transaction, '', put @Transactional on the operation",
     "items, /no-transaction, '', forbids a transaction"
   })
   void whatAKeyWouldChangeIsRejectedAndTheLogSaysWhatToChange(

@@ -1,0 +1,108 @@
+package org.example.bank;
+
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.Provider;
+import jakarta.ws.rs.ext.WriterInterceptor;
+import jakarta.ws.rs.ext.WriterInterceptorContext;
+import java.io.IOException;
+import java.lang.annotation.Annotation;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+import org.example.notes.WriterFilter;
+
+/** Filters and interceptors. Each acts if the request's header {@code Filter} names it. */
+public final class BankFilters {
+  private BankFilters() {}
+
+  private static boolean isAskedFor(String name, ContainerRequestContext request) {
+    return name.equals(request.getHeaderString("Filter"));
+  }
+
+  private static String customer(ContainerRequestContext request) {
+    return request.getHeaderString("Idempotency-Key");
+  }
+
+  /** Logs the caller in, and has no priority. */
+  @Provider
+  public static class Login implements ContainerRequestFilter {
+    @Override
+    public void filter(ContainerRequestContext request) {
+
+      if (isAskedFor("login", request)) {
+        request.setSecurityContext(new WriterFilter.Writer("ann"));
+      }
+    }
+  }
+
+  /** Counts on running only for a first attempt. */
+  @Provider
+  @ApplicationScoped
+  @Priority(Priorities.USER + 100)
+  public static class Late implements ContainerRequestFilter {
+    @Inject private Accounts accounts;
+
+    @Override
+    public void filter(ContainerRequestContext request) {
+      if (isAskedFor("fee", request)) {
+        accounts.book(customer(request), "fee");
+      } else if (isAskedFor("if-match", request)
+          && accounts.find(customer(request) + "-a").getVersion() != 1) {
+        request.abortWith(Response.status(412).build());
+      }
+    }
+  }
+
+  /** Changes or audits responses. */
+  @Provider
+  @ApplicationScoped
+  @Priority(Priorities.HEADER_DECORATOR)
+  public static class Responses implements ContainerResponseFilter {
+    @Inject private Accounts accounts;
+
+    @Override
+    public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+      request.setProperty("filter", String.valueOf(request.getHeaderString("Filter")));
+      if (isAskedFor("envelope", request)) {
+        response.setEntity(
+            Map.of("data", response.getEntity()),
+            new Annotation[0],
+            MediaType.APPLICATION_JSON_TYPE);
+      } else if (isAskedFor("accepted", request)) {
+        response.setStatus(202);
+      } else if (isAskedFor("audit", request)) {
+        accounts.book(customer(request), "audit " + response.getStatus());
+      }
+    }
+  }
+
+  /** Changes the bytes of responses. */
+  @Provider
+  @Priority(Priorities.ENTITY_CODER)
+  public static class Coder implements WriterInterceptor {
+    @Override
+    public void aroundWriteTo(WriterInterceptorContext context) throws IOException {
+      if ("gzip".equals(context.getProperty("filter"))) {
+        context.getHeaders().putSingle("Content-Encoding", "gzip");
+        GZIPOutputStream gzip = new GZIPOutputStream(context.getOutputStream());
+        context.setOutputStream(gzip);
+        context.proceed();
+        gzip.finish();
+        return;
+      }
+      if ("prefix".equals(context.getProperty("filter"))) {
+        context.getOutputStream().write("while(1);".getBytes(StandardCharsets.UTF_8));
+      }
+      context.proceed();
+    }
+  }
+}

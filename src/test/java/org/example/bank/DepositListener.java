@@ -1,0 +1,51 @@
+package org.example.bank;
+
+import jakarta.ejb.ActivationConfigProperty;
+import jakarta.ejb.MessageDriven;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Logger;
+import org.justonce.messaging.IdempotentReceiver;
+
+/**
+ * The manual's listener. At the first delivery for some customers, it catches a bean's exception.
+ */
+@MessageDriven(
+    activationConfig = {
+      @ActivationConfigProperty(
+          propertyName = "destinationLookup",
+          propertyValue = "jms/deliveries"),
+      @ActivationConfigProperty(
+          propertyName = "destinationType",
+          propertyValue = "jakarta.jms.Queue")
+    })
+@TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+public class DepositListener implements MessageListener {
+  private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
+
+  @Inject private IdempotentReceiver receiver;
+  @Inject private Accounts accounts;
+  @Inject private DepositResource deposits;
+
+  @Override
+  public void onMessage(Message message) {
+    receiver.receive("deposits", message, delivery -> deposit(delivery.body()));
+    deposits.noteAcknowledgement();
+  }
+
+  private void deposit(String customer) {
+    accounts.book(customer, "deposit");
+    if (customer.contains("catches") && SEEN.add(customer)) {
+      try {
+        accounts.fail();
+      } catch (IllegalStateException e) {
+        Logger.getLogger("bank").info("Sent no mail: " + e.getMessage());
+      }
+    }
+  }
+}

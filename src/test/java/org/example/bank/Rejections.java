@@ -1,0 +1,42 @@
+package org.example.bank;
+
+import jakarta.ejb.ApplicationException;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.ExceptionMapper;
+import jakarta.ws.rs.ext.Provider;
+
+/** The bank's exceptions, and their responses. */
+public final class Rejections {
+  private Rejections() {}
+
+  /** Keeps the record of the attempt. */
+  @ApplicationException(rollback = false)
+  public static class WrongPinException extends RuntimeException {
+    private final int status;
+
+    WrongPinException(int status) {
+      this.status = status;
+    }
+  }
+
+  /** Checked, and without a declaration of its own. */
+  public static class OverdrawnException extends Exception {}
+
+  /** Responds with the exception's status. */
+  @Provider
+  public static class WrongPinMapper implements ExceptionMapper<WrongPinException> {
+    @Override
+    public Response toResponse(WrongPinException thrown) {
+      return Response.status(thrown.status).type("text/plain").entity("wrong PIN").build();
+    }
+  }
+
+  /** Responds with 402. */
+  @Provider
+  public static class OverdrawnMapper implements ExceptionMapper<OverdrawnException> {
+    @Override
+    public Response toResponse(OverdrawnException thrown) {
+      return Response.status(402).type("text/plain").entity("overdrawn").build();
+    }
+  }
+}

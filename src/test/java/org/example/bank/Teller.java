@@ -1,0 +1,157 @@
+package org.example.bank;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonValue;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import org.example.bank.Rejections.OverdrawnException;
+import org.justonce.messaging.Outbox;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.ProblemException;
+
+/** The bodies of the bank's operations, with no transaction of their own. */
+@ApplicationScoped
+public class Teller {
+
+  /** What an operation does. A returned account is one that a transactional bean has read. */
+  public enum Action {
+    BOOK,
+    TRANSFER,
+    BEAN_PERSIST_COUNT,
+    DEBIT,
+    DEBIT_THEN_BOOK,
+    DEBIT_THEN_BEAN_LABELS,
+    DEBIT_THEN_BEAN_CREDITS,
+    DEBIT_THEN_SAVE,
+    DEBIT_THEN_REJECT,
+    DEBIT_RETURNED_THEN_BOOK,
+    DEBIT_RETURNED_THEN_APPEND,
+    DEBIT_TWO_COPIES_THEN_APPEND,
+    BOOK_THEN_APPEND,
+    LINK_RETURNED,
+    LINK_THEN_BOOK,
+    READ_LINKS_THEN_APPEND,
+    WRONG_PIN,
+    WRONG_PIN_403,
+    WRONG_PIN_BY_QUERY,
+    WRONG_PIN_BY_EJB,
+    REJECT_WITHOUT_WRITING,
+    DECLARED_CHECKED,
+    UNDECLARED_CHECKED,
+    FAIL
+  }
+
+  @PersistenceContext private EntityManager entityManager;
+  @Inject private Accounts accounts;
+  @Inject private Cards cards;
+  @Inject private Outbox outbox;
+
+  /** The customer has two accounts of 100, and the first is the partner of the second. */
+  public Response perform(Action action, String customer) throws OverdrawnException {
+    String a = customer + "-a";
+    String b = customer + "-b";
+    String text = "done";
+    switch (action) {
+      case BOOK -> accounts.book(customer, "entry");
+      case TRANSFER -> {
+        Account from = accounts.find(a);
+        Account to = accounts.find(b);
+        from.add(-30);
+        accounts.save(from);
+        accounts.add(to, 30);
+        text = from.getBalance() + "/" + to.getBalance();
+      }
+      case BEAN_PERSIST_COUNT -> {
+        accounts.find(a);
+        entityManager.persist(new Booking(customer, "entry"));
+        text = "count " + count(customer);
+      }
+      case DEBIT -> find(a).add(-30);
+      case DEBIT_THEN_BOOK -> {
+        find(a).add(-30);
+        accounts.book(customer, "entry");
+      }
+      case DEBIT_THEN_BEAN_LABELS -> {
+        find(a).add(-30);
+        accounts.label(a, "checked");
+      }
+      case DEBIT_THEN_BEAN_CREDITS -> {
+        find(a).add(-30);
+        accounts.addById(a, 5);
+      }
+      case DEBIT_THEN_SAVE -> {
+        Account account = find(a);
+        account.add(-30);
+        text = "was " + accounts.save(account);
+      }
+      case DEBIT_THEN_REJECT -> {
+        find(a).add(-30);
+        accounts.find(b);
+        return Response.status(402).build();
+      }
+      case DEBIT_RETURNED_THEN_BOOK -> {
+        accounts.find(a).add(-30);
+        accounts.book(customer, "entry");
+      }
+      case DEBIT_RETURNED_THEN_APPEND -> {
+        accounts.find(a).add(-30);
+        append(customer);
+      }
+      case DEBIT_TWO_COPIES_THEN_APPEND -> {
+        accounts.find(a).add(-30);
+        accounts.find(a).add(-30);
+        append(customer);
+      }
+      case BOOK_THEN_APPEND -> {
+        accounts.book(customer, "entry");
+        append(customer);
+      }
+      case LINK_RETURNED -> accounts.find(a).setPartner(accounts.find(b));
+      case LINK_THEN_BOOK -> {
+        find(a).setPartner(find(b));
+        accounts.book(customer, "entry");
+      }
+      case READ_LINKS_THEN_APPEND -> {
+        text =
+            "followers "
+                + find(a).getFollowers().size()
+                + ", partner "
+                + accounts.find(b).getPartner().getId().equals(a);
+        append(customer);
+      }
+      case WRONG_PIN -> accounts.recordWrongPin(customer, 422);
+      case WRONG_PIN_403 -> accounts.recordWrongPin(customer, 403);
+      case WRONG_PIN_BY_QUERY -> accounts.chargeWrongPinByQuery(a);
+      case WRONG_PIN_BY_EJB -> cards.recordWrongPin(customer);
+      case REJECT_WITHOUT_WRITING -> accounts.rejectWithoutWriting(a);
+      case DECLARED_CHECKED -> accounts.chargeOverdraft(a);
+      case UNDECLARED_CHECKED -> {
+        accounts.book(customer, "entry");
+        throw new OverdrawnException();
+      }
+      case FAIL -> {
+        accounts.book(customer, "entry");
+        throw new ProblemException(CommonProblem.BUSY, "Try again.");
+      }
+    }
+    return Response.ok(text, "text/plain").build();
+  }
+
+  private Account find(String id) {
+    return entityManager.find(Account.class, id);
+  }
+
+  private long count(String customer) {
+    return entityManager
+        .createQuery("SELECT COUNT(b) FROM Booking b WHERE b.customer = :customer", Long.class)
+        .setParameter("customer", customer)
+        .getSingleResult();
+  }
+
+  private void append(String customer) {
+    outbox.append(customer, 1, "booked", Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
+  }
+}

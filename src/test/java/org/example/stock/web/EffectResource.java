@@ -1,0 +1,95 @@
+package org.example.stock.web;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.json.Json;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.Objects;
+import javax.naming.NamingException;
+import org.example.stock.Items;
+import org.example.stock.Mishaps;
+import org.example.stock.jms.Mail;
+import org.justonce.idempotency.Idempotent;
+import org.justonce.idempotency.ShownOnce;
+import org.justonce.messaging.Delivery;
+import org.justonce.messaging.Inbox;
+
+/** Runs a script and then a mishap as one effect, through each of the library's channels. */
+@Path("effects/{shelf}")
+@RequestScoped
+public class EffectResource {
+
+  @Inject private Clerk clerk;
+  @Inject private Mishaps mishaps;
+  @Inject private Inbox inbox;
+  @Inject private Mail mail;
+
+  @POST
+  @Idempotent
+  @Transactional
+  public Response operation(@Context UriInfo uri, String script) throws Items.ComplaintException {
+    Response response = clerk.followInATransaction(script, shelf(uri), first(uri));
+    mishaps.suffer(mishap(uri));
+    return response;
+  }
+
+  @POST
+  @Path("inbox")
+  public String inbox(@Context UriInfo uri, String script) {
+    try {
+      inbox.once(new Delivery("deliveries", shelf(uri), script), effect(uri, script), () -> {});
+      return "acknowledged";
+    } catch (RuntimeException e) {
+      return "failed";
+    }
+  }
+
+  @POST
+  @Path("listener")
+  public String listener(@Context UriInfo uri, String script) throws NamingException {
+    return mail.deliverOnce(shelf(uri), effect(uri, script)) ? "acknowledged" : "failed";
+  }
+
+  @POST
+  @Path("secret")
+  @Idempotent
+  @Transactional
+  @Produces(MediaType.APPLICATION_JSON)
+  public ShownOnce secret() {
+    return ShownOnce.of(Json.createObjectBuilder().add("token", "hush").build(), "token");
+  }
+
+  private Runnable effect(UriInfo uri, String script) {
+    String shelf = shelf(uri);
+    long first = first(uri);
+    Mishaps.Mishap mishap = mishap(uri);
+    return () -> {
+      try {
+        clerk.followInATransaction(script, shelf, first);
+      } catch (Items.ComplaintException e) {
+        throw new IllegalStateException(e);
+      }
+      mishaps.suffer(mishap);
+    };
+  }
+
+  private static String shelf(UriInfo uri) {
+    return uri.getPathParameters().getFirst("shelf");
+  }
+
+  private static long first(UriInfo uri) {
+    return Long.parseLong(uri.getQueryParameters().getFirst("first"));
+  }
+
+  private static Mishaps.Mishap mishap(UriInfo uri) {
+    return Mishaps.Mishap.valueOf(
+        Objects.requireNonNullElse(uri.getQueryParameters().getFirst("mishap"), "NONE"));
+  }
+}

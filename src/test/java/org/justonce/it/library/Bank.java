@@ -1,0 +1,132 @@
+package org.justonce.it.library;
+
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.example.bank.Teller;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.Gzip;
+import org.justonce.it.rig.Rows;
+
+/** Uses the application {@code bank}, and describes what its callers get and what it stores. */
+record Bank(AppServer server, Rows rows) {
+
+  static final String OWN_TABLES =
+      """
+      CREATE TABLE account (id VARCHAR(64) PRIMARY KEY, version INTEGER, balance INTEGER,
+        label VARCHAR(64), partner VARCHAR(64));
+      CREATE TABLE booking (id VARCHAR(36) PRIMARY KEY, customer VARCHAR(64), text VARCHAR(64))""";
+
+  /** The cases with a filter: the form of the operation, its action, and the filter. */
+  static final List<String> FILTERED =
+      List.of(
+          "transactional BOOK login",
+          "transactional BOOK fee",
+          "transactional DEBIT if-match",
+          "transactional BOOK envelope",
+          "transactional BOOK accepted",
+          "transactional FAIL accepted",
+          "transactional FAIL audit",
+          "transactional BOOK gzip",
+          "transactional BOOK prefix");
+
+  /** Runs each case on empty tables. The name of a case is its customer too. */
+  Map<String, String> results() {
+    empty();
+    Map<String, String> results = new TreeMap<>();
+    for (String form : List.of("optional", "required", "transactional", "ejb")) {
+      for (Teller.Action action : Teller.Action.values()) {
+        results.computeIfAbsent(form + " " + action, this::sendTwice);
+      }
+    }
+    FILTERED.forEach(name -> results.put(name, sendTwice(name)));
+    results.put(
+        "Faces action", server.status("/bank/open.xhtml?customer=page") + " | " + stored("page"));
+    deposit("twice");
+    results.put("message twice", deposit("twice"));
+    results.put("listener catches", deposit("catches"));
+    return results;
+  }
+
+  void empty() {
+    for (String table : List.of("account", "booking", "idempotency_record", "inbox", "outbox")) {
+      rows.run("DELETE FROM " + table);
+    }
+  }
+
+  private String sendTwice(String name) {
+    String customer = customer(name);
+    rows.run(
+        "INSERT INTO account VALUES (?, 1, 100, NULL, NULL), (?, 1, 100, NULL, ?)",
+        customer + "-a",
+        customer + "-b",
+        customer + "-a");
+    String first = send(name);
+    String retry = send(name);
+    return String.join(
+        " | ", first, retry.equals("replayed " + first) ? "replayed" : retry, stored(customer));
+  }
+
+  static String customer(String name) {
+    return name.replace(' ', '.');
+  }
+
+  /** Sends the request of a case, with its key. */
+  String send(String name) {
+    String[] words = name.split(" ", -1);
+    Answer response =
+        call("POST", "/teller/%s?action=%s".formatted(words[0], words[1]), customer(name))
+            .key(customer(name))
+            .header("Filter", words.length > 2 ? words[2] : "none")
+            .send();
+    String body =
+        response.header("Content-Encoding").isPresent()
+            ? "gzip of " + new String(Gzip.unpack(response.body()), StandardCharsets.UTF_8)
+            : response.text();
+    return (response.isReplay() ? "replayed " : "")
+        + (response.code().isEmpty() && response.status() < 500
+            ? (response.status() + " " + body).strip()
+            : response.summary());
+  }
+
+  private String deposit(String customer) {
+    return call("POST", "/deposits", customer).send().text() + " | " + stored(customer);
+  }
+
+  /** The customer's accounts, bookings and events. */
+  String stored(String customer) {
+    return rows.run(
+            """
+        SELECT text FROM (
+          SELECT 1 AS kind, id, concat_ws(' ', balance, label, CASE WHEN partner LIKE '%-b' THEN 'linked' END) AS text
+          FROM account WHERE left(id, -2) = ?
+          UNION ALL SELECT 2, text, text FROM booking WHERE customer = ?
+          UNION ALL SELECT 3, id, 'event' FROM outbox WHERE stream = ?) AS stored
+        ORDER BY kind, id""",
+            customer, customer, customer)
+        .toString();
+  }
+
+  /** Whether the archive of this name responds. */
+  boolean isServedBy(String archive) {
+    try {
+      return call("GET", "/teller", "").send().text().equals(archive);
+    } catch (UncheckedIOException notYet) {
+      return false;
+    }
+  }
+
+  private Call call(String method, String path, String body) {
+    return new Call(
+            server.http(),
+            server.uri("/bank/api" + path),
+            method,
+            HttpRequest.BodyPublishers.ofString(body))
+        .header("Content-Type", "text/plain");
+  }
+}

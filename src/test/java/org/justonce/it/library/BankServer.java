@@ -1,0 +1,85 @@
+package org.justonce.it.library;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.example.bank.Teller;
+import org.example.notes.WriterFilter;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestedApplication;
+import org.justonce.it.rig.WildFlyHome;
+
+/** A server for the application {@code bank}, with the library of this build or of a release. */
+final class BankServer {
+
+  private static final Path SOURCE = Path.of("src/test/resources/bank");
+
+  private BankServer() {}
+
+  /** Starts it on the tables that the manual of 1.0.0 and 1.1.0 made, and waits until it serves. */
+  static Bank start(TestBed bed, ServerKind kind, WebArchive archive) throws IOException {
+    PostgresDatabase database = bed.postgres().create(program(kind).replace('-', '_'));
+    String tables = Files.readString(SOURCE.resolve("released-tables.sql")) + Bank.OWN_TABLES;
+    database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + tables);
+    boolean onLiberty = kind == ServerKind.LIBERTY;
+    Path folder = onLiberty ? SOURCE.resolve("liberty") : StockArchive.SOURCE.resolve("wildfly");
+    Path war = StockArchive.export(archive, "bank.war");
+    ServerSetup setup =
+        ServerSetup.postgres(program(kind), war, database)
+            .running(TestedApplication.configuredBy(folder, war, "bank.war", "/bank/api/teller"));
+    AppServer server =
+        bed.keep(
+            AppServer.launch(
+                setup, onLiberty ? kind.layDown(setup) : WildFlyHome.withMessaging(setup)));
+    if (onLiberty) {
+      server.deploy(war);
+    }
+    Bank bank = new Bank(server, database.rows());
+    awaitServing(bank, archive);
+    return bank;
+  }
+
+  /** Replaces the running application. */
+  static void deploy(Bank bank, WebArchive archive) throws IOException {
+    bank.server().deploy(StockArchive.export(archive, "bank.war"));
+    awaitServing(bank, archive);
+  }
+
+  private static void awaitServing(Bank bank, WebArchive archive) {
+    await()
+        .atMost(AppServer.START)
+        .failFast(bank.server()::requireAlive)
+        .until(() -> bank.isServedBy(archive.getName()));
+  }
+
+  /** The name under which the results on this server are recorded. */
+  static String program(ServerKind kind) {
+    return "bank-on-" + kind.name().toLowerCase(Locale.ROOT);
+  }
+
+  static WebArchive archive(File library, String settings) throws IOException {
+    WebArchive war = ShrinkWrap.create(WebArchive.class);
+    return war.addAsLibrary(library)
+        .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new))
+        .addPackage(Teller.class.getPackage())
+        .addClass(WriterFilter.Writer.class)
+        .setWebXML(SOURCE.resolve("web.xml").toFile())
+        .addAsWebResource(SOURCE.resolve("open.xhtml").toFile())
+        .addAsResource(
+            new StringAsset(StockArchive.text("persistence.xml")), "META-INF/persistence.xml")
+        .addAsResource(
+            new StringAsset("bank.archive=" + war.getName() + "\n" + settings),
+            "META-INF/microprofile-config.properties");
+  }
+}

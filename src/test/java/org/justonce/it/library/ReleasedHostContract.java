@@ -1,0 +1,204 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.RecordedResults;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * An application that was written against a released library gets the same results from this one.
+ */
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@Tag("not-per-server")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class ReleasedHostContract {
+
+  private static final String VERSION_100 = "justonce.idempotency.compatibility=1.0.0";
+  private static final String LOGIN = "transactional BOOK login";
+  private static final int WITH_OTHER_SETTINGS = Order.DEFAULT + 1;
+
+  private final ServerKind kind;
+  private final Bank bank;
+  private final Map<String, String> byDefault;
+
+  ReleasedHostContract(TestBed bed, ServerKind kind) throws IOException {
+    this.kind = kind;
+    // The tests replace records in the database, so no response may be repeated from memory.
+    bank =
+        BankServer.start(
+            bed,
+            kind,
+            BankServer.archive(NotesArchive.library(), "justonce.idempotency.cache-bytes=0"));
+    byDefault = bank.results();
+  }
+
+  @AfterAll
+  void end() {
+    bank.server().close();
+  }
+
+  @Test
+  void byDefaultItGetsTheResultsOfVersion110() {
+    assertResultsOf("schema-55", byDefault);
+  }
+
+  @Test
+  @Order(WITH_OTHER_SETTINGS)
+  void withTheSettingItGetsTheResultsOfVersion100() throws IOException {
+    BankServer.deploy(bank, BankServer.archive(NotesArchive.library(), VERSION_100));
+
+    assertResultsOf("schema-39", bank.results());
+    assertThat(bank.server().log()).contains("A filter sets the caller too late");
+  }
+
+  @Test
+  @Order(WITH_OTHER_SETTINGS + 1)
+  @Tag("proof")
+  void anUnknownVersionStopsTheStart() throws IOException {
+    WebArchive war =
+        BankServer.archive(NotesArchive.library(), VERSION_100.replace("1.0.0", "old"));
+
+    bank.server().deploy(StockArchive.export(war, "bank.war"));
+
+    await()
+        .atMost(AppServer.START)
+        .until(() -> bank.server().log().contains("must be 1.0.0 or 1.1.0, not old"));
+    assertThat(bank.isServedBy(war.getName())).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "withOptionalKey changed Account.balance outside its transactional beans",
+        "withOptionalKey changed Account.partner outside its transactional beans",
+        "withOptionalKey writes outside its transactional beans",
+        "inATransaction threw an exception, so its changes were rolled back",
+        "BankFilters$Late runs for replays too"
+      })
+  void theLogNamesTheSettingOnceWhereItMatters(String text) {
+    assertThat(logged(text)).singleElement().asString().contains(VERSION_100);
+  }
+
+  @Test
+  void theLogNamesABeanThatNoLongerGetsADetachedEntity() {
+    assertThat(logged("passes a changed entity"))
+        .singleElement()
+        .asString()
+        .contains("withRequiredKey");
+  }
+
+  @Test
+  void theLogNamesNoChangeThatWasNotMadeOrWasSaved() {
+    assertThat(logged(" changed Account.")).hasSize(2);
+    assertThat(logged("runs for replays too")).hasSize(1);
+  }
+
+  @Test
+  void theStartNamesOperationsWithoutATransactionAndNeedlessAnnotations() {
+    assertThat(logged("Add @Transactional to these"))
+        .singleElement()
+        .asString()
+        .contains("bank.TellerResource")
+        .endsWith(": withOptionalKey, withRequiredKey");
+    assertThat(logged("NeedlesslyAnnotated.open would protect nothing")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"schema-39", "schema-55"})
+  void aRetryAfterTheUpgradeGetsTheFirstResponse(String release) {
+    restoreRecordsOf(release);
+
+    for (String filter : List.of("envelope", "accepted", "gzip", "prefix")) {
+      String name = "transactional BOOK " + filter;
+      String first = resultsOf(release).get(name).split(" \\| ", -1)[0];
+      assertThat(bank.send(name)).isEqualTo("replayed " + first);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "schema-39 | state = state | 503 effect-unknown | []",
+        "schema-39 | state = 'PROCESSING', lease_until = now() | 503 effect-unknown | []",
+        "schema-39 | state = 'PROCESSING', lease_until = expires_at | 409 idempotency-request-in-progress | []",
+        "schema-39 | fingerprint = left(fingerprint, -8) | 200 done | [entry]",
+        "schema-39 | expires_at = now() | 200 done | [entry]",
+        "schema-55 | state = state | replayed 200 done | []"
+      })
+  void aRetryBehindALoginFilterDoesNotRunAgainAfterTheUpgrade(
+      String release, String change, String response, String stored) {
+    restoreRecordsOf(release);
+    bank.rows().run("UPDATE idempotency_record SET " + change);
+
+    assertThat(bank.send(LOGIN)).isEqualTo(response);
+    assertThat(bank.stored(Bank.customer(LOGIN))).isEqualTo(stored);
+  }
+
+  @Test
+  void aCallersOwnRecordIsReplayedBesideOneOfTheSharedScope() {
+    restoreRecordsOf("schema-39", "schema-55");
+
+    assertThat(bank.send(LOGIN)).isEqualTo("replayed 200 done");
+  }
+
+  private void restoreRecordsOf(String... releases) {
+    bank.empty();
+    for (String release : releases) {
+      for (String row : RecordedResults.of(release, "bank-records").expected().values()) {
+        bank.rows()
+            .run(
+                """
+            INSERT INTO idempotency_record
+            SELECT * FROM json_populate_record(NULL::idempotency_record, ?::json)
+            ON CONFLICT DO NOTHING""",
+                row);
+      }
+    }
+    bank.rows().run("UPDATE idempotency_record SET expires_at = now() + interval '1 day'");
+  }
+
+  private void assertResultsOf(String release, Map<String, String> results) {
+    Map<String, String> expected = resultsOf(release);
+    List<String> differences =
+        expected.keySet().stream()
+            .filter(name -> !expected.get(name).equals(results.get(name)))
+            .map(
+                name ->
+                    "%n%s: %s => %s%n  expected: %s"
+                        .formatted(release, name, results.get(name), expected.get(name)))
+            .toList();
+    assertThat(differences).isEmpty();
+  }
+
+  private Map<String, String> resultsOf(String release) {
+    return RecordedResults.of(release, BankServer.program(kind)).expected();
+  }
+
+  private List<String> logged(String text) {
+    return bank.server().log().lines().filter(line -> line.contains(text)).toList();
+  }
+}

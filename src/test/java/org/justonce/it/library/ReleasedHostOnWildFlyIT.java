@@ -1,0 +1,15 @@
+package org.justonce.it.library;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.TestBed;
+
+/** With Hibernate. */
+@Tag("proof")
+class ReleasedHostOnWildFlyIT extends ReleasedHostContract {
+
+  ReleasedHostOnWildFlyIT(TestBed bed) throws IOException {
+    super(bed, ServerKind.WILDFLY);
+  }
+}

@@ -1,0 +1,54 @@
+package org.justonce.it.library;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.example.bank.NeedlesslyAnnotated;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.justonce.it.rig.RecordedResults;
+import org.justonce.it.rig.ServerKind;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * Records what the library of a release does for the application {@code bank}. Run by hand, once.
+ */
+@ExtendWith(TestBedExtension.class)
+class ReleasedHostWriter {
+
+  @ParameterizedTest
+  @EnumSource(names = {"LIBERTY", "WILDFLY"})
+  void record(ServerKind kind, TestBed bed) throws IOException {
+    String release = RecordedResults.releaseToRecord().orElseThrow();
+    Path library = RecordedResults.releasedBuild().orElseThrow().resolve("justonce-layers.jar");
+    WebArchive war = BankServer.archive(library.toFile(), "");
+    if (release.equals("schema-55")) {
+      // Version 1.1.0 does not start with this class.
+      war.deleteClass(NeedlesslyAnnotated.class);
+    }
+    Bank bank = BankServer.start(bed, kind, war);
+
+    RecordedResults.of(release, BankServer.program(kind)).record(bank.results());
+    if (kind == ServerKind.LIBERTY) {
+      RecordedResults.of(release, "bank-records").record(idempotencyRecords(bank));
+    }
+    bank.server().close();
+  }
+
+  /** The rows that retries find after an upgrade. */
+  private static Map<String, String> idempotencyRecords(Bank bank) {
+    Map<String, String> records = new TreeMap<>();
+    for (String name : Bank.FILTERED) {
+      bank.rows()
+          .run(
+              "SELECT row_to_json(r) FROM idempotency_record r WHERE idempotency_key = ?",
+              Bank.customer(name))
+          .forEach(row -> records.put(name, row));
+    }
+    return records;
+  }
+}
