@@ -2,14 +2,21 @@ package org.justonce.it.compat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A payment provider whose payments have the names of the keys under which they are asked for: who
@@ -17,6 +24,13 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class KeyedProvider implements AutoCloseable {
 
+  /** The amounts whose capture is rejected, or stays pending. */
+  static final int REJECTED_CAPTURE = 1313;
+
+  static final int PENDING_CAPTURE = 7777;
+
+  private final Map<String, List<String>> calls = new ConcurrentHashMap<>();
+  private volatile boolean failsHolds;
   private final HttpServer server;
   private volatile boolean silent;
   private final Set<String> refunds = ConcurrentHashMap.newKeySet();
@@ -29,6 +43,7 @@ final class KeyedProvider implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     server.createContext("/payments", this::pay);
+    server.createContext("/payments/", this::endHold);
     server.createContext("/refunds", this::refund);
     server.start();
   }
@@ -71,6 +86,11 @@ final class KeyedProvider implements AutoCloseable {
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     String refund = "re-" + exchange.getRequestHeaders().getFirst("Idempotency-Key");
     refunds.add(refund);
+    JsonObject request = parse(body);
+    String providerRef = request.getString("providerRef");
+    note(
+        request.getString("orderId", providerRef),
+        "refund " + request.getInt("amountMinor") + " " + providerRef);
     if (!silent) {
       respond(
           exchange,
@@ -79,9 +99,62 @@ final class KeyedProvider implements AutoCloseable {
     }
   }
 
+  /** From now on, captures and releases get 503. */
+  void failHolds() {
+    failsHolds = true;
+  }
+
+  /**
+   * The calls so far, as {@code capture <amount> <key>}, {@code cancel} or {@code refund <amount>
+   * <providerRef>}.
+   *
+   * @param subject the page of a hold, or the order of a refund, or its payment if it has no order
+   */
+  List<String> callsAbout(String subject) {
+    return List.copyOf(calls.getOrDefault(subject, List.of()));
+  }
+
+  private void note(String subject, String call) {
+    calls.computeIfAbsent(subject, first -> new CopyOnWriteArrayList<>()).add(call);
+  }
+
+  /** Captured money gets another reference than its hold. */
+  private void endHold(HttpExchange exchange) throws IOException {
+    String[] path = exchange.getRequestURI().getPath().split("/", -1);
+    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    String result = "{}";
+    if (path[3].equals("capture")) {
+      int amount = parse(body).getInt("amountMinor");
+      note(
+          path[2],
+          "capture " + amount + " " + exchange.getRequestHeaders().getFirst("Idempotency-Key"));
+      result =
+          switch (amount) {
+            case REJECTED_CAPTURE -> "{'status':'failed','reason':'declined'}";
+            case PENDING_CAPTURE -> "{'status':'pending'}";
+            default ->
+                "{'status':'done','providerRef':'money-%s','amountMinor':%d,'currency':'EUR'}"
+                    .formatted(path[2], amount);
+          };
+    } else {
+      note(path[2], path[3]);
+    }
+    respond(exchange, failsHolds ? 503 : 200, failsHolds ? "{}" : NamedOrders.json(result));
+  }
+
+  private static JsonObject parse(String body) {
+    try (JsonReader reader = Json.createReader(new StringReader(body))) {
+      return reader.readObject();
+    }
+  }
+
   private static void respond(HttpExchange exchange, String json) throws IOException {
+    respond(exchange, 201, json);
+  }
+
+  private static void respond(HttpExchange exchange, int status, String json) throws IOException {
     byte[] answer = json.getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(201, answer.length);
+    exchange.sendResponseHeaders(status, answer.length);
     try (exchange) {
       exchange.getResponseBody().write(answer);
     }

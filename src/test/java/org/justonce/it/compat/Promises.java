@@ -24,7 +24,7 @@ final class Promises {
 
   /** The names of their folders. */
   static List<String> releases() {
-    return List.of("schema-15", "schema-30", "schema-39");
+    return List.of("schema-15", "schema-30", "schema-39", "schema-55");
   }
 
   static File released(String release, String name) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.PostgresDatabase;
@@ -42,6 +43,9 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
 
   /** The field of the memory with the settings that the data need; absent for none. */
   static final String SETTINGS = "settings";
+
+  /** The year 9999 stands for "never", and is not moved. */
+  static final Pattern INSTANT = Pattern.compile("2\\d{3}-\\d\\d-\\d\\dT[0-9:.]+Z");
 
   private static final Path ALL = Path.of("src/test/resources/released");
   private static final String STOPPED_AT = "stoppedAt";
@@ -150,6 +154,25 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
     return age;
   }
 
+  /** The text with each time in it moved. */
+  static String moved(String text, Duration by) {
+    return INSTANT
+        .matcher(text)
+        .replaceAll(time -> Instant.parse(time.group()).plus(by).toString());
+  }
+
+  /** An order has the deadline of its hold once more, in JSON. */
+  private static List<String> changesOfCopiedHolds(Rows rows, Duration by) {
+    return rows
+        .run("SELECT authorization_json FROM customer_order WHERE authorization_json IS NOT NULL")
+        .stream()
+        .map(
+            hold ->
+                "UPDATE customer_order SET authorization_json = '%s' WHERE authorization_json = '%s'"
+                    .formatted(moved(hold, by), hold))
+        .toList();
+  }
+
   private static void moveTimes(DataSource dataSource, Duration by) {
     Rows rows = new JdbcRows(dataSource);
     for (String change : changesOfTimes(dataSource, by)) {
@@ -165,11 +188,13 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
       while (columns.next()) {
         if (columns.getInt("DATA_TYPE") == Types.TIMESTAMP) {
           changes.add(
-              "UPDATE \"%1$s\" SET \"%2$s\" = {fn TIMESTAMPADD(SQL_TSI_SECOND, %3$d, \"%2$s\")}"
+              "UPDATE \"%1$s\" SET \"%2$s\" = {fn TIMESTAMPADD(SQL_TSI_SECOND, %3$d, \"%2$s\")} WHERE \"%2$s\" < {ts '9000-01-01 00:00:00'}"
                   .formatted(
                       columns.getString("TABLE_NAME"),
                       columns.getString("COLUMN_NAME"),
                       by.toSeconds()));
+        } else if (columns.getString("COLUMN_NAME").equalsIgnoreCase("authorization_json")) {
+          changes.addAll(changesOfCopiedHolds(new JdbcRows(dataSource), by));
         }
       }
       return changes;

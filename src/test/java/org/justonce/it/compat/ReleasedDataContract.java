@@ -11,11 +11,11 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -41,13 +41,14 @@ abstract class ReleasedDataContract {
   /** Subscribed to the events of orders before the first one. */
   static final String SUBSCRIBER = "since-the-release";
 
-  private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z");
-
   final ReleasedPeers peers;
   final JsonObject memory;
   private final Duration age;
   final AppServer server;
   private final Api operator;
+
+  /** Read before any test goes on working with the data. */
+  private final Map<Question, JsonObject> atTheStart = new HashMap<>();
 
   ReleasedDataContract(TestBed bed, ReleasedData data, String name) {
     this(bed, data, name, rows -> {});
@@ -65,6 +66,9 @@ abstract class ReleasedDataContract {
     ServerSetup setup = peers.knownTo(data.server(name, TestArchive.product()));
     this.server = bed.start(ReleasedData.with(memory.getJsonObject(ReleasedData.SETTINGS), setup));
     this.operator = new Api(server, Api.OPERATOR);
+    remembered("seen").stream()
+        .map(Question::read)
+        .forEach(question -> atTheStart.put(question, question.ask(server).json()));
   }
 
   @AfterAll
@@ -95,9 +99,7 @@ abstract class ReleasedDataContract {
     for (JsonObject then : remembered("seen")) {
       Question question = Question.read(then);
       JsonValue expected = later(then.get("answer"));
-      assertThat(known(question.ask(server).json(), expected))
-          .as(question.path())
-          .isEqualTo(expected);
+      assertThat(known(atTheStart.get(question), expected)).as(question.path()).isEqualTo(expected);
     }
   }
 
@@ -113,8 +115,9 @@ abstract class ReleasedDataContract {
       array.forEach(element -> moved.add(later(element)));
       return moved.build();
     }
-    return value instanceof JsonString text && INSTANT.matcher(text.getString()).matches()
-        ? Json.createValue(Instant.parse(text.getString()).plus(age).toString())
+    return value instanceof JsonString text
+            && ReleasedData.INSTANT.matcher(text.getString()).matches()
+        ? Json.createValue(ReleasedData.moved(text.getString(), age))
         : value;
   }
 
@@ -178,7 +181,8 @@ abstract class ReleasedDataContract {
     await("all events are sent")
         .until(
             () ->
-                items("/outbox-events?limit=200").stream()
+                Stream.of("", "&order=OLDEST")
+                    .flatMap(end -> items("/outbox-events?limit=200" + end).stream())
                     .map(event -> event.getString("state"))
                     .allMatch(List.of("SENT", "PARKED")::contains));
     Map<String, List<String>> told =
@@ -191,6 +195,18 @@ abstract class ReleasedDataContract {
                         events.asJsonArray().getValuesAs(JsonString.class).stream()
                             .map(JsonString::getString)
                             .toList()));
+    memory
+        .getOrDefault("firstEvents", JsonValue.EMPTY_JSON_OBJECT)
+        .asJsonObject()
+        .forEach(
+            (order, events) ->
+                assertThat(told.get(order))
+                    .doesNotHaveDuplicates()
+                    .startsWith(
+                        events
+                            .asJsonArray()
+                            .getValuesAs(JsonString::getString)
+                            .toArray(String[]::new)));
     assertThat(told).doesNotContainKey(order("parked"));
   }
 

@@ -11,7 +11,7 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("the embedded broker's folder")
-@Tag("landing")
+@Tag("proof")
 class ReleasedDataOnPostgresIT extends ReleasedDataContract {
 
   ReleasedDataOnPostgresIT(TestBed bed) {

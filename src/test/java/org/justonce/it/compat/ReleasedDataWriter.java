@@ -27,6 +27,7 @@ import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.StripeServer;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
@@ -38,7 +39,7 @@ import org.justonce.it.rig.WebhookSender;
  * build; to add a release, run in its checkout, or with {@code -Drelease.war=} its archive:
  *
  * <pre>
- * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-39
+ * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-55
  * </pre>
  */
 @ExtendWith(TestBedExtension.class)
@@ -84,7 +85,9 @@ class ReleasedDataWriter {
   }
 
   private void write(ReleasedData data, String name) {
-    JsonObject settings = Json.createObjectBuilder(new TreeMap<>(Schema39Writer.SETTINGS)).build();
+    Map<String, String> needed = new TreeMap<>(Schema39Writer.SETTINGS);
+    needed.putAll(Schema55Writer.SETTINGS);
+    JsonObject settings = Json.createObjectBuilder(needed).build();
     memory.add(ReleasedData.SETTINGS, settings);
     ServerSetup usual =
         ReleasedData.with(settings, peers.knownTo(data.server(name, archive())))
@@ -103,23 +106,36 @@ class ReleasedDataWriter {
                         "UPDATE customer_order SET expires_at = created_at WHERE id = ?",
                         orders.get("expired")));
     data.database().change(rows -> Schema39Writer.addAccountant(new JdbcRows(rows)));
+    data.database().change(rows -> Schema55Writer.prepare(new JdbcRows(rows)));
+    StripeServer stripe = bed.keep(new StripeServer());
 
     // Artemis rejects a message with such a property, so events wait from now on
     server =
         bed.start(
-            usual
+            stripe
+                .providerOf(usual, "PT2M")
                 .named(name + "-2")
                 .with("justonce.outbox.duplicate-id-property", "JMS_ACTIVEMQ_RESERVED"));
+    NamedOrders named = new NamedOrders(server);
+    Schema55Writer money = new Schema55Writer(named, this::command, memory, looks);
+    money.checkTheRecovery();
     await("the expiry")
         .until(() -> new Api(server, shop).statusOf(order("expired")).equals("EXPIRED"));
     provider.speakAgain();
     new Schema39Writer(server, shop, this::command, memory, looks).write();
+    Schema55Holds holds = new Schema55Holds(money, named, peers.cards(), memory);
+    holds.write();
+    holds.writeAt(stripe.ledger);
+    money.write();
+    money.remember();
+    holds.leaveOutcomesUnknown();
     leaveThingsWaiting();
     remember();
     provider.fallSilent();
     later.leaveARefundUnanswered(new Api(server, shop), provider);
     server.stop();
     data.database().change(rows -> Schema39Writer.assertSecretsAreEncrypted(new JdbcRows(rows)));
+    data.database().change(rows -> Schema55Writer.assertNewTablesHaveRows(new JdbcRows(rows)));
     data.save(memory.build());
   }
 
@@ -351,13 +367,16 @@ class ReleasedDataWriter {
   /** Of each order whose story is over, in the order in which they happened. */
   private JsonObjectBuilder events() {
     Map<String, JsonArrayBuilder> told = new LinkedHashMap<>();
-    for (JsonObject event : items("/outbox-events?order=OLDEST&limit=200")) {
+    List<JsonObject> all =
+        orders.values().stream()
+            .flatMap(order -> items("/outbox-events?order=OLDEST&stream=" + order).stream())
+            .toList();
+    for (JsonObject event : all) {
       told.computeIfAbsent(event.getString("stream"), stream -> Json.createArrayBuilder())
           .add(event.getInt("sequence") + " " + event.getString("type"));
     }
     told.get(order("awaited")).add("2 order.paid");
     told.keySet().removeAll(List.of(order("waiting"), order("parked")));
-    told.keySet().retainAll(orders.values());
     JsonObjectBuilder events = Json.createObjectBuilder();
     told.forEach(events::add);
     return events;

@@ -7,7 +7,7 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-@Tag("landing")
+@Tag("proof")
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("the embedded broker's folder")

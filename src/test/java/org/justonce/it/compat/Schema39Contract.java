@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Receiver;
+import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestBed;
 
@@ -21,20 +23,26 @@ abstract class Schema39Contract extends Schema30Contract {
   private final Receiver receiver;
 
   Schema39Contract(TestBed bed, ReleasedData data, String name) {
-    this(bed, data, name, bed.keep(new Receiver()));
+    this(bed, data, name, rows -> {});
+  }
+
+  Schema39Contract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
+    this(bed, data, name, beforeStart, bed.keep(new Receiver()));
   }
 
   /** By the API, a new URL would need the header anew. */
-  private Schema39Contract(TestBed bed, ReleasedData data, String name, Receiver receiver) {
+  private Schema39Contract(
+      TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart, Receiver receiver) {
     super(
         bed,
         data,
         name,
-        rows ->
-            rows.run(
-                "UPDATE webhook_endpoint SET url = ? WHERE url = ?",
-                receiver.url(),
-                Schema39Writer.NOWHERE));
+        beforeStart.andThen(
+            rows ->
+                rows.run(
+                    "UPDATE webhook_endpoint SET url = ? WHERE url = ?",
+                    receiver.url(),
+                    Schema39Writer.NOWHERE)));
     this.receiver = receiver;
     this.shop = new Api(server, Api.ACME);
   }
@@ -43,7 +51,7 @@ abstract class Schema39Contract extends Schema30Contract {
     return shop.get(Api.ORDERS + "/" + memory.getString(name)).send().json();
   }
 
-  private Answer approve(String apiKey, String approval) {
+  Answer approve(String apiKey, String approval) {
     return new Api(server, apiKey).post(memory.getString(approval) + "/approval").send();
   }
 

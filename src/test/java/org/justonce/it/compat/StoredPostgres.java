@@ -47,6 +47,12 @@ record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
       WHERE schemaname = 'public' AND indexname NOT IN (SELECT conname FROM pg_constraint)
       ORDER BY indexname""";
 
+  private static final String OPTIONS =
+      """
+      SELECT format('ALTER TABLE %I SET (%s)', relname, array_to_string(reloptions, ', ')) FROM pg_class
+      WHERE relnamespace = CAST('public' AS regnamespace) AND relkind = 'r' AND reloptions IS NOT NULL
+      ORDER BY relname""";
+
   @Override
   public ServerSetup server(String name, Path war) {
     return ServerSetup.postgres(name, war, database);
@@ -72,6 +78,7 @@ record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
     }
     script.addAll(rows.run(CONSTRAINTS));
     script.addAll(rows.run(INDEXES));
+    script.addAll(rows.run(OPTIONS));
     try {
       Files.writeString(file(files), String.join(";\n", script) + ";\n");
     } catch (IOException e) {

@@ -1,0 +1,157 @@
+package org.justonce.it.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.stripe.net.Webhook;
+import jakarta.json.Json;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.StripeServer;
+import org.justonce.it.rig.WebhookSender;
+
+/** Reads a server's orders by their references, and sends it providers' webhooks. */
+record NamedOrders(AppServer server) {
+
+  /** Lets JSON be written with single quotes. */
+  static String json(String text) {
+    return text.replace('\'', '"');
+  }
+
+  /** Reads a path below the admin API. */
+  JsonObject get(String path) {
+    Answer response = new Api(server, Api.OPERATOR).get(Api.ADMIN + path).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    return response.json();
+  }
+
+  List<JsonObject> items(String path) {
+    return get(path).getJsonArray("items").getValuesAs(JsonObject.class);
+  }
+
+  String id(String name) {
+    return items("/orders?reference=" + name).get(0).getString("id");
+  }
+
+  JsonObject order(String name) {
+    return get("/orders/" + id(name));
+  }
+
+  /** The path of a shop's operation on the order. */
+  String path(String name, String operation) {
+    return Api.ORDERS + "/" + id(name) + "/" + operation;
+  }
+
+  /** The statuses of the order and its hold, and its money: {@code PAID CAPTURED +900 -100}. */
+  String state(String name) {
+    JsonObject order = order(name);
+    String hold =
+        order.get("authorization") instanceof JsonObject held ? " " + held.getString("status") : "";
+    return "%s%s +%d -%d"
+        .formatted(
+            order.getString("status"),
+            hold,
+            order.getInt("paidMinor"),
+            order.getInt("refundedMinor"));
+  }
+
+  void awaitState(String name, String state) {
+    await(name)
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(state(name)).isEqualTo(state));
+  }
+
+  /** The order's events as sequence number and type, the first one first. */
+  List<String> events(String name) {
+    return items("/outbox-events?order=OLDEST&stream=" + id(name)).stream()
+        .map(event -> event.getInt("sequence") + " " + event.getString("type"))
+        .toList();
+  }
+
+  /** The path of the payment with this reference that waits for an operator. */
+  String unapplied(String providerRef) {
+    return items("/payments?status=UNAPPLIED&limit=200").stream()
+        .filter(payment -> providerRef.equals(payment.getString("providerRef", null)))
+        .map(payment -> Api.ADMIN_PAYMENTS + "/" + payment.getString("id"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Sends a webhook under a new id, and returns its outcome. */
+  String report(
+      String provider,
+      String type,
+      String providerRef,
+      long amountMinor,
+      Map<String, String> more) {
+    JsonObjectBuilder data =
+        Json.createObjectBuilder()
+            .add("providerRef", providerRef)
+            .add("amountMinor", amountMinor)
+            .add("currency", "EUR");
+    more.forEach(data::add);
+    return deliver(
+        provider,
+        Json.createObjectBuilder()
+            .add("type", "payment." + type)
+            .add("data", data)
+            .build()
+            .toString());
+  }
+
+  String deliver(String provider, String event) {
+    return new WebhookSender(new Api(server, null), provider, ServerSetup.WEBHOOK_SECRET)
+        .deliver(UUID.randomUUID().toString(), event)
+        .send()
+        .json()
+        .getString("outcome");
+  }
+
+  /** Signs and sends an event of Stripe, and returns its outcome. */
+  String deliverFromStripe(String provider, JsonObject event) {
+    try {
+      String signature =
+          Webhook.Signature.generateSignatureHeader(
+              event.toString(), StripeServer.SECRET, Instant.now().getEpochSecond());
+      return new Api(server, null)
+          .post("/api/v1/webhooks/" + provider, event.toString())
+          .header("Stripe-Signature", signature)
+          .send()
+          .json()
+          .getString("outcome");
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The daily totals of these providers, summed up, since moving the times changes the days. */
+  JsonObject totals(Set<String> providers) {
+    Map<String, Long> sums = new TreeMap<>();
+    for (JsonObject day : items("/money")) {
+      String provider = day.getString("provider");
+      day.forEach(
+          (field, value) -> {
+            if (providers.contains(provider) && value instanceof JsonNumber number) {
+              sums.merge(
+                  provider + " " + day.getString("currency", "none") + " " + field,
+                  number.longValue(),
+                  Long::sum);
+            }
+          });
+    }
+    return Json.createObjectBuilder(sums).build();
+  }
+}

@@ -1,0 +1,207 @@
+package org.justonce.it.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.it.compat.NamedOrders.json;
+import static org.justonce.it.compat.ReleasedPeers.BANK;
+
+import jakarta.json.JsonObject;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestBed;
+
+/** As {@link Schema55HoldsContract}, and what {@link Schema55Writer} has stored goes on, too. */
+abstract class Schema55Contract extends Schema55HoldsContract {
+
+  private final JsonObject totalsAtTheStart;
+
+  Schema55Contract(TestBed bed, ReleasedData data, String name) {
+    super(bed, data, name, rows -> prepare(rows, data.memory()));
+    totalsAtTheStart = orders.totals(Schema55Writer.AT_REST);
+  }
+
+  private static void prepare(Rows rows, JsonObject memory) {
+    // An upgrade keeps its database, so this copy must not count as a restore.
+    rows.run("UPDATE heartbeat SET copy_id = NULL");
+    rows.run(
+        "UPDATE customer_order SET due_at = created_at, overdue_at = created_at WHERE id = ?",
+        memory.getString("dueInTheOutage"));
+  }
+
+  private String transfer(String reference, int amountMinor, String order) {
+    return orders.report(
+        BANK, "settled", reference, amountMinor, Map.of("orderId", orders.id(order)));
+  }
+
+  private String decide(String apiKey, String path, String body) {
+    return new Api(server, apiKey).post(path, json(body)).send().summary();
+  }
+
+  @Test
+  void theTotalsAreThoseOfTheReleaseAndAgreeWithTheOrders() {
+    assertThat(totalsAtTheStart).containsAllEntriesOf(memory.getJsonObject("totals"));
+    assertThat(orders.items("/money/check"))
+        .isNotEmpty()
+        .allSatisfy(figure -> assertThat(figure.getInt("differenceMinor")).isZero());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"overdue, 2000", "overduePartPaid, 1200", "dueInTheOutage, 2000"})
+  void anOverdueInvoiceIsAnnouncedOnceAndTakesWhatIsDue(String order, int dueMinor) {
+    await().until(() -> orders.events("dueInTheOutage").contains("2 order.overdue"));
+    assertThat(orders.items("/orders?overdue=true"))
+        .extracting(one -> one.getString("reference"))
+        .contains(order)
+        .doesNotContain("extended", "voided");
+
+    assertThat(transfer("rest-of-" + order, dueMinor, order)).isEqualTo("APPLIED");
+
+    assertThat(orders.state(order)).isEqualTo("PAID +2000 -0");
+    assertThat(orders.order(order).getBoolean("overdue")).isFalse();
+    assertThat(orders.events(order)).filteredOn(event -> event.endsWith("overdue")).hasSize(1);
+  }
+
+  @Test
+  void aDueDateCanBeMoved() {
+    assertThat(post("dueLater", "extension", "{'dueAt':'2020-01-01T00:00:00Z'}")).isEqualTo("200");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(orders.events("dueLater")).anyMatch(event -> event.endsWith("overdue")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "share, 1000, split, PAID +1000 -1000",
+    "shareRefunded, 900, split, PAID +1200 -1200",
+    "shareShort, 680, split, PAID +680 -680",
+    "shareReduced, 700, split-reduced, PAID +1000 -700",
+    "sharedFirst, 1000, shared, PAID +1000 -1000",
+    "sharedSecond, 500, shared, PAID +500 -500",
+    "paidWith980, 980, statement-980, PAID +980 -980",
+    "paidWith1050, 1050, statement-1050, PAID +1050 -1050",
+    "refundBounced, 1000, bounced, PAID +1000 -1000",
+    "disputeWon, 1000, won, PAID +1000 -1000"
+  })
+  void whatIsLeftIsRefundedUnderTheProvidersOwnReference(
+      String order, int leftMinor, String providerRef, String state) {
+    refundAllThatIsLeft(order, leftMinor);
+    orders.awaitState(order, state);
+    assertThat(peers.cards().callsAbout(orders.id(order)))
+        .containsExactly("refund " + leftMinor + " " + providerRef);
+  }
+
+  @Test
+  void nothingIsLeftOfAnOverrefundedOrder() {
+    assertThat(post("overrefunded", "refunds", "{'amountMinor':1}"))
+        .isEqualTo("422 refund-too-high");
+  }
+
+  @Test
+  void aPendingRefundOfAShareEndsByItsWebhook() {
+    JsonObject refund =
+        orders.items("/orders/" + orders.id("shareRefundPending") + "/refunds").get(0);
+    orders.report(
+        BANK, "refunded", "split-whole", 200, Map.of("refundRef", refund.getString("refundRef")));
+    assertThat(orders.state("shareRefundPending")).isEqualTo("PAID +900 -200");
+  }
+
+  @Test
+  void anOrderWithAShareTakesTheRestOfItsMoney() {
+    transfer("rest-of-a-share", 1500, "shareOfAPart");
+    assertThat(orders.state("shareOfAPart")).isEqualTo("PAID +2000 -0");
+  }
+
+  @Test
+  void aRefundThatCameFirstCountsWhenItsPaymentArrives() {
+    transfer("late", 1000, "refundedBeforePaid");
+    assertThat(orders.state("refundedBeforePaid")).isEqualTo("PAID +1000 -250");
+  }
+
+  @Test
+  void splitAndSharedTransfersAreNotBookedAgain() {
+    String arrived = BANK + " EUR arrivedMinor";
+    int before = orders.totals(Set.of(BANK)).getInt(arrived);
+    orders.report(BANK, "settled", "split", 4000, Map.of("orderId", "several"));
+    transfer("shared", 1000, "sharedFirst");
+    transfer("shared", 500, "sharedSecond");
+    transfer("shared", 300, "sharedThird");
+    assertThat(orders.totals(Set.of(BANK)).getInt(arrived)).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"split, forTheRemainder, PAID +620 -0", "shared, sharedThird, PAID +300 -0"})
+  void aRemainderOrAWaitingShareCanBeApplied(String providerRef, String order, String state) {
+    assertThat(
+            decide(
+                Api.OPERATOR,
+                orders.unapplied(providerRef) + "/resolution",
+                Api.applyTo(orders.id(order))))
+        .isEqualTo("200");
+    assertThat(orders.state(order)).isEqualTo(state);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"of-voided, 500", "split-whole, 600", "part-refunded, 900"})
+  void whatIsLeftOfUnappliedMoneyCanBeReturned(String providerRef, int leftMinor) {
+    assertThat(
+            decide(
+                Api.OPERATOR, orders.unapplied(providerRef) + "/refunds", "{'reason':'no order'}"))
+        .isEqualTo("201");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(peers.cards().callsAbout(providerRef))
+                    .containsExactly("refund " + leftMinor + " " + providerRef));
+  }
+
+  @Test
+  void aSplitAndACancellationThatWaitedForApprovalAreCarriedOutOnce() {
+    approveTwice("waitingSplit");
+    approveTwice("waitingCancellation");
+    assertThat(Stream.of("shareWaiting1", "shareWaiting2", "toVoid").map(orders::state))
+        .containsExactly("PAID +6000 -0", "PAID +7000 -0", "CANCELLED +0 -0");
+  }
+
+  @Test
+  void decisionsBeforeTheUpgradeCountTowardsTheDailyLimit() {
+    assertThat(voidAsClerk("aboveTheDailyLimit")).isEqualTo("202");
+    assertThat(voidAsClerk("withinTheDailyLimit")).isEqualTo("200");
+  }
+
+  private String voidAsClerk(String order) {
+    return decide(
+        Schema55Writer.CLERK,
+        Api.ADMIN_ORDERS + "/" + orders.id(order) + "/cancellation",
+        "{'reason':'credit note'}");
+  }
+
+  @Test
+  void anOrderIsFoundByItsMetadataUnlessThatWasErased() {
+    ConsolePages console = ConsolePages.of(new Site(server, null), Api.OPERATOR);
+    assertThat(console.open("orders.xhtml?metadata=ann@example.com").text())
+        .contains(orders.id("searchable"))
+        .doesNotContain(orders.id("erased"));
+    assertThat(console.open("orders.xhtml?metadata=bob@example.com").text())
+        .doesNotContain(orders.id("erased"));
+  }
+
+  @Test
+  void aResentMessageGetsItsStoredReply() {
+    try (MessagePartner partner = MessagePartner.of(new Site(server, null))) {
+      MessagePartner.Reply reply =
+          partner.ask("justonce.orders", "byMessage", Schema55Writer.ORDER_MESSAGE);
+      assertThat(reply.status()).isEqualTo(201);
+      assertThat(reply.body().getString("id")).isEqualTo(orders.id("byMessage"));
+    }
+  }
+}

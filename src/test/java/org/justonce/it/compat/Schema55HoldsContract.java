@@ -1,0 +1,165 @@
+package org.justonce.it.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.it.compat.NamedOrders.json;
+import static org.justonce.it.compat.ReleasedPeers.CARDS;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.TestBed;
+
+/** As {@link Schema39Contract}, and the holds that {@link Schema55Holds} has stored go on, too. */
+abstract class Schema55HoldsContract extends Schema39Contract {
+
+  final NamedOrders orders;
+
+  Schema55HoldsContract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
+    super(bed, data, name, beforeStart);
+    orders = new NamedOrders(server);
+  }
+
+  /** Sends a shop's request under a new key, and returns its status and problem code. */
+  String post(String order, String operation, String body) {
+    Api client = new Api(server, Api.ACME);
+    String path = orders.path(order, operation);
+    return (body.isEmpty() ? client.post(path) : client.post(path, json(body)))
+        .key(UUID.randomUUID().toString())
+        .send()
+        .summary();
+  }
+
+  /** Shows that exactly this amount is left, by refunding it. */
+  void refundAllThatIsLeft(String order, int amountMinor) {
+    assertThat(post(order, "refunds", "{'amountMinor':" + (amountMinor + 1) + "}"))
+        .isEqualTo("422 refund-too-high");
+    assertThat(post(order, "refunds", "{'amountMinor':" + amountMinor + "}")).isEqualTo("201");
+  }
+
+  void approveTwice(String approval) {
+    assertThat(approve(Api.OPERATOR, approval).summary()).isEqualTo("403 second-person-required");
+    assertThat(approve(Schema39Writer.ACCOUNTANT, approval).status()).isEqualTo(200);
+    assertThat(approve(Schema39Writer.ACCOUNTANT, approval).status()).isEqualTo(200);
+  }
+
+  private List<String> calls(String order) {
+    return peers.cards().callsAbout(memory.getString(order));
+  }
+
+  private String report(String type, String order, String providerRef, int amountMinor) {
+    return orders.report(
+        CARDS,
+        type,
+        providerRef,
+        amountMinor,
+        Map.of("orderId", orders.id(order), "paymentId", memory.getString(order)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"held", "heldTwice"})
+  void aHoldIsCapturedOnce(String order) {
+    assertThat(post(order, "capture", "{'amountMinor':9001}")).isEqualTo("422 capture-too-high");
+    assertThat(post(order, "capture", "{'amountMinor':8000}")).isEqualTo("202");
+    orders.awaitState(order, "PAID CAPTURED +8000 -0");
+
+    assertThat(post(order, "capture", "{'amountMinor':8000}")).isEqualTo("200");
+    assertThat(calls(order)).singleElement().asString().startsWith("capture 8000 ");
+  }
+
+  @Test
+  void aHoldIsReleasedWhenItsOrderIsCancelled() {
+    assertThat(post("heldToCancel", "cancellation", "")).isEqualTo("200");
+    orders.awaitState("heldToCancel", "CANCELLED RELEASED +0 -0");
+    assertThat(calls("heldToCancel")).containsExactly("cancel");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"heldForStaff", "capturePending"})
+  void aCaptureThatTheProviderReportsPaysTheOrder(String order) {
+    assertThat(report("settled", order, "money-of-" + order, KeyedProvider.PENDING_CAPTURE))
+        .isEqualTo("APPLIED");
+    assertThat(orders.state(order)).isEqualTo("PAID CAPTURED +7777 -0");
+  }
+
+  @Test
+  void anOpenPageOnlyHoldsTheMoney() {
+    report("authorized", "pageToHold", "new-hold", 9000);
+    assertThat(orders.state("pageToHold")).isEqualTo("INVENTORY_RESERVED HELD +0 -0");
+  }
+
+  @Test
+  void aCaptureWithAnUnknownOutcomeIsRetriedUnderItsKey() {
+    orders.awaitState("captureUnknown", "PAID CAPTURED +7000 -0");
+    assertThat(calls("captureUnknown")).containsOnly(memory.getString("unknownCapture"));
+  }
+
+  @Test
+  void aReleaseWithAnUnknownOutcomeIsRetried() {
+    orders.awaitState("releaseUnknown", "CANCELLED RELEASED +0 -0");
+    assertThat(calls("releaseUnknown")).containsOnly("cancel");
+  }
+
+  @Test
+  void aCaptureAfterARejectedOneHasAnotherKey() {
+    assertThat(post("captureRejected", "capture", "")).isEqualTo("202");
+    orders.awaitState("captureRejected", "PAID CAPTURED +9000 -0");
+    assertThat(calls("captureRejected"))
+        .singleElement()
+        .asString()
+        .doesNotEndWith(memory.getString("rejectedCaptureKey"));
+  }
+
+  @Test
+  void aCaptureThatWaitedForApprovalIsCarriedOutOnce() {
+    approveTwice("waitingCapture");
+    orders.awaitState("captureWaiting", "PAID CAPTURED +2000 -0");
+    assertThat(calls("captureWaiting")).hasSize(1);
+  }
+
+  @Test
+  void refundsAreLimitedToTheCapturedMoneyAndNameItsReference() {
+    refundAllThatIsLeft("capturedInPart", 5000);
+    orders.awaitState("capturedInPart", "PAID CAPTURED +6000 -6000");
+    assertThat(peers.cards().callsAbout(orders.id("capturedInPart")))
+        .containsExactly("refund 5000 money-" + memory.getString("capturedInPart"));
+  }
+
+  @Test
+  void capturedMoneyIsNotBookedAgain() {
+    assertThat(report("settled", "captured", "money-" + memory.getString("captured"), 9000))
+        .isEqualTo("ALREADY_PAID");
+    assertThat(orders.state("captured")).isEqualTo("PAID CAPTURED +9000 -0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"released, CANCELLED RELEASED +0 -0", "lapsed, INVENTORY_RESERVED LAPSED +0 -0"})
+  void aLateWebhookDoesNotReviveAHoldThatHasEnded(String order, String state) {
+    report("authorized", order, order, 9000);
+    assertThat(post(order, "capture", "")).startsWith("409");
+    assertThat(orders.state(order)).isEqualTo(state);
+    assertThat(calls(order)).isEmpty();
+  }
+
+  @Test
+  void stripesEventsChangeNothingUnderTheirOldIdsOrNewOnes() {
+    JsonObject before = orders.totals(Set.of("stripe"));
+    for (JsonObject event : memory.getJsonArray("stripeEvents").getValuesAs(JsonObject.class)) {
+      assertThat(orders.deliverFromStripe("stripe", event)).isIn("DUPLICATE_DELIVERY", "IGNORED");
+      orders.deliverFromStripe(
+          "stripe",
+          Json.createObjectBuilder(event).add("id", event.getString("id") + "_again").build());
+    }
+    assertThat(orders.state("atStripe")).isEqualTo("PAID CAPTURED +6000 -500");
+    assertThat(orders.totals(Set.of("stripe"))).isEqualTo(before);
+  }
+}
