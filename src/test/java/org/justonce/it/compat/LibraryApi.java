@@ -136,15 +136,19 @@ final class LibraryApi {
         JarEntry entry = new JarEntry(name);
         entry.setTimeLocal(ANY_TIME);
         signatures.putNextEntry(entry);
-        try (DataInputStream code =
-            new DataInputStream(new BufferedInputStream(jar.getInputStream(jar.getEntry(name))))) {
-          signatureOf(new ClassFile(code)).write(new DataOutputStream(signatures));
-        }
+        signatureOf(read(jar, name)).write(new DataOutputStream(signatures));
       }
     }
   }
 
-  private static Set<String> classes(JarFile jar) {
+  static ClassFile read(JarFile jar, String entry) throws IOException {
+    try (DataInputStream code =
+        new DataInputStream(new BufferedInputStream(jar.getInputStream(jar.getEntry(entry))))) {
+      return new ClassFile(code);
+    }
+  }
+
+  static Set<String> classes(JarFile jar) {
     return jar.stream()
         .map(JarEntry::getName)
         .filter(name -> name.endsWith(".class"))

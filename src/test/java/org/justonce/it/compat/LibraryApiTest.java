@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What breaks a user of a library is told from what does not, by the signatures alone. */
 class LibraryApiTest {
@@ -77,6 +79,25 @@ class LibraryApiTest {
             "library.Shop$Listener.lost(): method added to interface",
             "library.Shop$Closed: class now checked exception",
             "library.Shop$Closed: superclass removed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "(int units, int price, int tax) { public Line(int units, int price) { this(units, price, 0); } }",
+        "(int price, int units) {}"
+      })
+  void changedRecordComponentsAreSeenThoughAllSignaturesStay(String changed)
+      throws IOException, ClassNotFoundException {
+    String source =
+        "package library; public class Shop { public record Line%s record Hidden(int x) {} }";
+    File released = jar("released", source.formatted("(int units, int price) {}"));
+    File later = jar("later", source.formatted(changed));
+    String promise = "library.Shop$Line(int units, int price)";
+
+    assertThat(LibraryApi.broken(released, later)).isEmpty();
+    assertThat(RecordComponents.of(released)).containsExactly(promise);
+    assertThat(RecordComponents.of(later)).hasSize(1).doesNotContain(promise);
   }
 
   private File signatures() throws IOException {

@@ -4,12 +4,44 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.BuildOutput;
 
 /** An application that was built with a released library is built and runs with this one. */
 class LibraryPromiseIT {
+
+  /**
+   * The records to which a later release has added components, so that no build can serve both. The
+   * later form is the promise.
+   */
+  private static final Map<String, List<String>> EXTENDED_SINCE =
+      Map.of(
+          "schema-15", List.of("org.justonce.messaging.WaitingEvent"),
+          "schema-30", List.of("org.justonce.client.Problem"),
+          "schema-39",
+              List.of("org.justonce.client.Problem", "org.justonce.messaging.OutgoingMessage"));
+
+  @ParameterizedTest
+  @MethodSource(Promises.RELEASES)
+  void everyReleasedRecordHasTheSameComponents(String release)
+      throws IOException, ClassNotFoundException {
+    Set<String> records = new TreeSet<>();
+    for (String jar : List.of("sdk.jar", "layers.jar", "client.jar")) {
+      records.addAll(RecordComponents.of(BuildOutput.ofLibraries("justonce-" + jar).toFile()));
+    }
+    Promises.write("records.txt", records);
+
+    assertThat(Promises.gone(release, "records.txt", records))
+        .as("released records whose components have changed")
+        .map(line -> line.substring(0, line.indexOf('(')))
+        .containsExactlyElementsOf(EXTENDED_SINCE.getOrDefault(release, List.of()));
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -19,7 +51,10 @@ class LibraryPromiseIT {
     "schema-30, client.jar",
     "schema-39, sdk.jar",
     "schema-39, layers.jar",
-    "schema-39, client.jar"
+    "schema-39, client.jar",
+    "schema-55, sdk.jar",
+    "schema-55, layers.jar",
+    "schema-55, client.jar"
   })
   void everyPublicOrProtectedPartOfTheReleasedClassesIsAsItWas(String release, String jar)
       throws IOException {
