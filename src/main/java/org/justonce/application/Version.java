@@ -17,7 +17,7 @@ import org.justonce.platform.Log;
 public class Version {
 
   /** That of the pom; a test compares them. */
-  public static final String NUMBER = "1.1.0";
+  public static final String NUMBER = "1.2.0";
 
   @Inject private Figures figures;
 
