@@ -7,6 +7,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -43,6 +44,23 @@ public class ProviderAccounts {
           "SELECT COALESCE(MIN(begun_at), CURRENT_TIMESTAMP) FROM payment_attempt WHERE provider = ?",
           row -> row.getTimestamp(1).toInstant());
 
+  /**
+   * The id of a payment moves to its attempt when that ends. Both tables are read backwards along
+   * their primary keys, which grow with time.
+   */
+  private static final SqlQuery<String> LAST_OPENED =
+      new SqlQuery<>(
+          """
+          SELECT * FROM (
+            SELECT provider_payment_id, opened_at FROM payment_request WHERE provider = ?
+            ORDER BY id DESC FETCH FIRST 1 ROWS ONLY) last_open
+          UNION ALL
+          SELECT * FROM (
+            SELECT provider_payment_id, begun_at FROM payment_attempt WHERE provider = ? AND provider_payment_id IS NOT NULL
+            ORDER BY order_id DESC, attempt DESC FETCH FIRST 1 ROWS ONLY) last_ended
+          ORDER BY 2 DESC""",
+          row -> row.getString(1));
+
   private Database database;
 
   /** For the container. */
@@ -56,6 +74,11 @@ public class ProviderAccounts {
   /** The row of a configured provider; made now if there is none. */
   public ProviderAccount of(String provider) {
     return readOrAdd(provider);
+  }
+
+  /** The provider's id of the payment that was opened there last; empty if there is none. */
+  public Optional<String> lastOpened(String provider) {
+    return database.read(LAST_OPENED, provider, provider).stream().findFirst();
   }
 
   /** The mark of our payments at the provider. Transaction: mandatory. */

@@ -28,7 +28,8 @@ import org.justonce.setting.Setting;
  *     back
  * @param hasLookups whether a generic provider has the optional calls
  * @param pollInterval how often it is asked for what its webhooks may have missed
- * @param account the connected account at Stripe that is called, and whose events are ours
+ * @param account the connected account at Stripe whose events are ours
+ * @param openOn where new payments are opened; empty to follow the last payment
  */
 public record ProviderSettings(
     String name,
@@ -41,7 +42,16 @@ public record ProviderSettings(
     List<String> webhookSecrets,
     boolean hasLookups,
     Duration pollInterval,
-    Optional<String> account) {
+    Optional<String> account,
+    Optional<OpenOn> openOn) {
+
+  /** The Stripe accounts on which a payment can be opened. */
+  public enum OpenOn {
+    /** The account of the API key. */
+    PLATFORM,
+    /** The connected account. */
+    ACCOUNT
+  }
 
   /** The protocol of a provider whose settings name or imply no other. */
   public static final String DEFAULT_TYPE = "generic";
@@ -111,7 +121,9 @@ public record ProviderSettings(
         Duration.parse(value.apply(Setting.PROVIDER_POLL_INTERVAL)),
         settings
             .apply(prefix + ".account")
-            .map(id -> requireToken(prefix + ".account", id.strip())));
+            .map(id -> requireToken(prefix + ".account", id.strip())),
+        Optional.ofNullable(value.apply(Setting.PROVIDER_OPEN_ON))
+            .map(text -> OpenOn.valueOf(text.toUpperCase(Locale.ROOT))));
   }
 
   /**

@@ -239,6 +239,7 @@ public enum Setting {
   PROVIDER_WEBHOOK_SECRETS(ofProvider(".webhook-secrets"), null, TEXT),
   PROVIDER_LOOKUPS(ofProvider(".lookups"), "false", TRUTH),
   PROVIDER_POLL_INTERVAL(ofProvider(".poll-interval"), "PT2M", duration("PT0.001S", "P1D")),
+  PROVIDER_OPEN_ON(ofProvider(".open-on"), null, oneOf("platform", "account")),
   PROVIDER_TENANTS(ofProvider(".tenants"), null, TEXT),
   PROVIDER_ACCOUNT(ofProvider(".account"), null, TEXT),
   WEBHOOK_TOLERANCE("justonce.payment.webhook-tolerance", "PT5M", duration("PT1S", "PT24H")),

@@ -64,11 +64,13 @@ public final class StripeApi {
 
   private final StripeLedger ledger;
   private final Map<String, Kept> keys = new HashMap<>();
+  private final Map<String, StripeApi> connectedAccounts = new HashMap<>();
   private final Queue<Late> late = new ArrayDeque<>();
   private final Queue<Fault> next = new ArrayDeque<>();
   private final List<String> calls = new ArrayList<>();
   private Function<String, Fault> faults = call -> Fault.NONE;
   private String account;
+  private boolean hasManagedPayments = true;
   private Map<String, String> lastForm = Map.of();
 
   public StripeApi(StripeLedger ledger) {
@@ -83,6 +85,20 @@ public final class StripeApi {
   /** Makes the ledger that of a connected account, which no other has. /connect/authentication */
   public synchronized void belongTo(String connected) {
     account = connected;
+  }
+
+  /** Adds a connected account with its own objects, idempotency keys and faults. */
+  public synchronized StripeApi connect(String id, StripeLedger own) {
+    StripeApi api = new StripeApi(own);
+    api.belongTo(id);
+    own.objects.belongTo(id);
+    connectedAccounts.put(id, api);
+    return api;
+  }
+
+  /** As in the dashboard of an account that sells in its own name. */
+  public synchronized void turnManagedPaymentsOff() {
+    hasManagedPayments = false;
   }
 
   /** Of the next request that creates a session, a capture or a refund. */
@@ -112,6 +128,10 @@ public final class StripeApi {
 
   public synchronized Response serve(
       String method, URI uri, UnaryOperator<String> header, String body) {
+    StripeApi connected = connectedAccounts.get(header.apply("Stripe-Account"));
+    if (connected != null) {
+      return connected.serve(method, uri, header, body);
+    }
     catchUp();
     String path = uri.getPath();
     calls.add(method + " " + path);
@@ -181,7 +201,7 @@ public final class StripeApi {
       return error(400, "parameter_missing");
     }
     // an account can have Managed Payments on by default. /payments/managed-payments
-    if (!"false".equals(form.get("managed_payments[enabled]"))) {
+    if (hasManagedPayments && !"false".equals(form.get("managed_payments[enabled]"))) {
       return error(400, "tax_code_missing");
     }
     if (end < ledger.now() + 30 * 60 || end > ledger.now() + DAY) {
@@ -214,11 +234,11 @@ public final class StripeApi {
   /** Expires a session, or cancels or captures an intent. /api/payment_intents */
   private Response act(String[] path, Map<String, String> form) {
     String id = path[path.length - 2];
-    if (path[2].equals("checkout")) {
-      return ledger.isOpen(id) ? ok(ledger.expire(id)) : error(400, "session_not_open");
-    }
     if (ledger.get(id) == null) {
       return error(404, "resource_missing");
+    }
+    if (path[2].equals("checkout")) {
+      return ledger.isOpen(id) ? ok(ledger.expire(id)) : error(400, "session_not_open");
     }
     if (!ledger.holds.isHeld(id)) {
       return error(400, "payment_intent_unexpected_state");

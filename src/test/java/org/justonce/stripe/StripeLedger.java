@@ -19,7 +19,7 @@ public final class StripeLedger {
   public final StripeHolds holds;
 
   private final Supplier<Instant> clock;
-  private final StripeObjects objects = new StripeObjects(this::now);
+  final StripeObjects objects = new StripeObjects(this::now);
   private final Map<String, JsonObject> metadataOfIntents = new HashMap<>();
 
   public StripeLedger(Supplier<Instant> clock) {

@@ -22,9 +22,15 @@ final class StripeObjects {
   private final Map<String, JsonObject> objects = new HashMap<>();
   private final Map<Match, Map<Integer, JsonObject>> index = new HashMap<>();
   private final List<JsonObject> unsent = new ArrayList<>();
+  private String account = "";
 
   StripeObjects(LongSupplier now) {
     this.now = now;
+  }
+
+  /** Ids are unique across accounts, and events name their connected account. /connect/webhooks */
+  void belongTo(String connected) {
+    account = connected;
   }
 
   JsonObject get(String id) {
@@ -42,7 +48,7 @@ final class StripeObjects {
   }
 
   String add(String prefix, String kind, Map<String, Object> fields) {
-    String id = prefix + "_" + (objects.size() + 1);
+    String id = prefix + (account.isEmpty() ? "" : "_" + account) + "_" + (objects.size() + 1);
     put(
         id,
         JSON.createObjectBuilder(fields)
@@ -60,7 +66,8 @@ final class StripeObjects {
         JSON.createObjectBuilder(get(id)).addAll(JSON.createObjectBuilder(fields)).build();
     put(id, changed);
     for (String type : events) {
-      unsent.add(get(add("evt", "event", Map.of("type", type, "data", Map.of("object", changed)))));
+      String event = add("evt", "event", Map.of("type", type, "data", Map.of("object", changed)));
+      unsent.add(account.isEmpty() ? get(event) : change(event, Map.of("account", account)));
     }
     return changed;
   }

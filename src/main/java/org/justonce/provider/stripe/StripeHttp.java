@@ -11,21 +11,28 @@ import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.StrictJson;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.ProviderSettings.OpenOn;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RefusedByProviderException;
 
 /** Sends the requests of Stripe's library as those to other providers are sent. */
 final class StripeHttp extends HttpClient {
 
+  /** The error code for an object that the account does not have. */
+  static final String MISSING = "resource_missing";
+
+  private static final int FORBIDDEN = 403;
   private static final int LONGEST_REASON = 300;
 
   /** A page of events is the longest. */
@@ -33,11 +40,14 @@ final class StripeHttp extends HttpClient {
 
   private final ProviderHttp http;
   private final ProviderSettings provider;
+  private final Supplier<List<OpenOn>> accounts;
 
-  StripeHttp(ProviderHttp http, ProviderSettings provider) {
+  /** {@code accounts} gives the one or two accounts to call, in order. */
+  StripeHttp(ProviderHttp http, ProviderSettings provider, Supplier<List<OpenOn>> accounts) {
     super();
     this.http = http;
     this.provider = provider;
+    this.accounts = accounts;
   }
 
   /**
@@ -56,19 +66,9 @@ final class StripeHttp extends HttpClient {
     }
     headers.put("User-Agent", buildUserAgentString(request));
     URI uri = URI.create(request.url().toString());
-    OutboundRequest own =
-        new OutboundRequest(request.method().name(), uri, Map.copyOf(headers), body);
-    provider.account().ifPresent(account -> headers.put("Stripe-Account", account));
     try {
       OutboundResponse answer =
-          http.send(
-              provider, new OutboundRequest(own.method(), uri, headers, body), MAX_BODY_BYTES);
-      if (provider.account().isPresent()
-          && isMissing(answer)
-          && !uri.getPath().endsWith("/events")) {
-        // a payment from before the account was named is the platform's own
-        answer = http.send(provider, own, MAX_BODY_BYTES);
-      }
+          send(new OutboundRequest(request.method().name(), uri, headers, body));
       return new StripeResponse(
           answer.statusCode(), HttpHeaders.of(answer.headers()), body(answer));
     } catch (IOException | TimeoutException | InterruptedException e) {
@@ -76,8 +76,34 @@ final class StripeHttp extends HttpClient {
     }
   }
 
+  /** An object counts as missing only if each account says so. */
+  private OutboundResponse send(OutboundRequest request)
+      throws IOException, TimeoutException, InterruptedException {
+    List<OpenOn> order = accounts.get();
+    OutboundResponse first = sendTo(order.get(0), request);
+    boolean mayBeElsewhere = isMissing(first) || first.statusCode() == FORBIDDEN;
+    if (order.size() == 1 || !mayBeElsewhere) {
+      return first;
+    }
+    OutboundResponse second = sendTo(order.get(1), request);
+    return isMissing(second) ? first : second;
+  }
+
+  private OutboundResponse sendTo(OpenOn account, OutboundRequest request)
+      throws IOException, TimeoutException, InterruptedException {
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    headers.putAll(request.headers());
+    if (account == OpenOn.ACCOUNT) {
+      headers.put("Stripe-Account", provider.account().orElseThrow());
+    }
+    return http.send(
+        provider,
+        new OutboundRequest(request.method(), request.uri(), headers, request.body()),
+        MAX_BODY_BYTES);
+  }
+
   private static boolean isMissing(OutboundResponse response) {
-    return response.statusCode() / 100 == 4 && body(response).contains("\"resource_missing\"");
+    return response.statusCode() / 100 == 4 && body(response).contains("\"" + MISSING + "\"");
   }
 
   /** The library fails on an error that is not in Stripe's form, as when a proxy has answered. */
@@ -128,7 +154,7 @@ final class StripeHttp extends HttpClient {
       return new ProviderStatusException(status, true);
     }
     // a wrong address says 404 too, but not this
-    if (RefusedByProviderException.isMeantBy(status) || "resource_missing".equals(code)) {
+    if (RefusedByProviderException.isMeantBy(status) || MISSING.equals(code)) {
       throw new RefusedByProviderException(
           code == null ? "http-" + status : code, "Stripe refused: " + words(answer));
     }

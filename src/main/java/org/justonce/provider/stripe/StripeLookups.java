@@ -1,6 +1,5 @@
 package org.justonce.provider.stripe;
 
-import com.stripe.StripeClient;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.io.IOException;
@@ -36,14 +35,16 @@ final class StripeLookups implements ProviderLookups {
   /** Read again each time: clocks differ, and an event may be listed later than it is dated. */
   private static final Duration OVERLAP = Duration.ofMinutes(5);
 
-  private static final String SESSIONS = "/v1/checkout/sessions/";
+  static final String SESSIONS = "/v1/checkout/sessions/";
   private static final String INTENTS = "/v1/payment_intents/";
 
+  private final StripeAccounts accounts;
   private final StripeReader stripe;
   private final ProviderSettings provider;
 
-  StripeLookups(StripeClient client, ProviderSettings provider) {
-    this.stripe = new StripeReader(client);
+  StripeLookups(StripeAccounts accounts, ProviderSettings provider) {
+    this.accounts = accounts;
+    this.stripe = new StripeReader(accounts.ofExistingPayments());
     this.provider = provider;
   }
 
@@ -147,8 +148,10 @@ final class StripeLookups implements ProviderLookups {
                 StripeEvent.SUCCEEDED,
                 made - AuthorizationStore.AT_ONCE.toSeconds(),
                 made + AuthorizationStore.AT_ONCE.toSeconds());
+    StripeReader owner =
+        new StripeReader(accounts.of(INTENTS + ProviderHttp.encoded(intent.getString("id"))));
     JsonObject timed =
-        stripe.all(around).stream()
+        owner.all(around).stream()
             .filter(
                 event ->
                     intent
@@ -232,8 +235,9 @@ final class StripeLookups implements ProviderLookups {
         StripeEvent.POLLED.stream()
             .map(type -> "&types%5B%5D=" + type)
             .collect(Collectors.joining());
+    StripeReader polled = new StripeReader(accounts.ofNewPayments());
     JsonObject page =
-        stripe.list(
+        polled.list(
             "/v1/events?created%5Bgte%5D="
                 + (Math.min(from, to) - OVERLAP.toSeconds())
                 + "&created%5Blte%5D="

@@ -1,6 +1,5 @@
 package org.justonce.provider.stripe;
 
-import com.stripe.Stripe;
 import com.stripe.StripeClient;
 import com.stripe.exception.SignatureVerificationException;
 import com.stripe.model.Refund;
@@ -28,6 +27,7 @@ import org.justonce.order.value.RefundStatus;
 import org.justonce.provider.Callback;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.PaymentEventReader;
+import org.justonce.provider.ProviderAccounts;
 import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderEvents;
 import org.justonce.provider.ProviderHttp;
@@ -58,18 +58,20 @@ public class StripeProtocol implements ProviderProtocol {
   private static final String SECRET_PREFIX = "whsec_";
   private static final String PUBLIC_KEY_PREFIX = "pk_";
 
-  private final Map<String, StripeClient> clients = new TreeMap<>();
+  private final Map<String, StripeAccounts> clients = new TreeMap<>();
   private final Map<String, ProviderSettings> accounts = new TreeMap<>();
   private long toleranceSeconds;
 
   private ProviderHttp http;
+  private ProviderAccounts stored;
 
   /** For the container. */
   StripeProtocol() {}
 
   @Inject
-  public StripeProtocol(ProviderHttp http) {
+  public StripeProtocol(ProviderHttp http, ProviderAccounts stored) {
     this.http = http;
+    this.stored = stored;
   }
 
   @Override
@@ -83,7 +85,11 @@ public class StripeProtocol implements ProviderProtocol {
     for (ProviderSettings provider : providers) {
       check(provider);
       accounts.put(provider.name(), provider);
-      provider.apiKey().ifPresent(key -> clients.put(provider.name(), client(provider, key)));
+      if (provider.apiKey().isPresent()) {
+        clients.put(
+            provider.name(),
+            new StripeAccounts(http, provider, () -> stored.lastOpened(provider.name())));
+      }
     }
   }
 
@@ -92,6 +98,11 @@ public class StripeProtocol implements ProviderProtocol {
     String webhookSecrets = provider.setting("webhook-secrets");
     if (provider.apiKey().filter(key -> key.startsWith(PUBLIC_KEY_PREFIX)).isPresent()) {
       throw new IllegalArgumentException(apiKey + " must be a secret key, not the publishable one");
+    }
+    if (provider.account().isEmpty()
+        && provider.openOn().equals(Optional.of(ProviderSettings.OpenOn.ACCOUNT))) {
+      throw new IllegalArgumentException(
+          provider.setting("account") + " must be set, since open-on is account");
     }
     if (provider.webhookSecrets().isEmpty()) {
       throw new IllegalArgumentException(
@@ -103,17 +114,6 @@ public class StripeProtocol implements ProviderProtocol {
             webhookSecrets + ": a secret must begin with " + SECRET_PREFIX);
       }
     }
-  }
-
-  private StripeClient client(ProviderSettings provider, String apiKey) {
-    Stripe.enableTelemetry = false;
-    StripeClient.StripeClientBuilder client =
-        StripeClient.builder()
-            .setApiKey(apiKey)
-            .setMaxNetworkRetries(0)
-            .setHttpClient(new StripeHttp(http, provider));
-    provider.url().ifPresent(url -> client.setApiBase(url.toString()));
-    return client.build();
   }
 
   @Override
@@ -136,7 +136,7 @@ public class StripeProtocol implements ProviderProtocol {
       throws IOException, TimeoutException, InterruptedException {
     SessionCreateParams wish = StripeSession.of(request);
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(request.key()).build();
-    StripeClient client = clients.get(provider.name());
+    StripeClient client = clients.get(provider.name()).ofNewPayments();
     Session session =
         StripeHttp.answer(() -> client.v1().checkout().sessions().create(wish, options));
     return ProviderPayment.read(session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
@@ -151,7 +151,7 @@ public class StripeProtocol implements ProviderProtocol {
   @Override
   public Optional<ProviderAuthorizations> authorizations(ProviderSettings provider) {
     return Optional.ofNullable(clients.get(provider.name()))
-        .map(client -> new StripeAuthorizations(client, provider));
+        .map(client -> new StripeAuthorizations(client.ofExistingPayments(), provider));
   }
 
   @Override
@@ -176,7 +176,7 @@ public class StripeProtocol implements ProviderProtocol {
   @Override
   public ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException {
-    StripeClient client = clients.get(provider.name());
+    StripeClient client = clients.get(provider.name()).ofExistingPayments();
     RefundCreateParams.Builder wish =
         RefundCreateParams.builder()
             .setPaymentIntent(refund.providerRef())

@@ -183,6 +183,12 @@ public final class TestedShop implements AutoCloseable {
     api = new StripeApi(stripe);
     generic.clear();
     watcher = (request, response) -> {};
+    restart(names, more);
+    work();
+  }
+
+  /** Reads the settings anew, and keeps the books and the accounts. */
+  void restart(List<String> names, Map<String, String> more) {
     Map<String, String> settings = new TreeMap<>();
     for (String name : names) {
       settings.put(PREFIX + name + ".url", "http://127.0.0.1:1");
@@ -192,16 +198,16 @@ public final class TestedShop implements AutoCloseable {
         settings.put(PREFIX + name + ".webhook-secrets", SECRET);
       } else {
         settings.put(PREFIX + name + ".lookups", String.valueOf(!name.equals("plain")));
-        generic.put(name, new GenericAccount(name));
+        generic.computeIfAbsent(name, GenericAccount::new);
       }
     }
     more.forEach((name, value) -> settings.put(PREFIX + name, value));
     ProviderHttp http = new StandInHttp(this::serve);
     providers.configure(
-        List.of(new StripeProtocol(http), new GenericProtocol(new LoopbackListeners(), http)),
+        List.of(
+            new StripeProtocol(http, accounts), new GenericProtocol(new LoopbackListeners(), http)),
         settings.keySet(),
         name -> Optional.ofNullable(settings.get(name)));
-    work();
   }
 
   private StripeApi.Response serve(String provider, OutboundRequest request) {
