@@ -116,7 +116,7 @@ public enum Setting {
   REDELIVERY_MULTIPLIER(
       "justonce.broker.redelivery-multiplier",
       "2.0",
-      matching("[1-9][0-9]*(\\.[0-9]+)?", "1.0 or more")),
+      new Rule("1.0 or more", text -> Double.parseDouble(text) >= 1, false)),
   BROKER_ID_CACHE_SIZE("justonce.broker.id-cache-size", "20000", atLeast(1)),
   MESSAGES_SESSIONS("justonce.messages.sessions", "5", atLeast(1)),
   MESSAGES_WINDOW_BYTES("justonce.messages.window.bytes", "0", atLeast(0)),
@@ -125,7 +125,7 @@ public enum Setting {
   PAYMENTS_QUEUE("justonce.messages.payment-results-queue", "justonce.payment-results", TEXT),
   ORDERS_QUEUE("justonce.messages.orders-queue", "justonce.orders", TEXT),
   STOCK_QUEUE("justonce.messages.stock-movements-queue", "justonce.stock-movements", TEXT),
-  REPLY_GIVE_UP_AFTER("justonce.messages.reply-give-up-after", "P1D", duration("PT1S")),
+  REPLY_GIVE_UP_AFTER("justonce.messages.reply-give-up-after", "P1D", duration("PT0S")),
   CORRELATE_BY(
       "justonce.messages.correlate-by", "auto", oneOf("auto", "messageId", "JMSMessageID")),
   DEAD_LETTER_QUEUE("justonce.messages.dead-letter-queue", "DLQ", TEXT),
@@ -188,9 +188,7 @@ public enum Setting {
   ROUTE_HARMLESS_STATUSES(
       ofRoute(".harmless-statuses"),
       "401,403,425,429",
-      matching(
-          "none|[45][0-9]{2}( *, *[45][0-9]{2})*",
-          "none, or statuses from 400 to 599, separated by commas")),
+      listOf(" *(none|[45][0-9]{2}) *", "none, or statuses from 400 to 599, separated by commas")),
   ROUTE_FINGERPRINT_HEADERS(ofRoute(".fingerprint-headers"), null, TEXT),
   ROUTE_OPEN_PATHS(ofRoute(".open-paths"), null, TEXT),
   ROUTE_REPLAY_COOKIES(ofRoute(".replay-cookies"), "false", TRUTH),
@@ -215,7 +213,7 @@ public enum Setting {
 
   // orders
   ORDER_RESERVATION("justonce.order.reservation", "PT30M", POSITIVE),
-  ORDER_LONGEST_RESERVATION("justonce.order.longest-reservation", "P14D", POSITIVE),
+  ORDER_LONGEST_RESERVATION("justonce.order.longest-reservation", "P14D", duration("PT0S")),
   ORDER_PAYMENT_TERM("justonce.order.payment-term", "P90D", POSITIVE),
   ORDER_SEARCHABLE_METADATA(
       "justonce.order.searchable-metadata",
@@ -239,9 +237,9 @@ public enum Setting {
   PROVIDER_WEBHOOK_SECRETS(ofProvider(".webhook-secrets"), null, TEXT),
   PROVIDER_LOOKUPS(ofProvider(".lookups"), "false", TRUTH),
   PROVIDER_POLL_INTERVAL(ofProvider(".poll-interval"), "PT2M", duration("PT0.001S", "P1D")),
-  PROVIDER_OPEN_ON(ofProvider(".open-on"), null, oneOf("platform", "account")),
   PROVIDER_TENANTS(ofProvider(".tenants"), null, TEXT),
   PROVIDER_ACCOUNT(ofProvider(".account"), null, TEXT),
+  PROVIDER_OPEN_ON(ofProvider(".open-on"), null, oneOf("platform", "account")),
   WEBHOOK_TOLERANCE("justonce.payment.webhook-tolerance", "PT5M", duration("PT1S", "PT24H")),
   WEBHOOK_MAX_CONCURRENT("justonce.payment.webhook-max-concurrent", "8", atLeast(1));
 

@@ -42,7 +42,11 @@ public final class StripeServer implements AutoCloseable {
         .with(SETTINGS + "webhook-secrets", SECRET)
         .with(SETTINGS + "type", "stripe")
         .with(SETTINGS + "poll-interval", pollInterval)
-        .with(SETTINGS + "url", "http://127.0.0.1:" + server.getAddress().getPort());
+        .with(SETTINGS + "url", url());
+  }
+
+  public String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
   /** The customer pays: the payment intent. */

@@ -1,0 +1,124 @@
+package org.justonce.it.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.it.rig.OnLibertyOnly;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.PostgresDatabase;
+import org.justonce.it.rig.RecordedResults;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.StripeServer;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/**
+ * Settings as the manual of a release taught them have the effects that they had in that release.
+ * One server has the settings of all releases. To record a release, which gets only its own:
+ *
+ * <pre>
+ * ./mvnw verify -Dit.test=ReleasedSettingsIT -Drelease=schema-55 -Drelease.build=ITS_TARGET_FOLDER
+ * </pre>
+ */
+@Tag("landing")
+@OwnServers
+@ExtendWith(TestBedExtension.class)
+@OnLibertyOnly("settings of the embedded broker")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ReleasedSettingsIT {
+
+  private final Map<String, StripeServer> stripes = new HashMap<>();
+  private final Map<String, Set<String>> namesOfSettings = new HashMap<>();
+  private final boolean isRecording = RecordedResults.releaseToRecord().isPresent();
+  private final Site site;
+
+  ReleasedSettingsIT(TestBed bed) throws IOException {
+    PostgresDatabase database = bed.postgres().create("released_settings");
+    Path war =
+        RecordedResults.releasedBuild()
+            .map(build -> build.resolve("justonce.war"))
+            .orElseGet(TestArchive::product);
+    ServerSetup setup = ServerSetup.postgres("released-settings", war, database);
+    ReleasedPeers peers = new ReleasedPeers(bed);
+    for (String release : releases()) {
+      StripeServer stripe = bed.keep(new StripeServer());
+      stripes.put(release, stripe);
+      Map<String, String> addresses =
+          Map.of(
+              "@stripe@",
+              stripe.url(),
+              "@provider@",
+              peers.provider().url(),
+              "@service@",
+              peers.service().url("/api/"));
+      Properties settings = new Properties();
+      settings.load(
+          new StringReader(
+              Files.readString(
+                  Promises.released(release, "programs/settings.properties").toPath())));
+      namesOfSettings.put(release, settings.stringPropertyNames());
+      for (String name : settings.stringPropertyNames()) {
+        String value = settings.getProperty(name);
+        setup = setup.with(name, addresses.getOrDefault(value, value));
+      }
+    }
+    site = new Site(bed.start(setup), database.rows());
+  }
+
+  static List<String> releases() {
+    return RecordedResults.releaseToRecord()
+        .map(List::of)
+        .orElse(List.of("schema-39", "schema-55"));
+  }
+
+  @AfterAll
+  void end() {
+    site.server().close();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void settingsHaveTheEffectsThatTheyHad(String release) {
+    compare(
+        RecordedResults.of(release, "settings"),
+        new SettingsProgram(site).run(namesOfSettings.get(release)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void stripesAccountMeansWhatItMeant(String release) {
+    RecordedResults recorded = RecordedResults.of(release, "stripe-account");
+    StripeAccountProgram program = new StripeAccountProgram(site, stripes.get(release), release);
+    if (!isRecording) {
+      program.storeAnEarlierPayment(recorded.expected().get(StripeAccountProgram.OPENED_ON));
+    }
+    compare(recorded, program.run());
+    if (!isRecording) {
+      assertThat(site.server().log())
+          .contains("set justonce.payment.providers.stripe-" + release + ".open-on");
+    }
+  }
+
+  private void compare(RecordedResults recorded, Map<String, String> results) {
+    if (isRecording) {
+      recorded.record(results);
+    }
+    assertThat(results).containsExactlyInAnyOrderEntriesOf(recorded.expected());
+  }
+}

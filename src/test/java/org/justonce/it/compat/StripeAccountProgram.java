@@ -1,0 +1,140 @@
+package org.justonce.it.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.it.compat.NamedOrders.json;
+import static org.justonce.it.compat.SettingsProgram.keyed;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.StripeServer;
+import org.justonce.platform.Identifiers;
+import org.justonce.stripe.StripeApi;
+import org.justonce.stripe.StripeLedger;
+
+/** A shop whose Stripe provider has the setting {@code account} takes and refunds payments. */
+final class StripeAccountProgram {
+
+  static final String OPENED_ON = "a payment is opened on";
+
+  private static final String PLATFORM = "the platform";
+  private static final String CONNECTED = "the connected account";
+
+  private final Site site;
+  private final String provider;
+  private final String account;
+  private final StripeApi api;
+  private final Map<String, StripeLedger> ledgers;
+
+  StripeAccountProgram(Site site, StripeServer stripe, String release) {
+    this.site = site;
+    provider = "stripe-" + release;
+    account = "acct_" + release;
+    api = stripe.api;
+    ledgers = Map.of(PLATFORM, stripe.ledger, CONNECTED, new StripeLedger(Instant::now));
+    api.turnManagedPaymentsOff();
+    api.connect(account, ledgers.get(CONNECTED)).turnManagedPaymentsOff();
+  }
+
+  /** Stores a payment from before the upgrade, on the account on which the release opened them. */
+  void storeAnEarlierPayment(String where) {
+    String order = place();
+    Map<String, String> headers =
+        new HashMap<>(Map.of("Authorization", "Bearer " + StripeApi.API_KEY));
+    if (where.equals(CONNECTED)) {
+      headers.put("Stripe-Account", account);
+    }
+    api.serve(
+        "POST",
+        URI.create("/v1/checkout/sessions"),
+        headers::get,
+        String.join(
+            "&",
+            "client_reference_id=" + order,
+            "success_url=https://shop.example/",
+            "line_items[0][price_data][unit_amount]=1000",
+            "line_items[0][price_data][currency]=eur",
+            "expires_at=" + Instant.now().plus(Duration.ofHours(1)).getEpochSecond()));
+    JsonObject session = ledgers.get(where).all("checkout.session").get(0);
+    site.rows()
+        .run(
+            "INSERT INTO payment_request (id, order_id, provider, provider_payment_id, payment_url, opened_at) VALUES (?, ?, ?, ?, ?, CURRENT_TIMESTAMP)",
+            Identifiers.next(),
+            order,
+            provider,
+            session.getString("id"),
+            session.getString("url"));
+  }
+
+  Map<String, String> run() {
+    Map<String, String> results = new TreeMap<>();
+    String order = place();
+    String path = Api.ORDERS + "/" + order;
+    Answer opened =
+        keyed(
+            site.acme()
+                .post(
+                    path + "/payment-requests",
+                    json(
+                        "{'provider':'%s','returnUrl':'https://shop.example/'}"
+                            .formatted(provider))));
+    assertThat(opened.status()).as(opened.text()).isEqualTo(202);
+    String session = opened.json().getString("providerPaymentId");
+    String where = ledgers.get(PLATFORM).get(session) == null ? CONNECTED : PLATFORM;
+    results.put(OPENED_ON, where);
+
+    String intent = ledgers.get(where).pay(session);
+    results.put(
+        "without webhooks, its order becomes",
+        await("the poll")
+            .until(
+                () -> site.acme().statusOf(order), status -> !status.equals("INVENTORY_RESERVED")));
+    keyed(site.acme().post(path + "/refunds", json("{'amountMinor':400}")));
+    await("the refund")
+        .until(() -> !site.acme().get(path + "/refunds").send().text().contains("PENDING"));
+    results.put(
+        "a refund of 400 returns",
+        ledgers.get(where).refunded(intent, "succeeded") + " on " + where);
+
+    results.put("a webhook of the platform is", reportAPayment(Map.of()));
+    results.put(
+        "a webhook of the connected account is", reportAPayment(Map.of("account", account)));
+    results.put("a webhook of another account is", reportAPayment(Map.of("account", "acct_other")));
+    return results;
+  }
+
+  private String place() {
+    return keyed(site.acme().post(Api.ORDERS, SettingsProgram.invoice(1000))).orderId();
+  }
+
+  /** The shop has opened this payment itself. */
+  private String reportAPayment(Map<String, String> origin) {
+    String order = place();
+    Map<String, Object> intent =
+        Map.of(
+            "id",
+            "pi_" + order,
+            "amount_received",
+            1000,
+            "currency",
+            "eur",
+            "metadata",
+            Map.of("orderId", order));
+    JsonObject event =
+        Json.createObjectBuilder(origin)
+            .add("id", "evt_" + order)
+            .add("type", "payment_intent.succeeded")
+            .add("data", Json.createObjectBuilder(Map.of("object", intent)))
+            .build();
+    return new NamedOrders(site.server()).deliverFromStripe(provider, event);
+  }
+}
