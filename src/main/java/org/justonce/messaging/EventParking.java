@@ -101,7 +101,7 @@ public class EventParking {
       if (head.isEmpty()) {
         continue;
       }
-      boolean taken = take(head.get(), "claimed_by = NULL, claimed_until = NULL");
+      boolean taken = take(head.get(), EventOwner.UNCLAIM + ", claimed_until = NULL");
       boolean unparked = unpark(id);
       if (taken || unparked) {
         retried.accept(new EventRetried(id));
@@ -142,7 +142,7 @@ public class EventParking {
       if (head.isEmpty()) {
         continue;
       }
-      if (take(head.get(), "claimed_by = NULL")) {
+      if (take(head.get(), EventOwner.UNCLAIM)) {
         if (markParked(id)) {
           return Parking.PARKED;
         }
@@ -157,8 +157,8 @@ public class EventParking {
     return database.execute(
             """
             UPDATE outbox SET %s WHERE id = ? AND sent_at IS NULL
-              AND (claimed_by IS NULL OR claimed_until IS NULL OR claimed_until <= %s)"""
-                .formatted(change, database.now()),
+              AND (%s OR claimed_until IS NULL OR claimed_until <= %s)"""
+                .formatted(change, EventOwner.IS_UNCLAIMED, database.now()),
             head)
         == 1;
   }

@@ -3,6 +3,7 @@ package org.justonce.messaging;
 import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.persistence.EntityManager;
@@ -10,6 +11,7 @@ import jakarta.transaction.Transactional;
 import java.sql.Timestamp;
 import java.time.Instant;
 import org.justonce.platform.CallContext;
+import org.justonce.platform.Guest;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.LayersUnit;
 import org.justonce.platform.SqlChange;
@@ -21,19 +23,29 @@ public class Outbox {
   @Inject @LayersUnit private EntityManager entityManager;
 
   @Inject private RelayWakeUp relay;
+  @Inject private EventOwner owner;
+
+  /** Justonce itself has its schema alone, so the statements of its orders reserve nothing. */
+  private boolean isGuest;
 
   /** For the container. */
   public Outbox() {}
 
-  Outbox(EntityManager entityManager, RelayWakeUp relay) {
+  Outbox(EntityManager entityManager, RelayWakeUp relay, EventOwner owner) {
     this.entityManager = entityManager;
     this.relay = relay;
+    this.owner = owner;
+  }
+
+  @Inject
+  void runAs(Instance<Guest> guest) {
+    isGuest = guest.isResolvable();
   }
 
   private static final String INSERT =
       """
       INSERT INTO outbox
-        (id, stream, sequence, type, payload, trace_context, created_at, sent_at)
+        (id, stream, sequence, type, payload, trace_context, created_at, claimed_by)
       VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
 
   /**
@@ -81,7 +93,8 @@ public class Outbox {
             event.type(),
             event.payload(),
             event.traceContext(),
-            event.createdAt()));
+            event.createdAt(),
+            owner.reservation()));
   }
 
   /**
@@ -104,7 +117,7 @@ public class Outbox {
         event.payload(),
         event.traceContext(),
         Timestamp.from(event.createdAt()),
-        null);
+        isGuest ? owner.reservation() : null);
   }
 
   /** A new event, which is not appended yet. Parameters as of {@link #append}. */

@@ -9,10 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.justonce.platform.Database;
 import org.justonce.platform.LayersUnit;
 import org.justonce.platform.StoredInstant;
@@ -53,12 +57,18 @@ class OutboxClaims {
   @Inject @LayersUnit private EntityManager entityManager;
 
   @Inject private Database database;
+  @Inject private EventOwner application;
 
   /** For the container. */
   OutboxClaims() {}
 
   /** On the given entity manager. */
   OutboxClaims(EntityManager entityManager) {
+    this(entityManager, new EventOwner());
+  }
+
+  OutboxClaims(EntityManager entityManager, EventOwner application) {
+    this.application = application;
     this.entityManager = entityManager;
     this.database = new Database(entityManager);
   }
@@ -108,11 +118,11 @@ class OutboxClaims {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   Claimed claim(String owner, Duration duration, String after, int limit) {
     database.connect();
-    List<WaitingEvent> events = waiting(after, limit);
-    List<List<WaitingEvent>> streams = byStream(events);
+    List<Object[]> rows = waiting(after, limit);
+    List<List<WaitingEvent>> streams = byStream(rows);
     List<List<WaitingEvent>> own = new ArrayList<>();
     if (!streams.isEmpty()) {
-      int[] claimed = claimHeads(owner, duration, streams);
+      int[] claimed = claimHeads(owner, duration, streams, rows);
       for (int i = 0; i < claimed.length; i++) {
         if (claimed[i] == 1) {
           own.add(streams.get(i));
@@ -121,17 +131,18 @@ class OutboxClaims {
     }
     // only now: before the claim, an event could be parked behind the question
     List<List<WaitingEvent>> toSend = new ParkedInStreams(entityManager, database).upToParked(own);
-    return new Claimed(toSend, events.size(), streams.isEmpty() ? START : lastHead(streams));
+    return new Claimed(toSend, rows.size(), streams.isEmpty() ? START : lastHead(streams));
   }
 
   /**
-   * The events of streams from their heads on, unless the head is parked.
+   * The events of streams from their heads on, unless the head is parked, each with its {@code
+   * claimedBy}.
    *
    * <p>A database that sorts them all before it gives the first is told where to end, in the
    * backlog and in each stream: it would read the whole backlog for each look otherwise, and fall
    * behind more and more.
    */
-  private List<WaitingEvent> waiting(String after, int limit) {
+  private List<Object[]> waiting(String after, int limit) {
     if (!database.sortsBeforeLimit()) {
       return eventsOf(IS_HEAD, Map.of("after", after), limit);
     }
@@ -144,17 +155,17 @@ class OutboxClaims {
             limit);
   }
 
-  private List<WaitingEvent> eventsOf(String heads, Map<String, String> parameters, int limit) {
-    TypedQuery<WaitingEvent> query =
+  private List<Object[]> eventsOf(String heads, Map<String, String> parameters, int limit) {
+    TypedQuery<Object[]> query =
         entityManager.createQuery(
             """
             SELECT NEW org.justonce.messaging.WaitingEvent(
-              e.id, e.stream, e.sequence, e.type, e.payload, e.traceContext, e.createdAt)
+              e.id, e.stream, e.sequence, e.type, e.payload, e.traceContext, e.createdAt), e.claimedBy
             FROM OutboxEvent head, OutboxEvent e
-            WHERE %s AND e.stream = head.stream AND e.sequence >= head.sequence
+            WHERE %s AND %s AND e.stream = head.stream AND e.sequence >= head.sequence
             ORDER BY head.sentAt, head.id, e.sequence"""
-                .formatted(heads),
-            WaitingEvent.class);
+                .formatted(heads, application.owns("head")),
+            Object[].class);
     parameters.forEach(query::setParameter);
     return query.setMaxResults(limit).getResultList();
   }
@@ -163,19 +174,29 @@ class OutboxClaims {
   private List<String> heads(String after, int limit) {
     return entityManager
         .createQuery(
-            "SELECT head.id FROM OutboxEvent head WHERE %s ORDER BY head.sentAt, head.id"
-                .formatted(IS_HEAD),
+            "SELECT head.id FROM OutboxEvent head WHERE %s AND %s ORDER BY head.sentAt, head.id"
+                .formatted(IS_HEAD, application.owns("head")),
             String.class)
         .setParameter("after", after)
         .setMaxResults(limit)
         .getResultList();
   }
 
-  /** By the ids of their heads, so that relays meet the rows that both want in one order. */
-  private static List<List<WaitingEvent>> byStream(List<WaitingEvent> events) {
+  /**
+   * By the ids of their heads, so that relays meet the rows that both want in one order. A stream
+   * ends before another application's event.
+   */
+  private List<List<WaitingEvent>> byStream(List<Object[]> rows) {
     Map<String, List<WaitingEvent>> streams = new LinkedHashMap<>();
-    events.forEach(
-        event -> streams.computeIfAbsent(event.stream(), any -> new ArrayList<>()).add(event));
+    Set<String> ended = new HashSet<>();
+    for (Object[] row : rows) {
+      WaitingEvent event = (WaitingEvent) row[0];
+      if (!application.mayClaim((String) row[1])) {
+        ended.add(event.stream());
+      } else if (!ended.contains(event.stream())) {
+        streams.computeIfAbsent(event.stream(), any -> new ArrayList<>()).add(event);
+      }
+    }
     return streams.values().stream()
         .sorted(Comparator.comparing(stream -> stream.get(0).id()))
         .toList();
@@ -185,7 +206,10 @@ class OutboxClaims {
     return streams.get(streams.size() - 1).get(0).id();
   }
 
-  private int[] claimHeads(String owner, Duration duration, List<List<WaitingEvent>> streams) {
+  private int[] claimHeads(
+      String owner, Duration duration, List<List<WaitingEvent>> streams, List<Object[]> rows) {
+    Map<String, String> claimedBy = new HashMap<>();
+    rows.forEach(row -> claimedBy.put(((WaitingEvent) row[0]).id(), (String) row[1]));
     return database.updateUnlocked(
         "outbox",
         "id",
@@ -194,7 +218,10 @@ class OutboxClaims {
         id = ? AND sent_at IS NULL AND parked_at IS NULL
           AND (claimed_until IS NULL OR claimed_until <= %s)"""
             .formatted(database.now()),
-        streams.stream().map(stream -> new Object[] {owner, stream.get(0).id()}).toList());
+        streams.stream()
+            .map(stream -> stream.get(0).id())
+            .map(id -> new Object[] {application.claim(claimedBy.get(id), owner), id})
+            .toList());
   }
 
   /**
@@ -222,11 +249,7 @@ class OutboxClaims {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void release(String owner, Collection<WaitingEvent> heads) {
-    database.executeBatch(
-        """
-        UPDATE outbox SET claimed_by = NULL, claimed_until = NULL
-        WHERE id = ? AND claimed_by = ? AND sent_at IS NULL""",
-        heads.stream().map(WaitingEvent::id).sorted().map(id -> new Object[] {id, owner}).toList());
+    unclaim(owner, heads, ", claimed_until = NULL");
   }
 
   /**
@@ -239,8 +262,31 @@ class OutboxClaims {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void rest(String owner, Collection<WaitingEvent> heads) {
+    unclaim(owner, heads, "");
+  }
+
+  private void unclaim(String owner, Collection<WaitingEvent> heads, String more) {
     database.executeBatch(
-        "UPDATE outbox SET claimed_by = NULL WHERE id = ? AND claimed_by = ? AND sent_at IS NULL",
-        heads.stream().map(WaitingEvent::id).sorted().map(id -> new Object[] {id, owner}).toList());
+        "UPDATE outbox SET %s WHERE id = ? AND (claimed_by = ? OR claimed_by LIKE ?) AND sent_at IS NULL"
+            .formatted(EventOwner.UNCLAIM + more),
+        heads.stream()
+            .map(WaitingEvent::id)
+            .sorted()
+            .map(id -> new Object[] {id, owner, EventOwner.claimsOf(owner)})
+            .toList());
+  }
+
+  /** The first event before this id that waits for another application. Transaction: a new one. */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  Optional<String> firstOfOthers(String before) {
+    database.connect();
+    String query =
+        "SELECT MIN(head.id) FROM OutboxEvent head WHERE %s AND head.id < :before AND NOT %s";
+    return Optional.ofNullable(
+        entityManager
+            .createQuery(query.formatted(IS_HEAD, application.owns("head")), String.class)
+            .setParameter("after", START)
+            .setParameter("before", before)
+            .getSingleResult());
   }
 }

@@ -58,7 +58,8 @@ public class OutboxEvent {
       String type,
       String payload,
       String traceContext,
-      Instant createdAt) {
+      Instant createdAt,
+      String reservation) {
     this.id = id;
     this.stream = stream;
     this.sequence = sequence;
@@ -66,5 +67,6 @@ public class OutboxEvent {
     this.payload = payload;
     this.traceContext = traceContext;
     this.createdAt = createdAt;
+    this.claimedBy = reservation;
   }
 }

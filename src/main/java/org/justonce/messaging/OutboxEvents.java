@@ -25,8 +25,9 @@ public class OutboxEvents {
   private static final String COLUMNS =
       """
       SELECT e.id, e.stream, e.sequence, e.type, e.created_at, e.sent_at, e.parked_at,
-        e.claimed_by, e.claimed_until, CURRENT_TIMESTAMP
-      FROM outbox e""";
+        CASE WHEN NOT %s THEN e.claimed_by END, e.claimed_until, CURRENT_TIMESTAMP
+      FROM outbox e"""
+          .formatted(EventOwner.IS_UNCLAIMED);
 
   @Inject @LayersUnit private EntityManager entityManager;
 

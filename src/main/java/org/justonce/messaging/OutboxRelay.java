@@ -9,13 +9,17 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.Database;
 import org.justonce.platform.Figures;
+import org.justonce.platform.Guest;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Log;
 import org.justonce.platform.Pace;
 import org.justonce.platform.PeriodicWork;
 
@@ -35,6 +39,10 @@ import org.justonce.platform.PeriodicWork;
 @TransactionManagement(TransactionManagementType.BEAN)
 public class OutboxRelay {
 
+  private static final Log LOG = Log.of(OutboxRelay.class);
+  private static final Duration STRANDED_AFTER = Duration.ofMinutes(1);
+
+  @Inject private Instance<Guest> guest;
   @Inject private PeriodicWork work;
 
   @Inject private RelayWakeUp wakeUp;
@@ -58,6 +66,7 @@ public class OutboxRelay {
 
   private Optional<String> topic;
   private volatile Relay relay;
+  private Optional<String> stranded = Optional.empty();
 
   @PostConstruct
   void begin() {
@@ -75,6 +84,20 @@ public class OutboxRelay {
         () -> pace.behind().toMillis() / 1000.0);
 
     work.every(interval, "Event relay", this::relay, wakeUp.wakeUp());
+    if (guest.isResolvable()) {
+      work.every(STRANDED_AFTER, "Search for stranded events", this::reportStranded);
+    }
+  }
+
+  private void reportStranded() {
+    Optional<String> first =
+        claims.firstOfOthers(Identifiers.before(Instant.now().minus(STRANDED_AFTER)));
+    if (first.isPresent() && !first.equals(stranded)) {
+      LOG.warn(
+          "Event %s waits for another application, which does not send it. If that was this one under another name and topic, or another %s, set outbox.claimed_by to NULL in the rows that have the same value there"
+              .formatted(first.get(), EventOwner.SETTING));
+    }
+    stranded = first;
   }
 
   /**

@@ -34,12 +34,14 @@ public record StoredEvent(
      * refused it, or for an event before it in its stream.
      */
     WAITING(
-        "e.sent_at IS NULL AND e.parked_at IS NULL AND (e.claimed_by IS NULL"
+        "e.sent_at IS NULL AND e.parked_at IS NULL AND ("
+            + EventOwner.IS_UNCLAIMED
             + " OR e.claimed_until IS NULL OR e.claimed_until <= CURRENT_TIMESTAMP)"),
 
     /** The first unsent one of its stream, which a relay has claimed. */
     BEING_SENT(
-        "e.sent_at IS NULL AND e.parked_at IS NULL AND e.claimed_by IS NOT NULL"
+        "e.sent_at IS NULL AND e.parked_at IS NULL AND NOT "
+            + EventOwner.IS_UNCLAIMED
             + " AND e.claimed_until > CURRENT_TIMESTAMP"),
 
     /** Kept back by an operator, and with it what comes after it in its stream. */

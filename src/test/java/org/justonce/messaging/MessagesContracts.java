@@ -20,4 +20,7 @@ abstract class MessagesContracts {
 
   @Nested
   class Events extends OutboxEventsContract {}
+
+  @Nested
+  class Owners extends EventOwnerContract {}
 }

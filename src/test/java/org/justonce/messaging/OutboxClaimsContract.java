@@ -188,7 +188,7 @@ abstract class OutboxClaimsContract {
         em -> {
           em.persist(
               new OutboxEvent(
-                  "e1", "a", 1, "test", "never happened", null, java.time.Instant.now()));
+                  "e1", "a", 1, "test", "never happened", null, java.time.Instant.now(), null));
           em.flush();
           return null;
         });

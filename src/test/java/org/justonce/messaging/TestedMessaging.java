@@ -9,7 +9,8 @@ public final class TestedMessaging {
 
   /** An outbox without a relay: its events stay in the table. */
   public static Outbox outbox(Transactions transactions) {
-    return new Outbox(transactions.entityManager, new RelayWakeUp(transactions.registry));
+    return new Outbox(
+        transactions.entityManager, new RelayWakeUp(transactions.registry), new EventOwner());
   }
 
   /** It joins its caller's transaction. */

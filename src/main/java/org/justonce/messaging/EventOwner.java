@@ -1,0 +1,145 @@
+package org.justonce.messaging;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.justonce.platform.Log;
+import org.justonce.platform.Sha256;
+
+/**
+ * Tells this application's events from those of others that share the table {@code outbox}.
+ *
+ * <p>An event is appended with a reservation in {@code claimed_by}: {@code @}, a hash of the topic
+ * and a hash of the application's name. It belongs to an application that has either, so the topic
+ * or the archive can be renamed while events wait. A relay's claim adds its token to the
+ * reservation. Released tables have this column, and released relays ignore it without a {@code
+ * claimed_until}.
+ */
+@ApplicationScoped
+class EventOwner {
+  /** Takes the place of topic and name, for applications that have one of them in common. */
+  static final String SETTING = "justonce.outbox.owner";
+
+  private static final int HASH_LENGTH = 8;
+  private static final int RESERVATION_LENGTH = 1 + 2 * HASH_LENGTH;
+  private static final int TOKEN_LENGTH = 36 - RESERVATION_LENGTH;
+
+  /** The SQL assignment that ends a claim, and keeps the reservation. */
+  static final String UNCLAIM =
+      "claimed_by = CASE WHEN claimed_by LIKE '@%' THEN SUBSTR(claimed_by, 1, "
+          + RESERVATION_LENGTH
+          + ") END";
+
+  /** The SQL condition that no relay has put its token on the row. */
+  static final String IS_UNCLAIMED =
+      "(claimed_by IS NULL OR claimed_by LIKE '@" + "_".repeat(2 * HASH_LENGTH) + "')";
+
+  private static final Log LOG = Log.of(EventOwner.class);
+
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+  /** The LIKE patterns of this application's reservations. */
+  private final List<String> patterns = new ArrayList<>();
+
+  private String reservation;
+
+  /** For the container. Without it, this owner reserves nothing. */
+  EventOwner() {}
+
+  EventOwner(Optional<String> topic, Optional<String> name, Optional<String> setting) {
+    identify(topic, name, setting);
+  }
+
+  @PostConstruct
+  void configure() {
+    identify(
+        Destinations.configured().topic(),
+        applicationName(),
+        ConfigProvider.getConfig().getOptionalValue(SETTING, String.class));
+  }
+
+  private static Optional<String> applicationName() {
+    try {
+      return Optional.ofNullable(InitialContext.<String>doLookup("java:app/AppName"));
+    } catch (NamingException e) {
+      LOG.trace("The application has no name, so its topic alone identifies it", e);
+      return Optional.empty();
+    }
+  }
+
+  private void identify(Optional<String> topic, Optional<String> name, Optional<String> setting) {
+    if (topic.isPresent()) {
+      String ofTopic = hash("topic " + topic.get());
+      String ofName = name.map(it -> hash("name " + it)).orElse(ofTopic);
+      reservation = "@" + ofTopic + ofName;
+      patterns.add("@" + ofTopic + "%");
+      patterns.add("@" + "_".repeat(HASH_LENGTH) + ofName + "%");
+    }
+    if (setting.isPresent()) {
+      reservation = "@" + hash("owner " + setting.get()).repeat(2);
+      patterns.add(reservation + "%");
+    }
+  }
+
+  private static String hash(String text) {
+    return Sha256.hex(text).substring(0, HASH_LENGTH);
+  }
+
+  /**
+   * For a new event. It is null without topic and setting: another application may be the relay.
+   */
+  String reservation() {
+    return reservation;
+  }
+
+  /** The JPQL condition that this application may send the event with this alias. */
+  String owns(String alias) {
+    String column = alias + ".claimedBy";
+    return patterns.stream()
+        .map(pattern -> " OR " + column + " LIKE '" + pattern + "'")
+        .collect(
+            Collectors.joining("", "(" + column + " IS NULL OR " + column + " NOT LIKE '@%'", ")"));
+  }
+
+  /** The same as {@link #owns}, for a value of {@code claimed_by}. */
+  boolean mayClaim(String claimedBy) {
+    return !isReserved(claimedBy)
+        || patterns.stream()
+            .anyMatch(like -> claimedBy.matches(like.replace('_', '.').replace("%", ".*")));
+  }
+
+  private static boolean isReserved(String claimedBy) {
+    return claimedBy != null && claimedBy.startsWith("@");
+  }
+
+  /** What {@code claimed_by} becomes when the relay claims an event that has this value there. */
+  String claim(String claimedBy, String relay) {
+    if (!isReserved(claimedBy)) {
+      return relay;
+    }
+    String reserved = claimedBy.substring(0, RESERVATION_LENGTH);
+    if (!reserved.equals(reservation) && !hasWarned.getAndSet(true)) {
+      LOG.warn(
+          "This application sends events that were appended under another topic, application name or owner. That is right after a renaming. If they are another application's, give each its own "
+              + SETTING);
+    }
+    return reserved + token(relay);
+  }
+
+  /** The LIKE pattern of the relay's claims on reserved events. */
+  static String claimsOf(String relay) {
+    return "@" + "_".repeat(2 * HASH_LENGTH) + token(relay);
+  }
+
+  /** The end of a relay's id is its random part. */
+  private static String token(String relay) {
+    return relay.substring(Math.max(0, relay.length() - TOKEN_LENGTH));
+  }
+}

@@ -1,0 +1,64 @@
+package org.example.news;
+
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.json.JsonValue;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.messaging.Outbox;
+import org.justonce.platform.Database;
+
+/** Appends events, and reads its own topic as a subscriber would. */
+@ApplicationScoped
+@Path("news")
+public class NewsResource {
+  @Inject private Outbox outbox;
+  @Inject private Database database;
+
+  @Resource(name = "jms/justonce", shareable = false)
+  private ConnectionFactory broker;
+
+  @Inject
+  @ConfigProperty(name = "justonce.outbox.topic")
+  private String topic;
+
+  /** Appends an event in each of the two ways; its type is the name of the topic. */
+  @POST
+  @Transactional
+  public void publish() {
+    String stream = UUID.randomUUID().toString();
+    outbox.append(stream, 1, topic, Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
+    database.executeTogether(
+        List.of(
+            outbox.appending(
+                Outbox.event(
+                    stream + "-2", 1, topic, Instant.now(), JsonValue.EMPTY_JSON_OBJECT))));
+  }
+
+  /**
+   * The events that have arrived since the last call, one in each line. The first call subscribes.
+   */
+  @GET
+  public String read() {
+    StringBuilder events = new StringBuilder();
+    try (JMSContext jms = broker.createContext();
+        JMSConsumer consumer = jms.createSharedDurableConsumer(jms.createTopic(topic), topic)) {
+      for (String one = consumer.receiveBodyNoWait(String.class);
+          one != null;
+          one = consumer.receiveBodyNoWait(String.class)) {
+        events.append(one).append('\n');
+      }
+    }
+    return events.toString();
+  }
+}

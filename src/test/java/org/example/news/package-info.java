@@ -1,0 +1,2 @@
+/** An application that only sends events. The tests deploy it twice on one schema. */
+package org.example.news;

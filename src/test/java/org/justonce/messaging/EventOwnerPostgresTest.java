@@ -1,0 +1,6 @@
+package org.justonce.messaging;
+
+import org.justonce.platform.OnPostgres;
+
+@OnPostgres
+class EventOwnerPostgresTest extends EventOwnerContract {}
