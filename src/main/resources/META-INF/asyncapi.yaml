@@ -313,8 +313,10 @@ components:
       required: [status]
       properties:
         status: {type: integer, description: of HTTP}
-        JMSCorrelationID: {type: string, description: "as correlateBy says, else that of the request, else its JMSMessageID; a request with a messageId that does not expire first gets a reply under that"}
+        JMSCorrelationID: {type: string, description: "as correlateBy says, else that of the request, else its JMSMessageID; a request with a messageId gets one reply under either id, or one under each if it has a fixed reply queue and does not expire"}
         messageId: {type: string, description: that of the request}
+        justonceCorrelationId: {type: string, description: "for the server's use: the id that a reply to a request with two ids was first sent under"}
+        justonceOtherCorrelationId: {type: string, description: "for the server's use: the id under which that reply is offered if it stays unread"}
         traceparent: {type: string}
     EventHeaders:
       type: object

@@ -19,18 +19,20 @@ import org.justonce.messaging.MessageOrigin;
  *
  * <p>There are two conventions [1]: the reply repeats the request's correlation id, or carries its
  * message id. A request with the property {@code messageId} has two message ids, and nothing in it
- * shows which one its sender waits for. Unless it or the installation says so, each gets a reply.
- * The exception is a request that expires, as Apache Camel's do: Camel waits for the JMSMessageID,
- * and stops reading replies for five seconds at each one that it does not know.
+ * shows which one its sender waits for. Unless it or the installation says so, it gets one reply,
+ * which {@link UnreadReplies} offers under the other id too. That reply has the JMSMessageID if the
+ * request expires, as Apache Camel's do. Only a fixed queue gets two replies, for a request that
+ * does not expire: released senders take all replies there, and compare either id.
  *
  * <p>Sources: [1] Hohpe, Woolf: Enterprise Integration Patterns, "Correlation Identifier".
  *
  * @param id for {@code JMSCorrelationID}; null for none
  * @param isBytes whether the id is the hexadecimal form of bytes
  * @param secondId for a second reply; null for none
+ * @param otherId under which the only reply is offered if nobody takes it; null for none
  * @param messageId the request's property of this name; null for none
  */
-record Correlation(String id, boolean isBytes, String secondId, String messageId) {
+record Correlation(String id, boolean isBytes, String secondId, String otherId, String messageId) {
   /** The property in which a request names the id that its sender waits for. */
   private static final String CORRELATE_BY = "correlateBy";
 
@@ -41,26 +43,29 @@ record Correlation(String id, boolean isBytes, String secondId, String messageId
 
   /** By this string alone; null for none. */
   static Correlation by(String id) {
-    return new Correlation(id, false, null, null);
+    return new Correlation(id, false, null, null, null);
   }
 
   /**
    * As the request asks for it.
    *
-   * @param byDefault {@code messageId}, {@code JMSMessageID} or {@code auto}, for one that does not
+   * @param byDefault {@code messageId}, {@code JMSMessageID}, {@code both} or {@code auto}, for one
+   *     that does not
+   * @param isTemporary whether its reply queue is a temporary one
    */
-  static Correlation of(Message request, String byDefault) throws JMSException {
+  static Correlation of(Message request, String byDefault, boolean isTemporary)
+      throws JMSException {
     String messageId = request.getStringProperty(IdempotentReceiver.MESSAGE_ID);
     String by = request.getStringProperty(CORRELATE_BY);
     if (!JMS_MESSAGE_ID.equalsIgnoreCase(by)
         && !IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(by)) {
       String given = request.getJMSCorrelationID();
       if (given != null && !given.isEmpty()) {
-        return new Correlation(given, false, null, messageId);
+        return new Correlation(given, false, null, null, messageId);
       }
       byte[] bytes = bytes(request);
       if (bytes != null && bytes.length > 0 && !Arrays.equals(bytes, new byte[MQ_ID_BYTES])) {
-        return new Correlation(HexFormat.of().formatHex(bytes), true, null, messageId);
+        return new Correlation(HexFormat.of().formatHex(bytes), true, null, null, messageId);
       }
       by = byDefault;
     }
@@ -70,11 +75,18 @@ record Correlation(String id, boolean isBytes, String secondId, String messageId
         || nativeId.isEmpty()
         || nativeId.equals(id)
         || IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(by)) {
-      return new Correlation(id, false, null, messageId);
+      return new Correlation(id, false, null, null, messageId);
     }
-    return JMS_MESSAGE_ID.equalsIgnoreCase(by) || request.getJMSExpiration() != 0
-        ? new Correlation(nativeId, false, null, messageId)
-        : new Correlation(id, false, nativeId, messageId);
+    if (JMS_MESSAGE_ID.equalsIgnoreCase(by)) {
+      return new Correlation(nativeId, false, null, null, messageId);
+    }
+    boolean isBoth = "both".equalsIgnoreCase(by);
+    if (request.getJMSExpiration() != 0) {
+      return new Correlation(nativeId, false, null, isBoth ? null : id, messageId);
+    }
+    return isTemporary && !isBoth
+        ? new Correlation(id, false, null, nativeId, messageId)
+        : new Correlation(id, false, nativeId, null, messageId);
   }
 
   private static byte[] bytes(Message request) throws JMSException {
@@ -93,6 +105,7 @@ record Correlation(String id, boolean isBytes, String secondId, String messageId
           json.getString("id", null),
           json.getBoolean("bytes"),
           json.getString("secondId", null),
+          json.getString("otherId", null),
           json.getString("messageId", null));
     }
   }
@@ -103,6 +116,7 @@ record Correlation(String id, boolean isBytes, String secondId, String messageId
         .add("id", NullableText.of(id))
         .add("bytes", isBytes)
         .add("secondId", NullableText.of(secondId))
+        .add("otherId", NullableText.of(otherId))
         .add("messageId", NullableText.of(messageId))
         .build()
         .toString();

@@ -26,13 +26,15 @@ final class DirectReplies {
   private static final int MOST_REMEMBERED = 10_000;
 
   private final ScheduledExecutorService timer;
+  private final UnreadReplies unread;
 
   /** Hashes of the rejections that this node has sent, so that redeliveries do not repeat them. */
   private final Cache<String, Boolean> rejections =
       Caffeine.newBuilder().maximumSize(MOST_REMEMBERED).executor(Runnable::run).build();
 
-  DirectReplies(ScheduledExecutorService timer) {
+  DirectReplies(ScheduledExecutorService timer, UnreadReplies unread) {
     this.timer = timer;
+    this.unread = unread;
   }
 
   static String json(Problem problem) {
@@ -48,6 +50,7 @@ final class DirectReplies {
     rejections.invalidate(hash);
     boolean isSent =
         send(
+            to,
             to.messages(
                 Identifiers.next(),
                 problem.status(),
@@ -68,7 +71,11 @@ final class DirectReplies {
   }
 
   /** Returns whether the broker has them all. */
-  boolean send(List<OutgoingMessage> messages) {
+  boolean send(ReplyAddress to, List<OutgoingMessage> messages) {
+    return unread.watch(List.of(to), () -> send(messages));
+  }
+
+  private boolean send(List<OutgoingMessage> messages) {
     try {
       return TransactedSender.configured()
               .sendWithin(ReplyRelay.LONGEST_SEND, timer, messages, Function.identity())

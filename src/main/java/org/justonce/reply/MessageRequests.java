@@ -51,6 +51,7 @@ public class MessageRequests {
 
   @Inject private IdempotentReceiver receiver;
   @Inject private Replies replies;
+  @Inject private UnreadReplies unread;
   @Inject @Any private Instance<QueueReader> readers;
   @Resource private ManagedScheduledExecutorService timer;
 
@@ -65,7 +66,7 @@ public class MessageRequests {
 
   @PostConstruct
   void begin() {
-    direct = new DirectReplies(timer);
+    direct = new DirectReplies(timer, unread);
     Destinations names = Destinations.configured();
     names.topic().ifPresent(own::add);
     for (QueueReader reader : readers) {
@@ -164,7 +165,7 @@ public class MessageRequests {
       rejection(e.failure()).ifPresent(problem -> reject(message, problem));
       throw e;
     }
-    displaced.get().ifPresent(reply -> direct.send(reply.messages()));
+    displaced.get().ifPresent(reply -> direct.send(reply.to(), reply.messages()));
   }
 
   private Optional<Reply> repeat(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {

@@ -7,6 +7,7 @@ import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
+import jakarta.jms.TemporaryQueue;
 import jakarta.jms.Topic;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
@@ -57,8 +58,10 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
               Objects.toString(name(message, to), ""),
               message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT);
       ReplyQueueName.check(name, MessageOrigin.of(message).sender(), own);
+      boolean isTemporary = to instanceof TemporaryQueue || ReplyQueueName.looksTemporary(name);
       return Optional.of(
-          new ReplyAddress(name, to instanceof Topic, Correlation.of(message, correlateBy)));
+          new ReplyAddress(
+              name, to instanceof Topic, Correlation.of(message, correlateBy, isTemporary)));
     } catch (JMSException e) {
       throw new UnusableMessageException("JMSReplyTo cannot be read.");
     }
@@ -87,6 +90,10 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
     properties.put("status", status);
     if (correlation.messageId() != null) {
       properties.put(IdempotentReceiver.MESSAGE_ID, correlation.messageId());
+    }
+    if (correlation.otherId() != null) {
+      properties.put(ReplyQueue.FIRST_ID, correlation.id());
+      properties.put(ReplyQueue.OTHER_ID, correlation.otherId());
     }
     trace.passTo(properties::put);
     String text = ReplyQueueName.dropsProperties(destination) ? withStatus(body, status) : body;

@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.messaging.UnusableMessageException;
+import org.justonce.platform.Identifiers;
 
 /**
  * Reads the name in {@code JMSReplyTo} as the providers do. Justonce may send to its own queues and
@@ -72,6 +73,14 @@ final class ReplyQueueName {
   static boolean dropsProperties(String name) {
     Matcher uri = MQ_URI.matcher(name);
     return uri.matches() && options(uri).contains("targetClient=1");
+  }
+
+  /**
+   * Whether a broker has made the name up; Artemis takes a UUID. A reply address from AMQP or IBM
+   * MQ shows in no other way that it is temporary.
+   */
+  static boolean looksTemporary(String name) {
+    return Identifiers.isWellFormed(name) || TEMPORARY.matcher(base(name)).matches();
   }
 
   private static List<String> options(Matcher uri) {

@@ -69,6 +69,7 @@ public class ReplyRelay {
   @EJB private PeriodicWork work;
   @Resource private ManagedScheduledExecutorService timer;
   @Inject private Replies replies;
+  @Inject private UnreadReplies unread;
 
   @Inject private Figures figures;
 
@@ -85,6 +86,7 @@ public class ReplyRelay {
   @PostConstruct
   void begin() {
     work.every(INTERVAL, "Answers to messages", this::relay, wakeUp);
+    work.every(UnreadReplies.FIRST_BACKOFF, "Offers of unread replies", unread::offer);
     work.every(
         COUNT_INTERVAL,
         "Count of undeliverable replies",
@@ -149,7 +151,11 @@ public class ReplyRelay {
             .flatMap(reply -> reply.messages().stream().map(message -> new Part(reply, message)))
             .toList();
     TransactedSender.Result<Part> result =
-        TransactedSender.configured().sendWithin(LONGEST_SEND, timer, parts, Part::message);
+        unread.watch(
+            same.stream().map(Reply::to).toList(),
+            () ->
+                TransactedSender.configured()
+                    .sendWithin(LONGEST_SEND, timer, parts, Part::message));
     int sent =
         result.sent().size() == parts.size()
             ? same.size()

@@ -116,8 +116,9 @@ abstract class RepliesContract {
     return List.of(
         Correlation.by("padded\0\0"),
         Correlation.by("x".repeat(1_000)),
-        new Correlation("00ff80", true, null, null),
-        new Correlation("P-1", false, "ID:1", "P-1"));
+        new Correlation("00ff80", true, null, null, null),
+        new Correlation("P-1", false, "ID:1", null, "P-1"),
+        new Correlation("P-1", false, null, "ID:1", "P-1"));
   }
 
   @ParameterizedTest
@@ -135,7 +136,8 @@ abstract class RepliesContract {
   void aRequestThatANodeOfAnEarlierReleaseRepeatsHasItsOwnCorrelation() {
     add(
         Optional.of(
-            new ReplyAddress("answers.partner", false, new Correlation("00", true, null, null))),
+            new ReplyAddress(
+                "answers.partner", false, new Correlation("00", true, null, null, null))),
         "{}");
     transactions.commit(
         () ->

@@ -113,19 +113,23 @@ class RepliesOnIbmMqTest {
 
   @ParameterizedTest
   @CsvSource({
-    "auto, 0, P-1 native",
-    "auto, 1, native",
-    "messageId, 0, P-1",
-    "messageId, 1, P-1",
-    "JMSMessageID, 0, native"
+    "auto, answers.acme, 0, P-1 native",
+    "auto, answers.acme, 1, native",
+    "auto, AMQ.5F3A1B2C20001234, 0, P-1",
+    "auto, AMQ.5F3A1B2C20001234, 1, native",
+    "both, AMQ.5F3A1B2C20001234, 0, P-1 native",
+    "both, answers.acme, 1, native",
+    "messageId, answers.acme, 0, P-1",
+    "messageId, answers.acme, 1, P-1",
+    "JMSMessageID, answers.acme, 0, native",
   })
-  void theSettingChoosesForARequestWithTwoIds(String setting, long expiration, String ids)
-      throws Exception {
+  void theSettingChoosesForARequestWithTwoIds(
+      String setting, String queue, long expiration, String ids) throws Exception {
     Message request = IbmMq.receive(descriptor, new byte[] {'{', '}'});
     request.clearProperties();
     request.setStringProperty("messageId", "P-1");
     request.setJMSExpiration(expiration);
-    request.setJMSReplyTo(new MQQueue("answers.acme"));
+    request.setJMSReplyTo(new MQQueue(queue));
     assertThat(
             ReplyAddress.of(request, OWN, setting)
                 .orElseThrow()
