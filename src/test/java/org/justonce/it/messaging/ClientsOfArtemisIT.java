@@ -26,7 +26,7 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("proof")
 @Tag("not-per-server")
 @ExtendWith(TestBedExtension.class)
-class ClientsOfArtemisIT extends BrokerFaultsContract implements RequestReplyContract {
+class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesContract {
   ClientsOfArtemisIT(TestBed bed) {
     super(bed, "clients", BrokerProcess.start());
     console.giveUpSoon(PaymentQueue.RESULTS);
@@ -40,6 +40,39 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements RequestReplyCon
   @Override
   public ConnectionFactory broker(String user) {
     return OtherClients.loggedIn(new ActiveMQConnectionFactory(broker.url()), user);
+  }
+
+  /** The released examples of the broker let the server only send to a reply queue. */
+  @Test
+  void aReplyStaysInAQueueThatTheServerMayNotReadAndTheLogNamesTheSetting() throws JMSException {
+    Requester sender = partner();
+    String queue = "answers." + sender.id();
+    String owner = "order-partners";
+    console.call(
+        "broker",
+        "addSecuritySettings",
+        queue,
+        "justonce",
+        owner,
+        owner,
+        "",
+        "",
+        "",
+        "",
+        owner,
+        owner,
+        "");
+
+    String request = sendExpiring(sender, id);
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(site.server().log())
+                    .containsPattern(
+                        queue + ".*browse and consume.*justonce.messages.correlate-by"));
+    assertThat(sender.next().getJMSCorrelationID()).isEqualTo(request);
+    sender.assertThatNothingMoreCame();
   }
 
   @Test

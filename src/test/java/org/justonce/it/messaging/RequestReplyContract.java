@@ -15,11 +15,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.camel.Exchange;
 import org.apache.camel.component.jms.ReplyToType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -139,6 +141,13 @@ interface RequestReplyContract {
       assertThat(reply.getBody(String.class)).isEqualTo(first.getBody(String.class));
       assertThat(reply.getStringProperty("messageId")).isEqualTo(partner.id());
     }
+  }
+
+  @Test
+  @Timeout(value = 3, unit = TimeUnit.MINUTES)
+  default void aQueueRequestorGetsTheReplyToEachOfItsRequests() throws JMSException {
+    assertThat(ReleasedSenders.queueRequestor(broker(BrokerUsers.PARTNER)))
+        .isEqualTo(PlainSender.RIGHT_REPLIES);
   }
 
   @Test

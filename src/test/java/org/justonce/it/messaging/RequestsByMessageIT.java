@@ -28,7 +28,7 @@ import org.justonce.it.rig.TestBedExtension;
 
 /** Orders and stock movements of partners that have no HTTP. */
 @ExtendWith(TestBedExtension.class)
-class RequestsByMessageIT implements RequestReplyContract {
+class RequestsByMessageIT implements UnreadRepliesContract {
 
   private static final String ORDERS = "justonce.orders";
   private static final String MOVEMENTS = "justonce.stock-movements";

@@ -1,0 +1,160 @@
+package org.justonce.it.messaging;
+
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
+import jakarta.jms.Session;
+import jakarta.json.Json;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+
+/** A sender in plain JMS. It places an order, orders an unknown product, and repeats the first. */
+record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expires) {
+  /** What it puts on a request. */
+  enum Ids {
+    NO_ID,
+    MESSAGE_ID,
+    CORRELATION_ID,
+    CORRELATE_BY_MESSAGE_ID,
+    CORRELATE_BY_JMS_ID
+  }
+
+  /** How it finds its reply. One that compares ids takes all replies, and drops the others. */
+  enum Reading {
+    TAKES_NEXT,
+    SELECTS_OWN_ID,
+    COMPARES_OWN_ID,
+    SELECTS_JMS_ID,
+    COMPARES_JMS_ID
+  }
+
+  static final String NO_REPLY = "no reply";
+  static final List<String> RIGHT_REPLIES =
+      List.of("201 INVENTORY_RESERVED", "422 unknown-sku", "201 INVENTORY_RESERVED");
+
+  String name() {
+    return String.join(
+            ", ",
+            ids.name(),
+            reading.name(),
+            isTemporary ? "temporary queue" : "fixed queue",
+            expires ? "time to live" : "no expiry")
+        .toLowerCase(Locale.ROOT)
+        .replace('_', ' ');
+  }
+
+  /**
+   * Version 1.0.0 has no correlateBy, and replies under the JMSMessageID only for want of another
+   * id.
+   */
+  boolean isOfFirstRelease() {
+    return switch (ids) {
+      case NO_ID, CORRELATION_ID -> true;
+      case MESSAGE_ID -> reading != Reading.SELECTS_JMS_ID && reading != Reading.COMPARES_JMS_ID;
+      case CORRELATE_BY_MESSAGE_ID, CORRELATE_BY_JMS_ID -> false;
+    };
+  }
+
+  /** The message ids of the three requests. */
+  static List<String> requests() {
+    String id = UUID.randomUUID().toString();
+    return List.of(id, "unknown-" + id, id);
+  }
+
+  static String order(String id) {
+    return """
+        {"tenant":"acme","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":1}]}"""
+        .formatted(id, id.startsWith("unknown-") ? "unknown" : "espresso-beans-1kg");
+  }
+
+  static Message request(Session session, String id) throws JMSException {
+    Message request = session.createTextMessage(order(id));
+    request.setStringProperty("messageId", id);
+    return request;
+  }
+
+  /** The status of a reply, with the order's status or the problem's code. */
+  static String summary(int status, String body) {
+    try (JsonReader reader = Json.createReader(new StringReader(body))) {
+      return status + " " + reader.readObject().getString(status < 300 ? "status" : "code");
+    }
+  }
+
+  static String summary(Message reply) throws JMSException {
+    return reply == null
+        ? NO_REPLY
+        : summary(reply.getIntProperty("status"), reply.getBody(String.class));
+  }
+
+  /** Returns what it took for the replies, up to the first that is missing or wrong. */
+  List<String> run(ConnectionFactory broker, Duration patience) throws JMSException {
+    try (Connection connection = broker.createConnection()) {
+      connection.start();
+      Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+      Queue replies =
+          isTemporary
+              ? session.createTemporaryQueue()
+              : session.createQueue("answers." + UUID.randomUUID());
+      MessageProducer producer =
+          session.createProducer(session.createQueue(RequestReplyContract.QUEUE));
+      producer.setTimeToLive(expires ? Duration.ofHours(1).toMillis() : 0);
+      boolean selects = reading == Reading.SELECTS_OWN_ID || reading == Reading.SELECTS_JMS_ID;
+      boolean byOwnId = reading == Reading.SELECTS_OWN_ID || reading == Reading.COMPARES_OWN_ID;
+      MessageConsumer all = session.createConsumer(replies, selects ? "FALSE" : null);
+      List<String> results = new ArrayList<>();
+      for (String id : requests()) {
+        Message request = withIds(session, id);
+        request.setJMSReplyTo(replies);
+        producer.send(request);
+        String awaited = byOwnId ? id : request.getJMSMessageID();
+        try (MessageConsumer selected =
+            selects
+                ? session.createConsumer(replies, "JMSCorrelationID = '" + awaited + "'")
+                : null) {
+          results.add(summary(receive(selects ? selected : all, awaited, patience)));
+        }
+        if (hasFailed(results)) {
+          break;
+        }
+      }
+      return results;
+    }
+  }
+
+  /** A sender stops then: after a misread reply its requests overlap, and their order is chance. */
+  static boolean hasFailed(List<String> results) {
+    return !results.equals(RIGHT_REPLIES.subList(0, results.size()));
+  }
+
+  private Message withIds(Session session, String id) throws JMSException {
+    Message request = request(session, id);
+    switch (ids) {
+      case NO_ID -> request.clearProperties();
+      case MESSAGE_ID -> {}
+      case CORRELATION_ID -> request.setJMSCorrelationID(id);
+      case CORRELATE_BY_MESSAGE_ID -> request.setStringProperty("correlateBy", "messageId");
+      case CORRELATE_BY_JMS_ID -> request.setStringProperty("correlateBy", "JMSMessageID");
+    }
+    return request;
+  }
+
+  private Message receive(MessageConsumer consumer, String awaited, Duration patience)
+      throws JMSException {
+    Message reply;
+    do {
+      reply = consumer.receive(patience.toMillis());
+    } while (reply != null
+        && reading != Reading.TAKES_NEXT
+        && !awaited.equals(reply.getJMSCorrelationID()));
+    return reply;
+  }
+}
