@@ -1,0 +1,43 @@
+package org.justonce.it.messaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.OwnServers;
+import org.justonce.it.rig.RecordedResults;
+import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.TestBedExtension;
+
+/** Where the releases contradict each other, one setting gives all results of either. */
+@OwnServers
+@Tag("proof")
+@Tag("not-per-server")
+@ExtendWith(TestBedExtension.class)
+class CorrelationSettingIT {
+  @ParameterizedTest
+  @CsvSource({"schema-39, messageId", "schema-55, both"})
+  void theSettingGivesTheResultsOfAReleaseWithoutCorrections(
+      String release, String value, TestBed bed, @TempDir Path folder) throws Exception {
+    String program = ReleasedSendersIT.PROGRAM;
+    Path recording = Path.of(release, "programs", program + ".txt");
+    Files.createDirectories(folder.resolve(recording).getParent());
+    Files.copy(
+        RecordedResults.of(release, program).folder().resolve(recording),
+        folder.resolve(recording));
+    Map<String, String> recorded = new RecordedResults(folder, release, program).expected();
+    String name = "senders_" + release.replace('-', '_');
+    ServerSetup setup = ServerSetup.postgres(name, bed.testArchive(), bed.postgres().create(name));
+    try (AppServer server = bed.start(setup.with("justonce.messages.correlate-by", value))) {
+      assertThat(ReleasedSendersIT.results(server, release, recorded)).isEqualTo(recorded);
+    }
+  }
+}
