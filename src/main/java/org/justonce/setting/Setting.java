@@ -127,7 +127,7 @@ public enum Setting {
   STOCK_QUEUE("justonce.messages.stock-movements-queue", "justonce.stock-movements", TEXT),
   REPLY_GIVE_UP_AFTER("justonce.messages.reply-give-up-after", "P1D", duration("PT0S")),
   CORRELATE_BY(
-      "justonce.messages.correlate-by", "auto", oneOf("auto", "messageId", "JMSMessageID")),
+      "justonce.messages.correlate-by", "auto", oneOf("auto", "messageId", "JMSMessageID", "both")),
   DEAD_LETTER_QUEUE("justonce.messages.dead-letter-queue", "DLQ", TEXT),
   PULL_FACTORY("justonce.messages.pull-factory", null, TEXT),
   INBOX_RETENTION("justonce.messages.inbox-retention", "P30D", RETENTION),
