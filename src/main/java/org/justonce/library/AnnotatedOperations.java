@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.justonce.idempotency.Idempotent;
@@ -98,18 +97,14 @@ final class AnnotatedOperations {
 
   /** Logs the protected operations that are neither {@code @Transactional} nor of an EJB. */
   static void reportThoseWithoutTransaction(Class<?> type, TransactionBoundaries boundaries) {
-    String names =
-        Stream.of(type.getMethods())
-            .filter(method -> isProtected(type, method) && !boundaries.includes(type, method))
-            .map(Method::getName)
-            .distinct()
-            .sorted()
-            .collect(Collectors.joining(", "));
-    if (!names.isEmpty() && !Modifier.isAbstract(type.getModifiers())) {
-      Warnings.once(
-          "Add @Transactional to these @Idempotent operations of %s, so that they save the same with and without a key: %s"
-              .formatted(type.getName(), names));
-    }
+    Stream.of(type.getMethods())
+        .filter(method -> !Modifier.isAbstract(type.getModifiers()) && !method.isBridge())
+        .filter(method -> isProtected(type, method) && !boundaries.includes(type, method))
+        .forEach(
+            method ->
+                Warnings.once(
+                    method,
+                    "is @Idempotent without a transaction. Add @Transactional, so that it saves the same with and without a key."));
   }
 
   /** That of the method, or of one that it overrides. */

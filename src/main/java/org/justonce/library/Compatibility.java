@@ -1,5 +1,6 @@
 package org.justonce.library;
 
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.justonce.platform.NodeSingleton;
@@ -14,11 +15,19 @@ class Compatibility {
   /** Ends a log entry about something that 1.0.0 did differently. */
   static final String HINT = " For the behaviour of 1.0.0, set " + SETTING + "=1.0.0.";
 
-  private final boolean version100 = readVersion100();
+  /** Ends a log entry about something that 1.1.0 did differently. */
+  static final String HINT_FOR_110 = " For the behaviour of 1.1.0, set " + SETTING + "=1.1.0.";
+
+  private final String version = readVersion();
 
   /** Whether the application has chosen the behaviour of 1.0.0. */
   boolean isVersion100() {
-    return version100;
+    return version.equals("1.0.0");
+  }
+
+  /** Whether it has chosen that of 1.1.0, which detaches entities with a required key too. */
+  boolean isVersion110() {
+    return version.equals("1.1.0");
   }
 
   /**
@@ -27,15 +36,16 @@ class Compatibility {
    * @throws SetupException for an unknown version
    */
   static boolean readVersion100() {
-    String version = configured().orElse("1.1.0");
-    return switch (version.strip()) {
-      case "1.0.0" -> true;
-      case "1.1.0" -> false;
-      default ->
-          throw new SetupException(
-              "Justonce cannot start. %s must be 1.0.0 or 1.1.0, not %s."
-                  .formatted(SETTING, version));
-    };
+    return new Compatibility().isVersion100();
+  }
+
+  private static String readVersion() {
+    String version = configured().orElse("").strip();
+    if (!List.of("", "1.0.0", "1.1.0").contains(version)) {
+      throw new SetupException(
+          "Justonce cannot start. %s must be 1.0.0 or 1.1.0, not %s.".formatted(SETTING, version));
+    }
+    return version;
   }
 
   private static Optional<String> configured() {

@@ -4,12 +4,8 @@ import jakarta.interceptor.InvocationContext;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
 import java.lang.reflect.Method;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Emulates a persistence context for each outermost transactional bean, although all beans share
@@ -69,7 +65,11 @@ final class ContextPerBean {
   private boolean wroteInABean;
 
   ContextPerBean(
-      Method operation, EntityManager entityManager, UnseenBeans unseen, boolean keyRequired) {
+      Method operation,
+      EntityManager entityManager,
+      UnseenBeans unseen,
+      boolean keyRequired,
+      Compatibility compatibility) {
     this.operation = operation;
     this.entityManager = entityManager;
     this.managed = new ManagedEntities(entityManager);
@@ -77,12 +77,14 @@ final class ContextPerBean {
     this.unseen = unseen;
     this.flushMode = entityManager.getFlushMode();
     this.keyRequired = keyRequired;
-    this.sharesContext = keyRequired;
+    this.sharesContext = keyRequired && !compatibility.isVersion110();
     if (unseen.exist() || !managed.areKnown()) {
       mode = Mode.LEAVE;
     } else {
       mode = keyRequired || unseen.observeBeforeCompletion() ? Mode.WATCH : Mode.DETACH;
-      keepQueriesFromFlushing();
+      if (!keyRequired) {
+        keepQueriesFromFlushing();
+      }
     }
   }
 
@@ -98,8 +100,11 @@ final class ContextPerBean {
    * only at the end, so the query misses it.
    */
   private void beforeQuery() {
-    if (ended) {
+    if (ended || (keyRequired && !calledABean)) {
       return;
+    }
+    if (!inABean) {
+      detached.noteMergesByTheOperation();
     }
     detached.noteQuery();
     if (inABean || sharesContext || mode == Mode.LEAVE) {
@@ -120,6 +125,7 @@ final class ContextPerBean {
   void beforeBean(InvocationContext bean) {
     if (mode != Mode.LEAVE) {
       entityManager.setFlushMode(flushMode);
+      detached.noteMergesByTheOperation();
       prepareFor(bean);
     }
     calledABean = true;
@@ -147,18 +153,13 @@ final class ContextPerBean {
     if (wrapped || sharesContext) {
       mode = Mode.WATCH;
     }
-    if (sharesContext && getsAChangedEntity(bean)) {
+    if (keyRequired && sharesContext && !managed.changed().isEmpty()) {
       Warnings.once(
           operation,
-          "passes a changed entity to a bean, and it stays managed. If the bean compares it with the"
-              + " stored values, as version 1.1.0 allowed, pass a copy.");
+          "changes an entity and then calls a bean. The entity stays managed, so beans see the change,"
+              + " and later changes are saved too."
+              + Compatibility.HINT_FOR_110);
     }
-  }
-
-  private boolean getsAChangedEntity(InvocationContext bean) {
-    Set<Object> arguments = Collections.newSetFromMap(new IdentityHashMap<>());
-    Stream.ofNullable(bean.getParameters()).flatMap(Stream::of).forEach(arguments::add);
-    return !arguments.isEmpty() && managed.changed().stream().anyMatch(arguments::contains);
   }
 
   /** Those of a bean do not count. Hibernate's look the same until they are detached. */
@@ -212,7 +213,8 @@ final class ContextPerBean {
       entityManager.setFlushMode(flushMode);
     }
     ownsTransaction |= mode != Mode.LEAVE && !calledABean && hasInsertsOrDeletes();
-    boolean saves = !keyRequired && countsOnTheKeysTransaction(succeeded);
+    detached.noteMergesByTheOperation();
+    boolean saves = countsOnTheKeysTransaction(succeeded);
     if (!saves && mode == Mode.DETACH) {
       detached.detachAll(managed.changed());
     }
@@ -220,6 +222,9 @@ final class ContextPerBean {
 
     if (saves && !ownsTransaction && !detached.saveChanges()) {
       return Optional.of(Remedy.UNSAVED_CHANGE);
+    }
+    if (saves && keyRequired) {
+      return Optional.empty();
     }
     if (saves) {
       Warnings.once(
@@ -233,7 +238,7 @@ final class ContextPerBean {
           operation,
           "changed "
               + attribute
-              + " outside its transactional beans, and that was not saved."
+              + " outside its transactional beans, and the key's transaction did not save that."
               + " To save it, add @Transactional."
               + Compatibility.HINT);
     }

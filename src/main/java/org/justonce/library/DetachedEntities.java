@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -72,6 +73,15 @@ final class DetachedEntities {
 
   /** Notes which changes the bean that is returning has merged, or made needless by a removal. */
   void noteMerges() {
+    noteMerges(copy -> true);
+  }
+
+  /** Notes which changes to detached entities the operation has merged by itself. */
+  void noteMergesByTheOperation() {
+    noteMerges(copy -> !copy.unmerged);
+  }
+
+  private void noteMerges(Predicate<Copy> candidates) {
     if (copies.isEmpty()) {
       return;
     }
@@ -80,7 +90,9 @@ final class DetachedEntities {
         copies.remove(rowOf(entity));
       }
       for (Copy copy : copies.getOrDefault(rowOf(entity), List.of())) {
-        noteMerge(copy, stateOf(entity));
+        if (candidates.test(copy)) {
+          noteMerge(copy, stateOf(entity));
+        }
       }
     }
   }
@@ -103,6 +115,9 @@ final class DetachedEntities {
 
   /** A row that was loaded once more lacks the changes to its detached copies. */
   private void noteRowsReadAgain() {
+    if (copies.isEmpty()) {
+      return;
+    }
     managed.all().stream()
         .flatMap(entity -> copies.getOrDefault(rowOf(entity), List.of()).stream())
         .filter(this::isChanged)
@@ -169,6 +184,7 @@ final class DetachedEntities {
       return false;
     }
     EntityState stored = stateOf(row.get());
+    changes.forEach(attribute -> stored.load(attribute, row.get()));
     if (!changes.stream()
         .allMatch(
             attribute ->

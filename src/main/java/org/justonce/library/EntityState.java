@@ -13,6 +13,7 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +31,9 @@ import org.justonce.platform.Log;
 final class EntityState {
 
   private static final Log LOG = Log.of(EntityState.class);
+
+  /** How deep a basic value is compared. The limit ends a cycle. */
+  private static final int MOST_LEVELS = 5;
 
   private final EntityManagerFactory unit;
   private final Map<Attribute<?, ?>, Object> values = new HashMap<>();
@@ -75,6 +79,11 @@ final class EntityState {
   /** Reads the attribute's value from the entity, also a lazy one. */
   void load(Attribute<?, ?> attribute, Object entity) {
     try {
+      if (isOwnColumn(attribute)
+          && !unit.getPersistenceUnitUtil().isLoaded(entity, attribute.getName())) {
+        // EclipseLink weaves this method into an entity with a lazy column.
+        ManagedEntities.ask(entity, "_persistence_checkFetched", attribute.getName());
+      }
       values.put(attribute, comparableValue(attribute, entity));
     } catch (RuntimeException e) {
       LOG.trace("Cannot read " + attribute.getName() + ", so a change to it is not noticed", e);
@@ -82,7 +91,7 @@ final class EntityState {
   }
 
   private Object comparableValue(Attribute<?, ?> attribute, Object owner) {
-    Object value = read(attribute, owner);
+    Object value = read(attribute.getJavaMember(), owner);
     if (value != null && attribute instanceof PluralAttribute<?, ?, ?> plural) {
       Type<?> type = plural.getElementType();
       Stream<Object> elements =
@@ -115,8 +124,29 @@ final class EntityState {
           .forEach(part -> parts.put(part.getName(), comparableValue(part, value)));
       return parts;
     }
+    return contentOf(value, MOST_LEVELS);
+  }
+
+  /** Looks into the application's own value types, which may be mutable or lack {@code equals}. */
+  private static Object contentOf(Object value, int levels) {
+    if (value == null || levels == 0) {
+      return null;
+    }
     if (value instanceof BigDecimal number) {
       return number.stripTrailingZeros();
+    }
+    if (value instanceof List<?> list) {
+      return list.stream().map(element -> contentOf(element, levels - 1)).toList();
+    }
+    Class<?> type = value.getClass();
+    if (!type.getModule().isNamed() && !type.isArray() && type.getSuperclass() == Object.class) {
+      return Stream.of(type.getDeclaredFields())
+          .filter(
+              field ->
+                  !Modifier.isStatic(field.getModifiers())
+                      && !Modifier.isTransient(field.getModifiers()))
+          .map(field -> contentOf(read(field, value), levels - 1))
+          .toList();
     }
     // The hash code shows a change inside a mutable value, such as a date or an array.
     return List.of(
@@ -124,8 +154,7 @@ final class EntityState {
         Arrays.deepHashCode(new Object[] {value}));
   }
 
-  private static Object read(Attribute<?, ?> attribute, Object owner) {
-    Member member = attribute.getJavaMember();
+  private static Object read(Member member, Object owner) {
     try {
       ((AccessibleObject) member).setAccessible(true);
       Object value =
@@ -141,7 +170,7 @@ final class EntityState {
 
   /** Sets the attribute of one entity to its value in another. */
   static void copy(Attribute<?, ?> attribute, Object from, Object to) {
-    Object value = read(attribute, from);
+    Object value = read(attribute.getJavaMember(), from);
     try {
       if (attribute.getJavaMember() instanceof Method getter) {
         Method setter =

@@ -46,7 +46,14 @@ class KeyScopes {
     } else if (replaced) {
       formerScope(early)
           .filter(scope -> !scope.equals(caller.keyScope()))
-          .ifPresent(scope -> HostRequest.setFormerScope(request, scope));
+          .ifPresent(
+              scope -> {
+                HostRequest.setFormerScope(request, scope);
+                Warnings.once(
+                    "Callers may be identified later than version 1.0.0 required, so each new key is also looked for where"
+                        + " 1.0.0 stored it. When no such keys are left, give your login filter @Priority(Priorities.AUTHENTICATION)."
+                        + Compatibility.HINT);
+              });
     }
     return caller;
   }
@@ -61,7 +68,7 @@ class KeyScopes {
   /**
    * The scope that 1.0.0 gave to this caller; empty if it rejected the caller's keys.
    *
-   * @param early null in an application that lists its providers without {@link EarlyCallerFilter}
+   * @param early null in an application that lists its providers without {@link EarlyFilters}
    */
   private Optional<String> formerScope(Caller early) {
     Optional<Caller> known = Optional.ofNullable(early);

@@ -37,7 +37,8 @@ class KeyedTransactions {
       return Optional.empty();
     }
     UnseenBeans unseen = host.get().unseenBeans();
-    ContextPerBean context = new ContextPerBean(operation, entityManager, unseen, keyRequired);
+    ContextPerBean context =
+        new ContextPerBean(operation, entityManager, unseen, keyRequired, compatibility);
     if (!host.get().isTransactional(operation)) {
       context.watchQueries();
     }

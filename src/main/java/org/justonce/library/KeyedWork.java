@@ -84,8 +84,8 @@ final class KeyedWork {
       // The container dooms the transaction for an unchecked exception, unless it has a
       // declaration.
       if (e instanceof RuntimeException
-          || NoRollbackDeclarations.isDeclaredByBean(bean, e)
-          || NoRollbackDeclarations.isDeclaredByClass(e)) {
+          || TransactionBoundaries.isInDontRollbackOn(bean, e)
+          || TransactionBoundaries.isApplicationExceptionWithoutRollback(e)) {
         harmless = e;
         calledABeanSinceHarmless = false;
       }
@@ -137,6 +137,12 @@ final class KeyedWork {
   Optional<Remedy> end(
       HttpServletRequest request, int status, boolean thrown, List<Throwable> causes) {
     if (!isActive()) {
+      if (status < 400 && failure == null) {
+        Warnings.once(
+            operation,
+            "reported success, but its transaction was marked for rollback, so the caller got 500. If it"
+                + " catches the exception of a bean or of JPA, let that pass, or declare it by dontRollbackOn.");
+      }
       return Optional.empty();
     }
     boolean declared = status >= 400 && endsByAHarmlessException(causes);
@@ -155,7 +161,8 @@ final class KeyedWork {
   /** The operation may also have turned such an exception into an error of its own. */
   private boolean endsByAHarmlessException(List<Throwable> causes) {
     return (harmless != null && (!calledABeanSinceHarmless || causes.contains(harmless)))
-        || (!causes.isEmpty() && NoRollbackDeclarations.isDeclaredByClass(causes.get(0)));
+        || (!causes.isEmpty()
+            && TransactionBoundaries.isApplicationExceptionWithoutRollback(causes.get(0)));
   }
 
   private void reportRollback(int status, boolean declared) {

@@ -23,7 +23,7 @@ public class LibraryFeature implements Feature {
    * The providers that only the behaviour of 1.0.0 requires. A released list of classes lacks them.
    */
   static final List<Class<?>> EARLY_PROVIDERS =
-      List.of(EarlyCallerFilter.class, EarlyIdempotencyFilter.class);
+      List.of(EarlyFilters.CallerFilter.class, EarlyFilters.ClaimFilter.class);
 
   /** Each other provider in the library's jar. */
   static final List<Class<?>> PROVIDERS =

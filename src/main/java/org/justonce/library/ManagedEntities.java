@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -128,10 +129,16 @@ record ManagedEntities(EntityManager entityManager) {
       ask(provider(), "addEventListeners", listeners);
       return;
     }
+    // The action may load a lazy collection, which EclipseLink reports too.
+    AtomicBoolean running = new AtomicBoolean();
     Runnable filtered =
         () -> {
-          if (isAtTheStartOfAQuery()) {
-            action.run();
+          if (isAtTheStartOfAQuery() && running.compareAndSet(false, true)) {
+            try {
+              action.run();
+            } finally {
+              running.set(false);
+            }
           }
         };
     ask(

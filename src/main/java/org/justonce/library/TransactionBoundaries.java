@@ -1,11 +1,13 @@
 package org.justonce.library;
 
+import jakarta.ejb.ApplicationException;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Transactional;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -20,7 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the methods of a bean for which the container begins a transaction if there is none. */
+/**
+ * Reads a bean's declarations: for which methods the container begins a transaction if there is
+ * none, and which exceptions let it commit.
+ */
 final class TransactionBoundaries {
 
   private static final Pattern BEAN_CLASS =
@@ -92,7 +97,7 @@ final class TransactionBoundaries {
   }
 
   /** The annotation of the method, else that of its class. Either may come from a stereotype. */
-  static <A extends Annotation> Optional<A> find(
+  private static <A extends Annotation> Optional<A> find(
       Class<A> wanted, Collection<Annotation> ofMethod, Collection<Annotation> ofClass) {
     return Stream.of(ofMethod, ofClass)
         .flatMap(
@@ -103,5 +108,27 @@ final class TransactionBoundaries {
         .filter(wanted::isInstance)
         .map(wanted::cast)
         .findFirst();
+  }
+
+  /** Whether the called bean names the exception in {@code dontRollbackOn}. */
+  static boolean isInDontRollbackOn(InvocationContext call, Exception thrown) {
+    return find(
+            Transactional.class,
+            List.of(call.getMethod().getAnnotations()),
+            List.of(call.getTarget().getClass().getAnnotations()))
+        .stream()
+        .flatMap(declaration -> Stream.<Class<?>>of(declaration.dontRollbackOn()))
+        .anyMatch(type -> type.isInstance(thrown));
+  }
+
+  /** Whether the exception is an {@code @ApplicationException(rollback = false)}. */
+  static boolean isApplicationExceptionWithoutRollback(Throwable thrown) {
+    for (Class<?> type = thrown.getClass(); type != null; type = type.getSuperclass()) {
+      ApplicationException declaration = type.getDeclaredAnnotation(ApplicationException.class);
+      if (declaration != null) {
+        return !declaration.rollback() && (declaration.inherited() || type == thrown.getClass());
+      }
+    }
+    return false;
   }
 }

@@ -16,6 +16,10 @@ import org.justonce.platform.NodeSingleton;
 @NodeSingleton
 class CommittingTransaction {
 
+  static final String ROLLED_BACK =
+      "The effect returned, but its transaction was rolled back. It may have timed out, or"
+          + " caught an exception of a transactional bean or of the database.";
+
   @Resource private TransactionSynchronizationRegistry transactions;
   @Inject private Boundary boundary;
 
@@ -55,9 +59,7 @@ class CommittingTransaction {
   }
 
   static RollbackException rolledBack() {
-    return new RollbackException(
-        "The effect returned, but its transaction was rolled back. It may have timed out, or"
-            + " caught an exception of a transactional bean or of the database.");
+    return new RollbackException(ROLLED_BACK);
   }
 
   /** Begins a transaction if the caller has none. */

@@ -30,6 +30,10 @@ record FailureReport(MessageFailures failures, Outcomes outcomes) {
         told.getMessage()
             + IdempotentReceiver.faultOf(message)
                 .filter(fault -> failure instanceof UnusableMessageException)
+                .or(
+                    () ->
+                        Optional.of(reason(failure))
+                            .filter(CommittingTransaction.ROLLED_BACK::equals))
                 .map(": "::concat)
                 .orElse(""));
     LOG.trace(told.getMessage(), failure);

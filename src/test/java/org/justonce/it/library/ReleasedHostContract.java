@@ -73,6 +73,25 @@ abstract class ReleasedHostContract {
     assertThat(bank.server().log()).contains("A filter sets the caller too late");
   }
 
+  /** Those include the changes that 1.1.0 dropped, but not its rejections or its stale count. */
+  @Test
+  @Order(WITH_OTHER_SETTINGS)
+  void withTheSettingARequiredKeyGetsTheUncorrectedSuccessesOfVersion110() throws IOException {
+    Map<String, String> expected =
+        RecordedResults.of("schema-55", BankServer.program(kind)).recorded();
+    expected
+        .entrySet()
+        .removeIf(
+            one ->
+                !one.getKey().startsWith("required") || !one.getValue().matches("200 (?!count).*"));
+    BankServer.deploy(
+        bank, BankServer.archive(NotesArchive.library(), VERSION_100.replace("1.0.0", "1.1.0")));
+
+    assertThat(expected).containsKey("required DEBIT_THEN_SAVE");
+    assertThat(bank.results()).containsAllEntriesOf(expected);
+    assertThat(logged("withRequiredKey changed Account.balance")).hasSize(1);
+  }
+
   @Test
   @Order(WITH_OTHER_SETTINGS + 1)
   @Tag("proof")
@@ -95,6 +114,7 @@ abstract class ReleasedHostContract {
         "withOptionalKey changed Account.partner outside its transactional beans",
         "withOptionalKey writes outside its transactional beans",
         "inATransaction threw an exception, so its changes were rolled back",
+        "Callers may be identified later",
         "BankFilters$Late runs for replays too"
       })
   void theLogNamesTheSettingOnceWhereItMatters(String text) {
@@ -103,10 +123,10 @@ abstract class ReleasedHostContract {
 
   @Test
   void theLogNamesABeanThatNoLongerGetsADetachedEntity() {
-    assertThat(logged("passes a changed entity"))
+    assertThat(logged("changes an entity and then calls a bean"))
         .singleElement()
         .asString()
-        .contains("withRequiredKey");
+        .contains("withRequiredKey", "compatibility=1.1.0");
   }
 
   @Test
@@ -117,11 +137,10 @@ abstract class ReleasedHostContract {
 
   @Test
   void theStartNamesOperationsWithoutATransactionAndNeedlessAnnotations() {
-    assertThat(logged("Add @Transactional to these"))
-        .singleElement()
-        .asString()
-        .contains("bank.TellerResource")
-        .endsWith(": withOptionalKey, withRequiredKey");
+    assertThat(logged("is @Idempotent without a transaction"))
+        .satisfiesExactlyInAnyOrder(
+            line -> assertThat(line).contains("TellerResource.withOptionalKey"),
+            line -> assertThat(line).contains("TellerResource.withRequiredKey"));
     assertThat(logged("NeedlesslyAnnotated.open would protect nothing")).hasSize(1);
   }
 

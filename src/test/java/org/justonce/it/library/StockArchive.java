@@ -31,7 +31,9 @@ final class StockArchive {
   static final String OWN_TABLE =
       """
       CREATE TABLE item (id BIGSERIAL PRIMARY KEY, version INTEGER, shelf VARCHAR(36),
-        name VARCHAR(64), secret VARCHAR(64), UNIQUE (shelf, name))""";
+        name VARCHAR(64), secret VARCHAR(64), UNIQUE (shelf, name));
+      CREATE TABLE sign (shelf VARCHAR(36) PRIMARY KEY, title TEXT, story TEXT, colour TEXT);
+      CREATE TABLE sign_text (shelf VARCHAR(36), locale TEXT, text TEXT)""";
 
   private static final String SETTINGS = "META-INF/microprofile-config.properties";
   private static final String TOPIC = "justonce.outbox.topic=events";

@@ -147,9 +147,39 @@ abstract class StockContract {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "managed title query save, new story",
+    "managed title bean, new story",
+    "managed story bean, title new",
+    "detached title-from-story persist, story story",
+    "detached title merge, new story",
+    "detached title merge bean, new story"
+  })
+  void lazyAndConvertedAttributesDoNotKeepAChangeFromBeingSaved(String steps, String saved) {
+    Stock.Shelf shelf = usual.shelf();
+    usual.rows().run("INSERT INTO sign VALUES (?, 'title', 'story', 'red')", shelf.name());
+    usual.rows().run("INSERT INTO sign_text VALUES (?, 'en', 'tea')", shelf.name());
+
+    Answer response = shelf.post("signs", "", steps).key(shelf.name()).send();
+
+    assertThat(response.status()).as(response.text()).isEqualTo(204);
+    assertThat(
+            usual
+                .rows()
+                .run(
+                    "SELECT concat_ws(' ', title, story, colour, text) FROM sign JOIN sign_text USING (shelf) WHERE shelf = ?",
+                    shelf.name()))
+        .containsExactly(saved + " red tea");
+    assertThat(server.log()).doesNotContain("changed Sign.");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"/listener", "/inbox"})
   void aMessageIsAcknowledgedOnlyIfItsWholeEffectIsStored(String channel) {
     assertThat(new InboxDifferential(usual, channel).differences()).isEmpty();
+    if (channel.equals("/listener")) {
+      await().until(() -> server.log().contains("RollbackException: The effect returned"));
+    }
   }
 
   @ParameterizedTest
@@ -166,6 +196,9 @@ abstract class StockContract {
 
     assertThat(response.status()).isIn(500, 503);
     assertThat(response.text()).contains("keyAction");
+    if (mishap == Mishap.CATCH_FAILED_BEAN) {
+      await().until(() -> server.log().contains("EffectResource.operation reported success, but"));
+    }
     assertThat(shelf.items()).isEqualTo(Stock.UNTOUCHED);
   }
 

@@ -63,13 +63,19 @@ public record RecordedResults(Path folder, String release, String program) {
     }
   }
 
-  /** The recorded results by their cases, with the corrections applied. */
-  public Map<String, String> expected() {
+  /** The recorded results by their cases, as the release gave them. */
+  public Map<String, String> recorded() {
     List<String> lines = read(recording());
     List<String> results = lines.subList(1, lines.size());
     assertThat(lines.get(0)).as("%s was edited", recording()).isEqualTo(checksumOf(results));
     Map<String, String> expected = new TreeMap<>();
     results.stream().map(line -> line.split(ARROW, 2)).forEach(it -> expected.put(it[0], it[1]));
+    return expected;
+  }
+
+  /** The recorded results by their cases, with the corrections applied. */
+  public Map<String, String> expected() {
+    Map<String, String> expected = recorded();
     Path corrections = folder.resolve("corrections").resolve(program + ".txt");
     if (Files.exists(corrections)) {
       correct(expected, read(corrections));
