@@ -3,6 +3,7 @@ package org.example.stock.odd;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Set;
+import org.example.stock.web.EffectResource;
 import org.example.stock.web.FrontResource;
 import org.example.stock.web.ItemResource;
 import org.example.stock.web.MailResource;
@@ -17,6 +18,7 @@ public class ListingApplication extends Application {
     return Set.of(
         MailResource.class,
         ItemResource.class,
+        EffectResource.class,
         FrontResource.class,
         Mappers.SoldOut.class,
         Mappers.Complaint.class);
