@@ -40,8 +40,8 @@ class SecretAnswersIT {
 
   SecretAnswersIT(TestBed bed) {
     this.bed = bed;
-    this.site = bed.onPostgres();
-    this.second = bed.secondNode();
+    this.site = bed.onPostgres().warmUp();
+    this.second = bed.secondNode().warmUp();
   }
 
   private Call call(Site node, String operation) {
@@ -86,12 +86,7 @@ class SecretAnswersIT {
       for (Site node : waitingAt) {
         waiting.add(call(node, operation).header("Prefer", "wait=25").sendAsync());
       }
-      await()
-          .until(
-              () ->
-                  site.server().threadsIn("org.justonce.idempotency.Patience") == 2
-                      && second.server().threadsIn("org.justonce.idempotency.Patience")
-                          == elsewhere);
+      await().until(() -> site.waitingCallers() == 2 && second.waitingCallers() == elsewhere);
     }
     assertThat(first.join().status()).isEqualTo(status);
     String secret = secretOf(first.join());
@@ -117,7 +112,7 @@ class SecretAnswersIT {
       calls.add(call(site, "rolled-back").pausing("after-effect", gate.file()).sendAsync());
       await().until(() -> site.inside("after-effect", id) == 1);
       calls.add(call(second, "rolled-back").header("Prefer", "wait=25").sendAsync());
-      await().until(() -> second.server().threadsIn("org.justonce.idempotency.Patience") == 1);
+      await().until(() -> second.waitingCallers() == 1);
     }
     List<Answer> answers = new ArrayList<>(calls.stream().map(CompletableFuture::join).toList());
     List<Answer> showing = answers.stream().filter(one -> one.text().contains("secret-")).toList();

@@ -27,7 +27,6 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("landing")
 class WaitingIT {
 
-  private static final String WAITING = "org.justonce.idempotency.Patience";
   private static final String SALES = "/api/v1/test/sales";
   private static final String BODY = Api.orderBody(TestArchive.sku(0), 1);
 
@@ -38,8 +37,8 @@ class WaitingIT {
 
   WaitingIT(TestBed bed) {
     this.bed = bed;
-    this.site = bed.onPostgres();
-    this.second = bed.secondNode();
+    this.site = bed.onPostgres().warmUp();
+    this.second = bed.secondNode().warmUp();
   }
 
   private Call order(Site node) {
@@ -53,7 +52,7 @@ class WaitingIT {
   }
 
   private void awaitWaiting(Site node, int count) {
-    await().until(() -> node.server().threadsIn(WAITING) == count);
+    await().until(() -> node.waitingCallers() == count);
   }
 
   private void assertReplayAfterAWait(Answer first, Answer waited, int seconds) {

@@ -3,6 +3,7 @@ package org.justonce.it.rig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
@@ -67,6 +68,21 @@ public record Site(AppServer server, Rows rows) {
 
   private long count(String sql, String value) {
     return rows.count(sql, value);
+  }
+
+  /** How many requests wait for a concurrent request with the same key now. */
+  public int waitingCallers() {
+    return Integer.parseInt(as(Api.OPERATOR).get("/api/v1/test/waiting").send().text());
+  }
+
+  /**
+   * Sends a keyed order, because a node's first one is slow. A test that holds a request calls this
+   * first: the held transaction ends after 30 seconds.
+   */
+  public Site warmUp() {
+    Call order = acme().order(TestArchive.sku(1), 1).key(UUID.randomUUID().toString());
+    assertThat(order.header("Prefer", "wait=1").send().status()).isEqualTo(201);
+    return this;
   }
 
   /** How many sessions of the database, which is one of PostgreSQL, wait for a lock now. */
