@@ -119,6 +119,14 @@ final class StripeAccounts {
       if (!e.isForbidden()) {
         throw new ProviderStatusException(e.status(), false);
       }
+      if (openOn.isEmpty()) {
+        LOG.warn(
+            "The key of the payment provider %s may not read the platform's payments, so new ones are opened on %s. To choose, set %s"
+                .formatted(
+                    provider.name(),
+                    provider.account().orElseThrow(),
+                    provider.setting("open-on")));
+      }
     }
     return OpenOn.ACCOUNT;
   }
