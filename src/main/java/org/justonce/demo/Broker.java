@@ -43,6 +43,7 @@ final class Broker implements AutoCloseable {
     try {
       jms.createProducer()
           .setProperty("messageId", messageId)
+          .setProperty("correlateBy", "messageId")
           .setJMSReplyTo(replies)
           .send(jms.createQueue("justonce.orders"), body);
       Message reply = consumer.receive(Wait.LONGEST.toMillis());

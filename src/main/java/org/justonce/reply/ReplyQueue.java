@@ -7,16 +7,22 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.Enumeration;
 import java.util.List;
-import java.util.Optional;
+import java.util.StringJoiner;
 import org.justonce.messaging.IdempotentReceiver;
 
 /**
- * A sender's queue, in which an unread reply can get another correlation id. One transaction
- * withdraws the reply and sends it again, so the queue never has it twice. That moves the reply to
- * the end, so only the last one is touched: a sender that takes the next message relies on the
+ * A sender's queue, in which unread replies can get other correlation ids. One transaction
+ * withdraws the replies and sends them again, so the queue never has one twice. That moves them to
+ * the end, so only the last ones are touched: a sender that takes the next message relies on the
  * order.
  *
  * @param session transacted, on a started connection
@@ -31,60 +37,122 @@ record ReplyQueue(Session session, Queue queue) {
   /** Older messages are not read, since a queue may have many that nobody will take. */
   static final Duration RECENT = Duration.ofMinutes(1);
 
+  /** The property with the JMSTimestamp that a reply had before its first offer. */
+  private static final String FIRST_TIMESTAMP = "justonceTimestamp";
+
+  private static final int MOST_PER_OFFER = 100;
   private static final long LONGEST_RECEIVE_MS = 200;
   private static final List<String> PROPERTIES =
       List.of(
           "status", IdempotentReceiver.MESSAGE_ID, "traceparent", "tracestate", FIRST_ID, OTHER_ID);
 
-  /** The last recent message that no consumer has fetched, if it is a reply with another id. */
-  Optional<Message> lastUnread() throws JMSException {
+  /** The recent replies with another id that are at the end of the queue, the oldest first. */
+  List<Message> lastUnread() throws JMSException {
     long since = System.currentTimeMillis() - RECENT.toMillis();
-    Message last = null;
-    try (QueueBrowser browser = session.createBrowser(queue, "JMSTimestamp > " + since)) {
-      for (Enumeration<?> all = browser.getEnumeration(); all.hasMoreElements(); ) {
-        last = (Message) all.nextElement();
+    List<Message> replies = new ArrayList<>();
+    for (Message message : browse("JMSTimestamp > " + since)) {
+      if (message.propertyExists(OTHER_ID) && firstTimestamp(message) > since) {
+        replies.add(message);
+      } else {
+        replies.clear();
       }
     }
-    return last != null && last.propertyExists(OTHER_ID) ? Optional.of(last) : Optional.empty();
+    return replies;
+  }
+
+  /** The last matching messages that no consumer has fetched. */
+  private Collection<Message> browse(String selector) throws JMSException {
+    Deque<Message> last = new ArrayDeque<>();
+    try (QueueBrowser browser = session.createBrowser(queue, selector)) {
+      for (Enumeration<?> all = browser.getEnumeration(); all.hasMoreElements(); ) {
+        last.addLast((Message) all.nextElement());
+        if (last.size() > MOST_PER_OFFER) {
+          last.removeFirst();
+        }
+      }
+    }
+    return last;
   }
 
   /**
-   * Gives the reply its other id for a moment, in which a consumer that selects by that id gets it.
-   * Otherwise it gets its first id back, for a sender that is merely slow.
+   * Whether somebody has a consumer on the queue. JMS cannot tell, and Artemis' resource adapter
+   * hides the core session that can, so that session is taken from a browser.
    *
-   * @return whether the reply was put back
+   * @throws ReflectiveOperationException with another JMS provider
    */
-  boolean offer(Message reply) throws JMSException {
-    Optional<String> offered = replace(reply, OTHER_ID);
-    Optional<Message> last = lastUnread();
-    return offered.isPresent()
-        && last.isPresent()
-        && offered.get().equals(last.get().getJMSMessageID())
-        && replace(last.get(), FIRST_ID).isPresent();
+  boolean hasConsumer() throws JMSException, ReflectiveOperationException {
+    try (QueueBrowser browser = session.createBrowser(queue)) {
+      Field core = browser.getClass().getDeclaredField("session");
+      core.setAccessible(true);
+      Object name = queue.getClass().getMethod("getSimpleAddress").invoke(queue);
+      Method query = core.getType().getMethod("queueQuery", name.getClass());
+      Object state = query.invoke(core.get(browser), name);
+      return (Integer) query.getReturnType().getMethod("getConsumerCount").invoke(state) > 0;
+    }
   }
 
-  /** Returns the JMSMessageID of the replacement; empty if a consumer took the reply first. */
-  private Optional<String> replace(Message reply, String idProperty) throws JMSException {
-    String selector = "JMSMessageID = '" + reply.getJMSMessageID().replace("'", "''") + "'";
-    Message copy;
-    // The consumer is closed before the commit, or the sender could not delete its temporary queue.
-    try (MessageConsumer consumer = session.createConsumer(queue, selector)) {
-      Message taken = consumer.receive(LONGEST_RECEIVE_MS);
-      if (taken == null) {
-        return Optional.empty();
+  /**
+   * Gives the replies their other ids for a moment, in which a consumer that selects by such an id
+   * gets its reply. The rest get their first ids back, for senders that are merely slow.
+   *
+   * @return whether a consumer has taken one
+   */
+  boolean offer(List<Message> replies) throws JMSException {
+    List<Message> offered = replace(replies, OTHER_ID);
+    return offered.isEmpty()
+        || replace(List.copyOf(browse(selectorOf(offered))), FIRST_ID).size() < replies.size();
+  }
+
+  /** Returns the replacements. A reply that a consumer took first has none. */
+  private List<Message> replace(List<Message> replies, String idProperty) throws JMSException {
+    List<Message> copies = new ArrayList<>();
+    // The newest is withdrawn first, so that no consumer gets it while an older one is away.
+    for (int i = replies.size() - 1; i >= 0; i--) {
+      // The consumer is closed before the commit, or the sender could not delete its temporary
+      // queue.
+      try (MessageConsumer consumer =
+          session.createConsumer(queue, selectorOf(List.of(replies.get(i))))) {
+        Message taken = consumer.receive(LONGEST_RECEIVE_MS);
+        if (taken != null) {
+          copies.add(0, copyOf(taken, idProperty));
+        } else if (idProperty.equals(OTHER_ID)) {
+          // Somebody is reading or offering right now, and each further miss would cost a wait.
+          break;
+        }
       }
-      copy = session.createTextMessage(taken.getBody(String.class));
     }
+    try (MessageProducer producer = session.createProducer(queue)) {
+      for (Message copy : copies) {
+        producer.send(copy);
+      }
+      session.commit();
+    }
+    return copies;
+  }
+
+  private Message copyOf(Message reply, String idProperty) throws JMSException {
+    Message copy = session.createTextMessage(reply.getBody(String.class));
     for (String name : PROPERTIES) {
       if (reply.propertyExists(name)) {
         copy.setObjectProperty(name, reply.getObjectProperty(name));
       }
     }
+    copy.setLongProperty(FIRST_TIMESTAMP, firstTimestamp(reply));
     copy.setJMSCorrelationID(reply.getStringProperty(idProperty));
-    try (MessageProducer producer = session.createProducer(queue)) {
-      producer.send(copy);
-      session.commit();
+    return copy;
+  }
+
+  private static long firstTimestamp(Message reply) throws JMSException {
+    return reply.propertyExists(FIRST_TIMESTAMP)
+        ? reply.getLongProperty(FIRST_TIMESTAMP)
+        : reply.getJMSTimestamp();
+  }
+
+  private static String selectorOf(List<Message> messages) throws JMSException {
+    StringJoiner selector = new StringJoiner(" OR ");
+    for (Message message : messages) {
+      selector.add("JMSMessageID = '" + message.getJMSMessageID().replace("'", "''") + "'");
     }
-    return Optional.of(copy.getJMSMessageID());
+    return selector.toString();
   }
 }

@@ -25,8 +25,9 @@ import org.justonce.platform.Log;
 
 /**
  * Watches the queues to which this node has replied without knowing which id the sender waits for,
- * and {@linkplain ReplyQueue#offer offers} a reply that stays unread under the other id. Nothing is
- * stored: after a failure the sender repeats its request, as for any missing reply.
+ * and {@linkplain ReplyQueue#offer offers} a reply that stays unread under the other id, while the
+ * queue has a consumer. Nothing is stored: after a failure the sender repeats its request, as for
+ * any missing reply.
  */
 @ApplicationScoped
 class UnreadReplies {
@@ -84,7 +85,7 @@ class UnreadReplies {
 
   private void warn(String queue, String consequence) {
     String text =
-        "Requests with replies to %s do not say which id their sender waits for. %s. Set the property correlateBy, or justonce.messages.correlate-by (messageId as in 1.0.0, both as in 1.1.0)"
+        "Requests with replies to %s do not say which id their sender waits for. %s. Set the property correlateBy to messageId or JMSMessageID, or choose by justonce.messages.correlate-by (messageId as in 1.0.0, both as in 1.1.0)"
             .formatted(Log.line(groupOf(queue)), consequence);
     if (warnings.asMap().putIfAbsent(text, true) == null) {
       LOG.warn(text);
@@ -119,7 +120,10 @@ class UnreadReplies {
 
     synchronized <T> T restartAfter(Supplier<T> send) {
       T result = send.get();
-      plan(FIRST_BACKOFF);
+      // A steady stream of replies must not put the offer off.
+      if (!FIRST_BACKOFF.equals(backoff)) {
+        plan(FIRST_BACKOFF);
+      }
       return result;
     }
 
@@ -161,17 +165,23 @@ class UnreadReplies {
         try {
           connection.start();
           ReplyQueue replies = new ReplyQueue(session, session.createQueue(queue));
-          Optional<Message> last = replies.lastUnread();
-          if (last.isPresent()) {
-            // A fresh message comes from another node, which may be offering it right now.
-            boolean isFresh =
-                System.currentTimeMillis() - last.get().getJMSTimestamp()
-                    < FIRST_BACKOFF.toMillis();
-            plan(longer);
-            if (!isFresh && !replies.offer(last.get())) {
-              plan(FIRST_BACKOFF);
-            }
+          // The consumer is looked for first: one without a selector has fetched its replies by the
+          // time of the browse.
+          boolean awaited = replies.hasConsumer();
+          List<Message> unread = replies.lastUnread();
+          if (unread.isEmpty()) {
+            return;
           }
+          // A fresh reply is left to its sender, or to another node that is offering it.
+          boolean fresh =
+              System.currentTimeMillis() - unread.get(0).getJMSTimestamp()
+                  < FIRST_BACKOFF.toMillis();
+          plan(longer);
+          if (awaited && (fresh || replies.offer(unread))) {
+            plan(FIRST_BACKOFF);
+          }
+        } catch (ReflectiveOperationException e) {
+          LOG.trace("Cannot count the consumers of a reply queue, so nothing is offered", e);
         } finally {
           session.rollback();
         }

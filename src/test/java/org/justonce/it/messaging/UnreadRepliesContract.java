@@ -3,9 +3,11 @@ package org.justonce.it.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,28 +33,79 @@ interface UnreadRepliesContract extends RequestReplyContract {
   }
 
   @Test
+  default void aSenderWithSeveralOpenRequestsSelectsTheOldestReplyFirst() throws JMSException {
+    Requester partner = partner();
+    List<String> ids = List.of("a" + partner.id(), "unknown-" + partner.id(), "c" + partner.id());
+    for (String id : ids) {
+      sendAndAwaitReply(partner, id);
+    }
+    List<String> replies = new ArrayList<>();
+    for (String id : ids) {
+      replies.add(PlainSender.summary(partner.next(id)));
+    }
+    assertThat(replies).isEqualTo(PlainSender.RIGHT_REPLIES);
+    partner.assertThatNothingMoreCame();
+  }
+
+  /** A consumer that is opened during an offer would get the reply under the wrong id. */
+  @Test
+  default void aReplyIsNotTouchedWhileItsQueueHasNoConsumer() throws JMSException {
+    Requester late = partner();
+    String request = sendAndAwaitReply(late, late.id());
+    // These later replies need offers, so the first one's offer has been due by their end.
+    aSenderThatSelectsByTheOtherIdGetsItsReplies(Reading.SELECTS_OWN_ID, false, true);
+    Message reply = late.next();
+    assertThat(reply.getJMSCorrelationID()).isEqualTo(request);
+    assertThat(wasOffered(reply)).isFalse();
+  }
+
+  @Test
   default void aSenderThatReadsLateFindsEachReplyOnceInOrderAndUnderItsFirstId()
       throws JMSException {
     Requester partner = partner();
     List<String> sent = new ArrayList<>();
-    for (String id : PlainSender.requests()) {
-      sent.add(sendExpiring(partner, id));
-      // Only the original of a reply has a duplicate id.
-      await("the end of an offer")
-          .pollInSameThread()
-          .untilAsserted(
-              () -> {
-                List<Message> unread = unread(partner);
-                assertThat(unread).extracting(Message::getJMSCorrelationID).isEqualTo(sent);
-                assertThat(unread)
-                    .extracting(one -> one.propertyExists("_AMQ_DUPL_ID"))
-                    .containsOnly(false);
-              });
+    try (Connection another = broker(BrokerUsers.PARTNER).createConnection()) {
+      selectNothing(another, partner);
+      for (String id : PlainSender.requests()) {
+        sent.add(sendExpiring(partner, id));
+        await("the end of an offer")
+            .pollInSameThread()
+            .untilAsserted(
+                () -> {
+                  List<Message> unread = unread(partner);
+                  assertThat(unread).extracting(Message::getJMSCorrelationID).isEqualTo(sent);
+                  assertThat(unread)
+                      .extracting(UnreadRepliesContract::wasOffered)
+                      .containsOnly(true);
+                });
+      }
     }
     for (String expected : PlainSender.RIGHT_REPLIES) {
       assertThat(PlainSender.summary(partner.next())).isEqualTo(expected);
     }
     partner.assertThatNothingMoreCame();
+  }
+
+  /** Gives the partner's queue a consumer that waits for another reply. */
+  private static void selectNothing(Connection connection, Requester partner) throws JMSException {
+    Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
+    session.createConsumer(partner.replies(session), "FALSE");
+  }
+
+  /** Only the original of a reply has a duplicate id. */
+  private static boolean wasOffered(Message reply) throws JMSException {
+    return !reply.propertyExists("_AMQ_DUPL_ID");
+  }
+
+  private String sendAndAwaitReply(Requester partner, String id) {
+    String request = sendExpiring(partner, id);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(unread(partner))
+                    .extracting(Message::getJMSCorrelationID)
+                    .contains(request));
+    return request;
   }
 
   /** Returns the JMSMessageID of the request. */
