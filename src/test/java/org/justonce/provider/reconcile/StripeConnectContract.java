@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.platform.LoggedLines;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.stripe.StripeApi;
@@ -180,6 +181,19 @@ abstract class StripeConnectContract {
 
     assertThat(amount(order, "refundedMinor")).isEqualTo(400);
     assertThat(accountOfANewPayment()).isEqualTo(account);
+  }
+
+  @Test
+  void theLogSaysWhenARestrictedKeyDecidesTheAccount() throws ClassNotFoundException {
+    openOn(PLATFORM, shop.place());
+    apis.get(PLATFORM).behave(call -> Fault.FORBIDDEN);
+    try (LoggedLines log =
+        new LoggedLines(Class.forName("org.justonce.provider.stripe.StripeAccounts"))) {
+      restartWithoutAChoice();
+
+      assertThat(accountOfANewPayment()).isEqualTo(ACCOUNT);
+      assertThat(log.all()).anyMatch(line -> line.contains("may not read the platform's payments"));
+    }
   }
 
   @Test
