@@ -317,6 +317,7 @@ components:
         messageId: {type: string, description: that of the request}
         justonceCorrelationId: {type: string, description: "for the server's use: the id that a reply to a request with two ids was first sent under"}
         justonceOtherCorrelationId: {type: string, description: "for the server's use: the id under which that reply is offered if it stays unread"}
+        justonceTimestamp: {type: integer, format: int64, description: "for the server's use: the JMSTimestamp that an offered reply had at first"}
         traceparent: {type: string}
     EventHeaders:
       type: object

@@ -27,7 +27,7 @@ import org.apache.activemq.artemis.core.transaction.Transaction;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
 /** A real broker in this JVM with one topic and a subscriber, which can be told what to refuse. */
-final class VmBroker implements AutoCloseable {
+public final class VmBroker implements AutoCloseable {
 
   static final String TOPIC = "events";
 
@@ -42,7 +42,7 @@ final class VmBroker implements AutoCloseable {
   private EmbeddedActiveMQ server;
   private JMSContext subscriber;
 
-  VmBroker() {
+  public VmBroker() {
     factory = new ActiveMQConnectionFactory("vm://" + number + "?confirmationWindowSize=1048576");
     start();
   }
@@ -137,7 +137,7 @@ final class VmBroker implements AutoCloseable {
     refused.clear();
   }
 
-  ConnectionFactory factory() {
+  public ConnectionFactory factory() {
     return factory;
   }
 

@@ -119,7 +119,8 @@ final class StripeAccounts {
       if (!e.isForbidden()) {
         throw new ProviderStatusException(e.status(), false);
       }
-      if (openOn.isEmpty()) {
+      // Only the lookup of the last Checkout Session decides where payments are opened.
+      if (path.startsWith(StripeLookups.SESSIONS)) {
         LOG.warn(
             "The key of the payment provider %s may not read the platform's payments, so new ones are opened on %s. To choose, set %s"
                 .formatted(

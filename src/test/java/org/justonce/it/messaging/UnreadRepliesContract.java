@@ -41,7 +41,9 @@ interface UnreadRepliesContract extends RequestReplyContract {
     }
     List<String> replies = new ArrayList<>();
     for (String id : ids) {
-      replies.add(PlainSender.summary(partner.next(id)));
+      Message reply = partner.next(id);
+      assertThat(reply.getStringProperty("messageId")).isEqualTo(id);
+      replies.add(PlainSender.summary(reply));
     }
     assertThat(replies).isEqualTo(PlainSender.RIGHT_REPLIES);
     partner.assertThatNothingMoreCame();
