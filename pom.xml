@@ -291,6 +291,21 @@
             <arg>-Werror</arg>
           </compilerArgs>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/main/java</root>
+                <root>${project.basedir}/src/adapter/java</root>
+                <root>${project.basedir}/src/client/java</root>
+                <root>${project.basedir}/src/demo/java</root>
+                <root>${project.basedir}/src/launcher/java</root>
+                <root>${project.basedir}/src/library/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
