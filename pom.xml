@@ -239,6 +239,7 @@
     <finalName>justonce</finalName>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
+      <resource><directory>src/launcher/resources</directory></resource>
       <resource>
         <directory>sql</directory>
         <targetPath>sql</targetPath>
@@ -279,6 +280,26 @@
           </execution>
         </executions>
       </plugin>
+      <!-- the code outside the WAR. It also compiles to target/classes, from which each archive takes its packages -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <goals><goal>add-source</goal></goals>
+            <configuration>
+              <sources>
+                <source>src/adapter/java</source>
+                <source>src/client/java</source>
+                <source>src/demo/java</source>
+                <source>src/launcher/java</source>
+                <source>src/library/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
@@ -292,17 +313,19 @@
           </compilerArgs>
         </configuration>
         <executions>
+          <!-- liberty:run takes this execution. It runs no phase, so src/main is its only source folder,
+               but the server also needs the resource adapter. Only a forked compiler accepts files as arguments -->
           <execution>
-            <id>default-compile</id>
+            <id>development-server</id>
+            <phase>none</phase>
+            <goals><goal>compile</goal></goals>
             <configuration>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/main/java</root>
-                <root>${project.basedir}/src/adapter/java</root>
-                <root>${project.basedir}/src/client/java</root>
-                <root>${project.basedir}/src/demo/java</root>
-                <root>${project.basedir}/src/launcher/java</root>
-                <root>${project.basedir}/src/library/java</root>
-              </compileSourceRoots>
+              <fork>true</fork>
+              <compilerArgs combine.children="append">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>src/adapter/java/org/justonce/adapter/ConfiguredConnectors.java</arg>
+                <arg>src/adapter/java/org/justonce/adapter/PairAdapter.java</arg>
+              </compilerArgs>
             </configuration>
           </execution>
         </executions>
@@ -312,7 +335,10 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>
         <configuration>
-          <java><googleJavaFormat><version>1.28.0</version></googleJavaFormat></java>
+          <java>
+            <includes><include>src/*/java/**/*.java</include></includes>
+            <googleJavaFormat><version>1.28.0</version></googleJavaFormat>
+          </java>
         </configuration>
       </plugin>
 
@@ -359,6 +385,8 @@
           <serverName>justonce</serverName>
           <configDirectory>${liberty-config}</configDirectory>
           <stripVersion>true</stripVersion>
+          <!-- liberty:run deploys the WAR; a loose application would contain all of target/classes -->
+          <looseApplication>false</looseApplication>
           <copyDependencies>
             <!-- a new version must overwrite the old jar, because the broker does not work with both -->
             <stripVersion>true</stripVersion>
@@ -707,7 +735,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./mvnw -q -Pdemo. It has a folder of its own, since liberty:run reloads what changes in target/classes -->
+    <!-- ./mvnw -q -Pdemo. It has a folder of its own, so that it leaves the classes of liberty:run alone -->
     <profile>
       <id>demo</id>
       <build>
@@ -716,7 +744,12 @@
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
-            <configuration><includes><include>org/justonce/demo/**</include></includes></configuration>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/client/java</root>
+                <root>${project.basedir}/src/demo/java</root>
+              </compileSourceRoots>
+            </configuration>
           </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>

@@ -14,7 +14,7 @@
     <!-- the executable jar must also contain the Liberty features of optional parts -->
     <copy todir="${liberty-config}-packaged"><fileset dir="${liberty-config}"/></copy>
     <copy todir="${liberty-config}-packaged/configDropins/defaults"
-          file="src/main/resources/org/justonce/launcher/telemetry.xml"/>
+          file="src/launcher/resources/org/justonce/launcher/telemetry.xml"/>
   </target>
 
   <!-- what -Pserver adds -->

@@ -89,8 +89,11 @@
   <target name="documents">
     <property name="documents" location="${project.build.directory}/javadoc"/>
     <delete dir="${documents}" quiet="true"/>
-    <copy todir="${documents}/layers-sources"><fileset dir="src/main/java"><patternset refid="layers"/></fileset></copy>
-    <copy todir="${documents}/client-sources"><fileset dir="src/main/java"><patternset refid="client"/></fileset></copy>
+    <copy todir="${documents}/layers-sources">
+      <fileset dir="src/main/java"><patternset refid="layers"/></fileset>
+      <fileset dir="src/library/java"/>
+    </copy>
+    <copy todir="${documents}/client-sources"><fileset dir="src/client/java"/></copy>
 
     <!-- marks the comment of each type that the overview does not link to; line numbers stay -->
     <loadfile property="supported" srcfile="src/library/layers-overview.html">

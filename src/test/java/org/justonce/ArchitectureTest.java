@@ -16,7 +16,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
-import java.nio.file.Files;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -32,6 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.ProductSources;
 
 /** Who may use whom, and what may stand in the archive. The classes are read once. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -425,12 +426,21 @@ class ArchitectureTest {
   @Test
   void everyPackageSaysWhatLivesInIt() {
     for (String room : ROOMS.keySet()) {
-      Path door = Path.of("src/main/java/org/justonce", room, "package-info.java");
+      String folder = ProductSources.OUTSIDE_WAR.contains(room) ? room : "main";
+      Path door = Path.of("src", folder, "java/org/justonce", room, "package-info.java");
       assertThat(door).exists();
       assertThat(door).content().contains("/**").contains("package " + ROOT + room + ";");
     }
-    assertThat(Path.of("src/main/java/org/justonce"))
-        .satisfies(root -> assertThat(Files.list(root)).hasSize(ROOMS.size()));
+    assertThat(ProductSources.JAVA_FOLDERS)
+        .flatMap(folder -> List.of(folder.resolve("org/justonce").toFile().list()))
+        .hasSize(ROOMS.size());
+  }
+
+  @Test
+  void theWarUsesNoPackageOutsideIt() {
+    for (String room : new File("src/main/java/org/justonce").list()) {
+      assertThat(ROOMS.get(room)).as(room).noneMatch(ProductSources.OUTSIDE_WAR::contains);
+    }
   }
 
   /** Released types cannot move, so the libraries' packages may be larger. */

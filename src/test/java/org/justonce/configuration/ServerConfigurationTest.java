@@ -341,11 +341,11 @@ class ServerConfigurationTest {
     assertThat(Annotated.defaultOf("justonce.dev-data")).isEqualTo("false");
     assertThat(files().flatMap(file -> file.attributes().stream()))
         .noneMatch(attribute -> attribute.value().contains("justonce.dev-data"));
-    try (Stream<Path> resources =
-        Stream.concat(
-            Files.walk(Path.of("src/main/resources")), Files.walk(Path.of("src/main/webapp")))) {
-      assertThat(resources.filter(Files::isRegularFile).toList())
-          .noneMatch(path -> contains(path, "dev-data"));
+    for (String folder : List.of("main/resources", "main/webapp", "launcher/resources")) {
+      try (Stream<Path> resources = Files.walk(Path.of("src", folder))) {
+        assertThat(resources.filter(Files::isRegularFile).toList())
+            .noneMatch(path -> contains(path, "dev-data"));
+      }
     }
   }
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.justonce.it.rig.ProductSources;
 
 /** The table of settings, and all that must follow it. */
 class SettingTest {
@@ -112,11 +113,10 @@ class SettingTest {
   void theLibrariesAndTheServerRepeatItsDefaults() throws IOException {
     List<MatchResult> ofWar =
         find("(?m)^(justonce[^=]+)=(.*)", Path.of("src/main/resources/META-INF"));
-    List<MatchResult> repeated =
-        new ArrayList<>(
-            find(
-                "name = \"(justonce[^\"]+)\",\\s+defaultValue = \"([^\"]*)\"",
-                Path.of("src/main/java")));
+    List<MatchResult> repeated = new ArrayList<>();
+    for (Path folder : ProductSources.JAVA_FOLDERS) {
+      repeated.addAll(find("name = \"(justonce[^\"]+)\",\\s+defaultValue = \"([^\"]*)\"", folder));
+    }
     repeated.removeIf(one -> ofWar.stream().anyMatch(own -> own.group(1).equals(one.group(1))));
     repeated.removeIf(one -> one.group(1).equals("justonce.idempotency.anonymous-keys"));
     repeated.addAll(ofWar);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.it.rig.ProductSources;
 
 /**
  * Settings keep their names, and so do the queue, the topic and the resources that a server, a
@@ -73,8 +75,10 @@ class NamesPromiseTest {
 
   private static Set<String> namesInSources() throws IOException {
     Set<String> names = new TreeSet<>();
-    for (String folder : List.of("src/main/java", "src/main/resources/META-INF", "liberty")) {
-      try (Stream<Path> files = Files.walk(Path.of(folder))) {
+    List<Path> folders = new ArrayList<>(ProductSources.JAVA_FOLDERS);
+    folders.addAll(List.of(Path.of("src/main/resources/META-INF"), Path.of("liberty")));
+    for (Path folder : folders) {
+      try (Stream<Path> files = Files.walk(folder)) {
         files.filter(Files::isRegularFile).forEach(file -> names.addAll(names(read(file))));
       }
     }

@@ -34,7 +34,7 @@ class PublishedLibrariesIT {
   @BeforeAll
   static void deploy() throws IOException {
     Path copy = folder.resolve("copy");
-    Maven.copyProject(copy, "LICENSE", "liberty", "sql", "src/main", "src/build", "src/library");
+    Maven.copyProject(copy, "LICENSE", "liberty", "sql", "src");
     Path log = folder.resolve("maven.log");
 
     int status =

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,7 @@ import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ProcessEnd;
+import org.justonce.it.rig.ProductSources;
 import org.justonce.it.rig.RunOrder;
 
 /** The README's first two commands, in a copy of the sources where nothing was built. */
@@ -33,7 +36,12 @@ class QuickStartIT {
 
   @Test
   void libertyRunStartsAndConsumesItsQueuesAndTheDemosBooksAgree() throws IOException {
-    Maven.copyProject(copy, "liberty", "sql", "src/main", "src/docs/examples");
+    Maven.copyProject(copy, "liberty", "sql", "src");
+    // a full build leaves these packages in target/classes
+    for (String name : ProductSources.OUTSIDE_WAR) {
+      Path folder = Files.createDirectories(copy.resolve("target/classes/org/justonce/" + name));
+      Files.createFile(folder.resolve("leftover"));
+    }
     int port = Ports.free();
     int providerPort = Ports.free();
     String brokerUrl = "tcp://127.0.0.1:" + Ports.free();
@@ -58,6 +66,7 @@ class QuickStartIT {
               said -> !maven.isAlive() || said.contains("[ERROR") || said.contains("CWWKZ0001I"));
 
       assertThat(log).content().contains("Application justonce started").doesNotContain("[ERROR");
+      assertDeploysOnlyThePackagesOfTheWar();
       HttpClient http = HttpClient.newHttpClient();
       HttpRequest metrics =
           HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics")).build();
@@ -73,6 +82,16 @@ class QuickStartIT {
       List<ProcessHandle> server = maven.descendants().toList();
       server.forEach(ProcessHandle::destroyForcibly);
       ProcessEnd.kill(maven);
+    }
+  }
+
+  private void assertDeploysOnlyThePackagesOfTheWar() throws IOException {
+    Path deployed = copy.resolve("target/liberty/wlp/usr/servers/justonce/apps/justonce.war");
+    try (ZipFile war = new ZipFile(deployed.toFile())) {
+      assertThat(war.stream().map(ZipEntry::getName))
+          .map(name -> name.replaceFirst("WEB-INF/classes/org/justonce/(\\w+)/.*", "$1"))
+          .contains("order")
+          .doesNotContainAnyElementsOf(ProductSources.OUTSIDE_WAR);
     }
   }
 
