@@ -17,7 +17,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
-import org.justonce.it.rig.ProviderMain;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 
@@ -196,7 +195,7 @@ final class CampaignCourse {
         "each order was opened at the provider once",
         books.requestedPayments.size(),
         books.requestedPayments.stream()
-            .filter(order -> grounds.provider().about(order).getInt("payments") > 1)
+            .filter(order -> grounds.provider().keys(order) > 1)
             .toList());
     audit.also("each refund is made once", books.refunds.size(), wrongRefunds());
     return audit;
@@ -207,12 +206,7 @@ final class CampaignCourse {
     List<String> wrong = new ArrayList<>();
     books.refunds.forEach(
         (order, amount) -> {
-          long made =
-              grounds
-                  .provider()
-                  .about(ProviderMain.REFUNDS + order)
-                  .getJsonNumber("amount")
-                  .longValue();
+          long made = grounds.provider().refundedMinor(order);
           long counted =
               grounds.rows().count("SELECT refunded_minor FROM customer_order WHERE id = ?", order);
           if (made != amount || counted != amount) {

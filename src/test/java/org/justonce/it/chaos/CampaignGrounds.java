@@ -6,7 +6,7 @@ import org.justonce.it.rig.BrokerWatch;
 import org.justonce.it.rig.EventSubscription;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TcpProxy;
@@ -31,7 +31,7 @@ record CampaignGrounds(
     String broker,
     Rows rows,
     EventSubscription subscription,
-    ProviderProcess provider,
+    ProviderServer provider,
     List<String> unfinished) {
 
   /** Where senders of payment results reach the broker. */

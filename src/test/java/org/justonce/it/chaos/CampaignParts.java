@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.awaitility.core.ConditionTimeoutException;
 import org.justonce.it.rig.BrokerPair;
 import org.justonce.it.rig.BrokerProcess;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.SmallDisk;
 
@@ -178,7 +178,7 @@ final class CampaignParts {
         part("freeze primary broker", pair::freezePrimary, pair::thawAndFailBack));
   }
 
-  static List<CampaignSchedule.Named> ofProvider(ProviderProcess provider) {
+  static List<CampaignSchedule.Named> ofProvider(ProviderServer provider) {
     return List.of(part("provider answers 500 once", provider::failOnce, () -> {}));
   }
 

@@ -10,7 +10,7 @@ import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.EventSubscription;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.SkewedClock;
@@ -135,7 +135,7 @@ final class CampaignRun {
       Blows serverBlows,
       Blows partBlows)
       throws Exception {
-    ProviderProcess provider = bed.keep(ProviderProcess.start(Ports.free()));
+    ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
     List<CampaignNode> nodes = new ArrayList<>();
     for (String node : List.of(name + "-1", name + "-2")) {
       List<TcpProxy> ways = new ArrayList<>();
@@ -174,7 +174,7 @@ final class CampaignRun {
     try (PostgresProcess postgres =
         bed.keep(PostgresProcess.start(bed.postgres(), name, Optional.empty()))) {
       PostgresDatabase database = postgres.create("campaign");
-      ProviderProcess provider = bed.keep(ProviderProcess.start(Ports.free()));
+      ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
       List<CampaignNode> nodes = new ArrayList<>();
       for (String node : List.of(name + "-1", name + "-2")) {
         ServerSetup setup = pair.brokerOf(ServerSetup.postgres(node, archive, database));
@@ -201,7 +201,7 @@ final class CampaignRun {
 
   /** One server with everything inside. */
   CampaignAudit onOneServer(Blows serverBlows, Blows partBlows) throws Exception {
-    ProviderProcess provider = bed.keep(ProviderProcess.start(Ports.free()));
+    ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
     ServerSetup setup =
         common(ServerSetup.derby(name + "-derby", archive), provider)
             .with("justonce.broker.max-delivery-attempts", String.valueOf(ATTEMPTS));
@@ -221,7 +221,7 @@ final class CampaignRun {
         .run(serverBlows, partBlows);
   }
 
-  private ServerSetup common(ServerSetup setup, ProviderProcess provider) {
+  private ServerSetup common(ServerSetup setup, ProviderServer provider) {
     ServerSetup common =
         setup
             .withProviders(provider.url())

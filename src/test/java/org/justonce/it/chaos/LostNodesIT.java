@@ -24,7 +24,7 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Gate;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
@@ -57,7 +57,7 @@ class LostNodesIT {
   private static final Duration ABANDON = Duration.ofSeconds(15);
 
   private final TestBed bed;
-  private final ProviderProcess provider;
+  private final ProviderServer provider;
   private final Site a;
   private final Site b;
   private String id;
@@ -161,7 +161,7 @@ class LostNodesIT {
     Answer replay = request(b).send();
     assertThat(replay.isReplay()).isTrue();
     assertThat(replay.body()).isEqualTo(slow.join().body());
-    assertThat(provider.asked(order)).isEqualTo(1);
+    assertThat(provider.requestCount(order)).isEqualTo(1);
   }
 
   @Test
@@ -174,7 +174,7 @@ class LostNodesIT {
     }
     provider.release(order);
     assertThat(held.join().status()).isEqualTo(202);
-    assertThat(provider.asked(order)).isEqualTo(1);
+    assertThat(provider.requestCount(order)).isEqualTo(1);
   }
 
   @Test
@@ -186,8 +186,7 @@ class LostNodesIT {
     provider.release(order);
     a.server().resume();
 
-    assertThat(stale.join().summary())
-        .isIn(IN_PROGRESS, "504 provider-timeout", "500 internal-error");
+    assertThat(stale.join().summary()).isIn(IN_PROGRESS, "504 provider-timeout");
     assertThat(stale.join().json().getString("keyAction")).isEqualTo("reuse");
     for (Site site : List.of(a, b)) {
       Answer replay = request(site).send();
@@ -196,7 +195,7 @@ class LostNodesIT {
     }
     assertThat(records("state = 'COMPLETED' AND owner IS NULL AND status = 202")).isEqualTo(1);
     assertThat(requests(order)).isEqualTo(1);
-    assertThat(provider.asked(order)).isEqualTo(2);
+    assertThat(provider.requestCount(order)).isEqualTo(2);
     assertThat(provider.keys(order)).isEqualTo(1);
   }
 
@@ -215,7 +214,7 @@ class LostNodesIT {
       gate.open();
       a.server().resume();
 
-      assertThat(stale.join().summary()).isIn(IN_PROGRESS, "500 internal-error");
+      assertThat(stale.join().summary()).isEqualTo(IN_PROGRESS);
       assertThat(stock(sku)).isEqualTo(before - 1);
       Answer replay = a.acme().post(path).key(id).send();
       assertThat(replay.isReplay()).isTrue();
@@ -241,7 +240,7 @@ class LostNodesIT {
     Answer taken = takeOver(retryOfFirst);
     assertThat(taken.status()).isEqualTo(202);
     assertThat(taken.isReplay()).isFalse();
-    assertThat(provider.asked(first)).isEqualTo(2);
+    assertThat(provider.requestCount(first)).isEqualTo(2);
     assertThat(provider.keys(first)).isEqualTo(1);
     assertThat(requests(first)).isEqualTo(1);
     provider.release(first);
@@ -260,7 +259,7 @@ class LostNodesIT {
     assertThat(answers).extracting(Answer::summary).isSubsetOf(Set.of("202", IN_PROGRESS));
     assertThat(answers.stream().filter(answer -> answer.status() == 202 && !answer.isReplay()))
         .hasSize(1);
-    assertThat(provider.asked(order)).as("before the kill and after it").isEqualTo(2);
+    assertThat(provider.requestCount(order)).as("before the kill and after it").isEqualTo(2);
     assertThat(requests(order)).isEqualTo(1);
     assertThat(request(a).send().isReplay()).isTrue();
   }

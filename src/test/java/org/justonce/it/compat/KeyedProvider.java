@@ -1,26 +1,21 @@
 package org.justonce.it.compat;
 
+import static org.justonce.it.rig.ProviderServer.refundsOf;
+import static org.justonce.it.rig.ProviderServer.send;
+
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import jakarta.json.Json;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.justonce.it.rig.ProviderServer;
+import org.justonce.it.rig.ProviderServer.Request;
 
 /**
- * A payment provider whose payments have the names of the keys under which they are asked for: who
- * asks again with the same key, even years later, gets the same payment.
+ * The provider that the released data was written with, so its responses must not change. Payments
+ * and refunds are named after their keys, so a retry gets the same id even years later.
  */
 final class KeyedProvider implements AutoCloseable {
 
@@ -29,30 +24,17 @@ final class KeyedProvider implements AutoCloseable {
 
   static final int PENDING_CAPTURE = 7777;
 
-  private final Map<String, List<String>> calls = new ConcurrentHashMap<>();
-  private volatile boolean failsHolds;
-  private final HttpServer server;
-  private volatile boolean silent;
   private final Set<String> refunds = ConcurrentHashMap.newKeySet();
+  private final ProviderServer server = new ProviderServer(0, this::respond);
+  private volatile boolean failsHolds;
+  private volatile boolean silent;
   private volatile String unanswered;
 
-  KeyedProvider() {
-    try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    server.createContext("/payments", this::pay);
-    server.createContext("/payments/", this::endHold);
-    server.createContext("/refunds", this::refund);
-    server.start();
-  }
-
   String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return server.url();
   }
 
-  /** From now on it takes requests and answers none. */
+  /** From now on, requests for payments and refunds get no response. */
   void fallSilent() {
     silent = true;
   }
@@ -61,47 +43,19 @@ final class KeyedProvider implements AutoCloseable {
     silent = false;
   }
 
-  /** The payment that was asked for last and not answered. */
+  /** From now on, captures and releases get 503. */
+  void failHolds() {
+    failsHolds = true;
+  }
+
+  /** The id of the last payment whose request got no response. */
   Optional<String> unanswered() {
     return Optional.ofNullable(unanswered);
   }
 
-  private void pay(HttpExchange exchange) throws IOException {
-    exchange.getRequestBody().readAllBytes();
-    String payment = "pay-" + exchange.getRequestHeaders().getFirst("Idempotency-Key");
-    if (silent) {
-      unanswered = payment;
-      return;
-    }
-    respond(exchange, "{\"id\":\"%1$s\",\"url\":\"https://pay.example/%1$s\"}".formatted(payment));
-  }
-
-  /** The ids of the refunds that it was asked for, with or without a response. */
+  /** The ids of all requested refunds, with or without a response. */
   Set<String> refunds() {
     return Set.copyOf(refunds);
-  }
-
-  /** A refund with the reason {@code slow} stays pending. */
-  private void refund(HttpExchange exchange) throws IOException {
-    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-    String refund = "re-" + exchange.getRequestHeaders().getFirst("Idempotency-Key");
-    refunds.add(refund);
-    JsonObject request = parse(body);
-    String providerRef = request.getString("providerRef");
-    note(
-        request.getString("orderId", providerRef),
-        "refund " + request.getInt("amountMinor") + " " + providerRef);
-    if (!silent) {
-      respond(
-          exchange,
-          "{\"id\":\"%s\",\"status\":\"%s\"}"
-              .formatted(refund, body.contains("\"slow\"") ? "pending" : "done"));
-    }
-  }
-
-  /** From now on, captures and releases get 503. */
-  void failHolds() {
-    failsHolds = true;
   }
 
   /**
@@ -111,57 +65,56 @@ final class KeyedProvider implements AutoCloseable {
    * @param subject the page of a hold, or the order of a refund, or its payment if it has no order
    */
   List<String> callsAbout(String subject) {
-    return List.copyOf(calls.getOrDefault(subject, List.of()));
+    return Stream.concat(
+            server.requests(subject).stream().filter(Request::isAboutPage),
+            server.requests(refundsOf(subject)).stream())
+        .map(KeyedProvider::describe)
+        .toList();
   }
 
-  private void note(String subject, String call) {
-    calls.computeIfAbsent(subject, first -> new CopyOnWriteArrayList<>()).add(call);
+  private static String describe(Request request) {
+    if (request.path().endsWith("/cancel")) {
+      return "cancel";
+    }
+    int amount = request.json().getInt("amountMinor");
+    return request.isRefund()
+        ? "refund " + amount + " " + request.json().getString("providerRef")
+        : "capture " + amount + " " + request.key();
+  }
+
+  /** A refund with the reason {@code slow} stays pending. */
+  private void respond(Request request, HttpExchange exchange) throws IOException {
+    String id = request.createdId();
+    if (request.isAboutPage()) {
+      String result = request.path().endsWith("/capture") ? captureResult(request) : "{}";
+      send(exchange, failsHolds ? 503 : 200, failsHolds ? "{}" : NamedOrders.json(result));
+    } else if (request.isRefund()) {
+      refunds.add(id);
+      if (!silent) {
+        String status = request.body().contains("\"slow\"") ? "pending" : "done";
+        send(exchange, 201, "{\"id\":\"%s\",\"status\":\"%s\"}".formatted(id, status));
+      }
+    } else if (silent) {
+      unanswered = id;
+    } else {
+      send(exchange, 201, "{\"id\":\"%1$s\",\"url\":\"https://pay.example/%1$s\"}".formatted(id));
+    }
   }
 
   /** Captured money gets another reference than its hold. */
-  private void endHold(HttpExchange exchange) throws IOException {
-    String[] path = exchange.getRequestURI().getPath().split("/", -1);
-    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-    String result = "{}";
-    if (path[3].equals("capture")) {
-      int amount = parse(body).getInt("amountMinor");
-      note(
-          path[2],
-          "capture " + amount + " " + exchange.getRequestHeaders().getFirst("Idempotency-Key"));
-      result =
-          switch (amount) {
-            case REJECTED_CAPTURE -> "{'status':'failed','reason':'declined'}";
-            case PENDING_CAPTURE -> "{'status':'pending'}";
-            default ->
-                "{'status':'done','providerRef':'money-%s','amountMinor':%d,'currency':'EUR'}"
-                    .formatted(path[2], amount);
-          };
-    } else {
-      note(path[2], path[3]);
-    }
-    respond(exchange, failsHolds ? 503 : 200, failsHolds ? "{}" : NamedOrders.json(result));
-  }
-
-  private static JsonObject parse(String body) {
-    try (JsonReader reader = Json.createReader(new StringReader(body))) {
-      return reader.readObject();
-    }
-  }
-
-  private static void respond(HttpExchange exchange, String json) throws IOException {
-    respond(exchange, 201, json);
-  }
-
-  private static void respond(HttpExchange exchange, int status, String json) throws IOException {
-    byte[] answer = json.getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(status, answer.length);
-    try (exchange) {
-      exchange.getResponseBody().write(answer);
-    }
+  private static String captureResult(Request request) {
+    int amount = request.json().getInt("amountMinor");
+    return switch (amount) {
+      case REJECTED_CAPTURE -> "{'status':'failed','reason':'declined'}";
+      case PENDING_CAPTURE -> "{'status':'pending'}";
+      default ->
+          "{'status':'done','providerRef':'money-%s','amountMinor':%d,'currency':'EUR'}"
+              .formatted(request.subject(), amount);
+    };
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

@@ -18,7 +18,7 @@ import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.KeptPayments;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
@@ -31,7 +31,7 @@ class ConsoleFormsIT {
 
   private final String id = UUID.randomUUID().toString();
   private final Site site;
-  private final ProviderProcess provider;
+  private final ProviderServer provider;
   private final ConsolePages operator;
 
   ConsoleFormsIT(TestBed bed) {
@@ -139,7 +139,7 @@ class ConsoleFormsIT {
   @Test
   void anAttemptToPayEndsOnceHoweverOftenTheFormIsSent() {
     String order = site.globex().newOrder();
-    provider.answer(order, 500, "");
+    provider.respond(order, 500, "");
     site.globex().requestPayment(order, "test-pay").send();
     String address = "order.xhtml?id=" + order;
     String page = operator.open(address).text();

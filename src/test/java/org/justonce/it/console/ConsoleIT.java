@@ -23,7 +23,7 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ClosedSwitch;
 import org.justonce.it.rig.KeptPayments;
 import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
@@ -142,7 +142,7 @@ class ConsoleIT {
   /** The node that has it is killed while it asks a provider. */
   @Test
   void anOperatorFreesTheKeyOfACallThatWasKilled() {
-    ProviderProcess provider = bed.provider();
+    ProviderServer provider = bed.provider();
     AppServer other = bed.secondNode().server();
     String order = site.acme().newOrder();
     provider.hold(order);
@@ -240,7 +240,7 @@ class ConsoleIT {
   @Test
   void anOperatorEndsAnAttemptToPay() {
     String order = site.acme().newOrder();
-    bed.provider().answer(order, 500, "");
+    bed.provider().respond(order, 500, "");
     site.acme().requestPayment(order, PROVIDER).send();
     logInAsOperator();
     browser.open("order.xhtml?id=" + order);

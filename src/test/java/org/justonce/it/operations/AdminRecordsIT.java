@@ -21,7 +21,7 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.KeptPayments;
 import org.justonce.it.rig.Pages;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
@@ -41,7 +41,7 @@ class AdminRecordsIT {
   private static final String IN_PROGRESS = "409 idempotency-request-in-progress";
 
   private final String key = "k/" + UUID.randomUUID();
-  private final ProviderProcess provider;
+  private final ProviderServer provider;
   private final Site site;
   private final Api operator;
   private String order;

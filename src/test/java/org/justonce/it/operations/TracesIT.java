@@ -3,6 +3,7 @@ package org.justonce.it.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.Headers;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.EventSubscription;
 import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
@@ -34,7 +35,7 @@ class TracesIT {
   private static final String STATE = "rojo=00f067aa0ba902b7,congo=t61rcWkgMzE";
 
   private final String id = UUID.randomUUID().toString();
-  private final ProviderProcess provider;
+  private final ProviderServer provider;
   private final Site site;
   private final EventSubscription events;
   private final List<EventSubscription.Arrived> arrived = new ArrayList<>();
@@ -136,9 +137,10 @@ class TracesIT {
             .header("tracestate", "congo=t61rcWkgMzE")
             .send();
     assertThat(opened.status()).as(opened.text()).isEqualTo(202);
-    String[] asked = provider.about(order).getString("trace").split(" ", 2);
-    assertGoesOn(asked[0].substring(1, asked[0].length() - 1), trace);
-    assertThat(asked[1]).isEqualTo("[" + STATE + "]");
+    Headers sent = provider.lastRequest(order).headers();
+    assertThat(sent.get("traceparent")).hasSize(1);
+    assertGoesOn(sent.getFirst("traceparent"), trace);
+    assertThat(sent.get("tracestate")).containsExactly(STATE);
   }
 
   @ParameterizedTest

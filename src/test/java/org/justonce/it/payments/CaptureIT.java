@@ -14,7 +14,7 @@ import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Billed;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
@@ -27,7 +27,7 @@ class CaptureIT {
 
   private static final String ORDERS = "justonce.orders";
 
-  private final ProviderProcess provider;
+  private final ProviderServer provider;
   private final Site site;
   private final Api shop;
   private final Api operator;
@@ -59,7 +59,7 @@ class CaptureIT {
     assertThat(orders.awaitAuthorization(order, "CAPTURED").getInt("paidMinor")).isEqualTo(9000);
     assertThat(post(shop, order, "capture", "{\"amountMinor\":9000}").status()).isEqualTo(200);
     assertThat(post(shop, order, "capture", "{}").status()).isEqualTo(409);
-    assertThat(provider.asked(order)).isOne();
+    assertThat(provider.requestCount(order)).isOne();
   }
 
   @Test

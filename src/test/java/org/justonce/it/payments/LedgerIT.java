@@ -13,23 +13,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.LedgerScenario;
-import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Rows;
-import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
-import org.justonce.it.rig.WebhookSender;
 
 /**
  * Whatever is done, in whatever order and however often: no order has two payments; what is on the
  * shelf, reserved and sold is what there was; every settled payment is applied or unapplied once.
- *
- * <p>{@code -Dledger.seeds=} and {@code -Dledger.actions=} (of each actor) make it last longer.
  */
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
@@ -38,20 +32,18 @@ class LedgerIT {
   private static final List<String> SKUS = Stream.of(65, 66, 67).map(TestArchive::sku).toList();
   private static final long PIECES = 60;
 
-  private final TestBed bed;
   private final Rows rows;
-  private final List<Api> nodes;
+  private final List<Site> nodes;
 
   LedgerIT(TestBed bed) {
-    this.bed = bed;
+
     CompletableFuture<Site> other = CompletableFuture.supplyAsync(bed::secondNode);
-    this.nodes = List.of(bed.onPostgres().acme(), other.join().acme());
+    this.nodes = List.of(bed.onPostgres(), other.join());
     this.rows = bed.onPostgres().rows();
   }
 
   static LongStream seeds() {
-    long fixed = Long.getLong("ledger.seeds", 2);
-    return LongStream.concat(LongStream.range(0, fixed), LongStream.of(System.nanoTime()));
+    return RandomScenario.seeds(2);
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -76,38 +68,22 @@ class LedgerIT {
     for (String sku : SKUS) {
       long missing = PIECES - rows.count("SELECT available FROM product WHERE sku = ?", sku);
       if (missing != 0) {
-        assertThat(
-                LedgerScenario.move(bed.onPostgres().as(Api.OPERATOR), sku, missing, "seed-" + seed)
-                    .send()
-                    .status())
-            .isEqualTo(201);
+        Call movement = nodes.get(0).as(Api.OPERATOR).moveStock(sku, missing, "seed-" + seed);
+        assertThat(movement.send().status()).isEqualTo(201);
       }
     }
     List<Long> pieces = SKUS.stream().map(rows::pieces).toList();
 
-    try (PaymentQueue first = bed.onPostgres().queue();
-        PaymentQueue second = bed.secondNode().queue()) {
-      List<LedgerScenario.Door> doors =
-          List.of(
-              api(nodes.get(0)),
-              api(nodes.get(1)),
-              queue(first),
-              queue(second),
-              callback(bed.onPostgres().webhooks()),
-              callback(bed.secondNode().webhooks()));
-      LedgerScenario scenario =
-          new LedgerScenario(
-              seed, Integer.getInteger("ledger.actions", 40), nodes, doors, rows, SKUS);
-      assertThat(scenario.run()).isEmpty();
-      bed.onPostgres().awaitAllTaken(first, "1-" + scenario.id());
-      bed.secondNode().awaitAllTaken(second, "2-" + scenario.id());
-      awaitNothingWaits();
-      for (int i = 0; i < SKUS.size(); i++) {
-        assertPiecesAddUp(SKUS.get(i), pieces.get(i) + scenario.moved(SKUS.get(i)));
-      }
-      assertOrdersTellTheTruth();
-      assertThat(recorded(scenario)).doesNotHaveDuplicates().containsAll(scenario.keptReferences());
+    StockScenario scenario = new StockScenario(nodes, SKUS);
+    scenario.run(seed);
+    awaitNothingWaits();
+    for (int i = 0; i < SKUS.size(); i++) {
+      assertPiecesAddUp(SKUS.get(i), pieces.get(i) + scenario.movedUnits(SKUS.get(i)));
     }
+    assertOrdersTellTheTruth();
+    assertThat(recorded(scenario))
+        .doesNotHaveDuplicates()
+        .containsAll(scenario.acknowledgedReferences());
   }
 
   private long sold(String sku) {
@@ -120,66 +96,11 @@ class LedgerIT {
 
   private void assertPiecesAddUp(String sku, long expected) {
     assertThat(rows.pieces(sku)).as(sku).isEqualTo(expected);
-    JsonObject shown = nodes.get(1).get("/api/v1/products/" + sku).send().json();
+    JsonObject shown = nodes.get(1).acme().get("/api/v1/products/" + sku).send().json();
     assertThat(shown.getInt("sold")).as(sku).isEqualTo((int) sold(sku));
     assertThat(shown.getInt("available") + shown.getInt("reserved") + shown.getInt("sold"))
         .as(sku)
         .isEqualTo((int) expected);
-  }
-
-  private static LedgerScenario.Door api(Api node) {
-    return new LedgerScenario.Door() {
-      @Override
-      public String tell(String tellingId, Settlement fact) {
-        Answer answer =
-            LedgerScenario.sendUntilDecided(() -> node.pay(fact).key("pay-" + tellingId));
-        return List.of(
-                    "201",
-                    "200",
-                    "409 order-state-conflict",
-                    "409 payment-reference-used",
-                    "422 amount-mismatch")
-                .contains(answer.summary())
-            ? ""
-            : answer.summary() + answer.text();
-      }
-
-      @Override
-      public boolean keepsRefused() {
-        return false;
-      }
-    };
-  }
-
-  private static LedgerScenario.Door queue(PaymentQueue queue) {
-    return new LedgerScenario.Door() {
-      @Override
-      public synchronized String tell(String tellingId, Settlement fact) {
-        queue.send(tellingId, fact.asEvent());
-        return "";
-      }
-
-      @Override
-      public boolean keepsRefused() {
-        return true;
-      }
-    };
-  }
-
-  private static LedgerScenario.Door callback(WebhookSender provider) {
-    return new LedgerScenario.Door() {
-      @Override
-      public String tell(String tellingId, Settlement fact) {
-        Answer answer =
-            LedgerScenario.sendUntilDecided(() -> provider.deliver(tellingId, fact.asCallback()));
-        return answer.status() == 200 ? "" : answer.summary() + answer.text();
-      }
-
-      @Override
-      public boolean keepsRefused() {
-        return true;
-      }
-    };
   }
 
   private void awaitNothingWaits() {
@@ -238,8 +159,8 @@ class LedgerIT {
         .isEmpty();
   }
 
-  private List<String> recorded(LedgerScenario scenario) {
+  private List<String> recorded(StockScenario scenario) {
     return rows.run(
-        "SELECT provider_ref FROM payment WHERE provider_ref LIKE ?", "ref-" + scenario.id() + "%");
+        "SELECT provider_ref FROM payment WHERE provider_ref LIKE ?", scenario.referencePattern());
   }
 }

@@ -12,18 +12,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.PaymentQueue;
-import org.justonce.it.rig.ProviderMain;
 import org.justonce.it.rig.Rows;
-import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Whatever is done with the money of orders, in whatever order and however often: what came in is
- * applied, waits for an operator or was given back, to the cent.
- *
- * <p>{@code -Dledger.seeds=} and {@code -Dledger.actions=} (of each actor) make it last longer.
+ * Checks that after a random {@link MoneyScenario} every cent received is applied to an order,
+ * waits for an operator, or was refunded.
  */
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
@@ -41,33 +36,20 @@ class MoneyLedgerIT {
   }
 
   static LongStream seeds() {
-    return LongStream.concat(
-        LongStream.range(0, Long.getLong("ledger.seeds", 1)), LongStream.of(System.nanoTime()));
+    return RandomScenario.seeds(1);
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void moneyInIsMoneyAppliedWaitingAndGivenBack(long seed) throws Exception {
-    Site one = bed.onPostgres();
-    Site two = bed.secondNode();
-    try (PaymentQueue first = one.queue();
-        PaymentQueue second = two.queue()) {
-      MoneyScenario scenario =
-          new MoneyScenario(
-              seed,
-              Integer.getInteger("ledger.actions", 40),
-              List.of(one, two),
-              List.of(first, second));
-      assertThat(scenario.run()).isEmpty();
-      one.awaitAllTaken(first, "1-" + scenario.id());
-      two.awaitAllTaken(second, "2-" + scenario.id());
-      await("all refunds have ended")
-          .atMost(PATIENCE)
-          .until(
-              () -> count(scenario, "SELECT COUNT(*) FROM refund r WHERE status = 'PENDING'") == 0);
-      assertNothingIsLost(scenario);
-      scenario.orders().forEach(this::assertOrderTellsTheTruth);
-    }
+    MoneyScenario scenario = new MoneyScenario(List.of(bed.onPostgres(), bed.secondNode()));
+    scenario.run(seed);
+    await("all refunds have ended")
+        .atMost(PATIENCE)
+        .until(
+            () -> count(scenario, "SELECT COUNT(*) FROM refund r WHERE status = 'PENDING'") == 0);
+    assertNothingIsLost(scenario);
+    scenario.orders().forEach(this::assertOrderTellsTheTruth);
   }
 
   private long count(MoneyScenario scenario, String sql) {
@@ -77,12 +59,13 @@ class MoneyLedgerIT {
 
   /** Money that was booked under another name counts where it stands now. */
   private void assertNothingIsLost(MoneyScenario scenario) {
-    String money =
+    String sql =
         """
         SELECT COALESCE(SUM(amount_minor), 0) FROM payment
-        WHERE (provider_ref LIKE ? OR provider_ref LIKE 'test-pay:ref-%s%%') AND settled_as IS NULL"""
-            .formatted(scenario.id());
-    assertThat(rows.count(money, "ref-" + scenario.id() + "%")).isEqualTo(scenario.arrivedMinor());
+        WHERE (provider_ref LIKE ? OR provider_ref LIKE 'test-pay:%s') AND settled_as IS NULL"""
+            .formatted(scenario.referencePattern());
+    assertThat(rows.count(sql, scenario.referencePattern()))
+        .isEqualTo(scenario.acknowledgedMinor());
   }
 
   private void assertOrderTellsTheTruth(String order) {
@@ -105,8 +88,7 @@ class MoneyLedgerIT {
                     "money_back WHERE kind = 'DISPUTE' AND state <> 'WON' AND order_id = ?",
                     order));
     long asked = sum("refund WHERE status = 'DONE' AND order_id = ?", order);
-    JsonObject atProvider = bed.provider().about(ProviderMain.REFUNDS + order);
-    assertThat(atProvider.getInt("amount")).as("given back of " + order).isEqualTo((int) asked);
+    assertThat(bed.provider().refundedMinor(order)).as("given back of " + order).isEqualTo(asked);
     assertThat(asked)
         .as("asked for of " + order)
         .isLessThanOrEqualTo(Math.min(refunded, shown.getInt("paidMinor")));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
@@ -25,7 +25,7 @@ class PartialPaymentsIT {
   private static final long TOTAL = 10 * Api.PRICE;
 
   private final String id = UUID.randomUUID().toString();
-  private final ProviderProcess provider;
+  private final ProviderServer provider;
   private final Site site;
   private final Api shop;
   private final Api operator;
@@ -184,7 +184,7 @@ class PartialPaymentsIT {
     Answer rest = shop.requestPayment(order, "test-pay").send();
     assertThat(rest.json().getString("providerPaymentId"))
         .isNotEqualTo(whole.json().getString("providerPaymentId"));
-    assertThat(provider.about(order).getString("body")).contains("\"amountMinor\":600");
+    assertThat(provider.lastRequest(order).body()).contains("\"amountMinor\":600");
     assertThat(shop.requestPayment(order, "test-pay").send().json()).isEqualTo(rest.json());
   }
 
@@ -260,6 +260,6 @@ class PartialPaymentsIT {
     provider.release(order);
     assertThat(whole.join().summary()).isEqualTo("502 provider-failed");
     assertThat(shop.requestPayment(order, "test-pay").send().status()).isEqualTo(202);
-    assertThat(provider.about(order).getString("body")).contains("\"amountMinor\":600");
+    assertThat(provider.lastRequest(order).body()).contains("\"amountMinor\":600");
   }
 }

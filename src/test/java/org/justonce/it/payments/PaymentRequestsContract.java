@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
@@ -34,7 +34,7 @@ abstract class PaymentRequestsContract {
   private static final int MOST_TRIES = 10;
 
   private final String id = UUID.randomUUID().toString();
-  private final ProviderProcess provider;
+  private final ProviderServer provider;
   private final Site site;
   private final List<Api> nodes;
   private final String order;
@@ -77,7 +77,7 @@ abstract class PaymentRequestsContract {
     assertThat(replay.status()).isEqualTo(202);
     assertThat(replay.isReplay()).isTrue();
     assertThat(replay.body()).isEqualTo(first.body());
-    assertThat(provider.asked(order)).isEqualTo(1);
+    assertThat(provider.requestCount(order)).isEqualTo(1);
     assertThat(
             site.rows()
                 .run(
@@ -98,25 +98,25 @@ abstract class PaymentRequestsContract {
               assertThat(answer.isReplay()).isFalse();
               assertThat(answer.json()).isEqualTo(first.json());
             });
-    assertThat(provider.asked(order)).isEqualTo(1);
+    assertThat(provider.requestCount(order)).isEqualTo(1);
     assertThat(rows()).isEqualTo(1);
   }
 
   @Test
   void theProviderLearnsOrderAmountAndCurrencyAndWhoAsks() {
     assertThat(node(0).requestPayment(order, "secret-pay").key(id).send().status()).isEqualTo(202);
-    JsonObject asked = provider.about(order);
-    assertThat(asked.getString("body"))
+    assertThat(provider.lastRequest(order).body())
         .isEqualTo(
             "{\"orderId\":\"%s\",\"amountMinor\":%d,\"currency\":\"EUR\"}"
                 .formatted(order, Api.PRICE));
-    assertThat(asked.getString("authorization"))
-        .isEqualTo("[Bearer " + ServerSetup.PROVIDERS_API_KEY + "]");
+    assertThat(provider.lastRequest(order).headers().get("Authorization"))
+        .containsExactly("Bearer " + ServerSetup.PROVIDERS_API_KEY);
 
     assertThat(request(0).send().status()).as("another provider").isEqualTo(202);
-    JsonObject both = provider.about(order);
-    assertThat(both.getString("authorization")).as("no key is configured").isEqualTo("[]");
-    assertThat(both.getInt("keys")).isEqualTo(2);
+    assertThat(provider.lastRequest(order).headers().get("Authorization"))
+        .as("no key is configured")
+        .isNull();
+    assertThat(provider.keys(order)).isEqualTo(2);
     assertThat(rows()).isEqualTo(2);
   }
 
@@ -162,14 +162,14 @@ abstract class PaymentRequestsContract {
   @ParameterizedTest
   @MethodSource("unusableAnswers")
   void anAnswerThatIsNoPaymentIsAFailureThatCanBeRetried(String answer) {
-    provider.answer(order, 200, answer);
+    provider.respond(order, 200, answer);
     assertFailedThenOpened("502 provider-failed", PROVIDER);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {202, 204, 302, 307, 401, 403, 404, 407, 408, 409, 425, 429, 500, 503})
   void aStatusOtherThanSuccessIsAFailureThatCanBeRetried(int status) {
-    provider.answer(order, status, "");
+    provider.respond(order, status, "");
     assertFailedThenOpened("502 provider-failed", PROVIDER);
   }
 
@@ -177,7 +177,7 @@ abstract class PaymentRequestsContract {
   @ParameterizedTest
   @ValueSource(ints = {400, 402, 422})
   void anAttemptThatTheProviderRefusesIsOver(int status) {
-    provider.answer(order, status, "");
+    provider.respond(order, status, "");
     assertThat(request(0).key(id).send().summary()).isEqualTo("502 provider-failed");
     assertThat(request(1).key(id).send().status()).isEqualTo(202);
     assertThat(provider.keys(order)).isEqualTo(2);
@@ -209,7 +209,7 @@ abstract class PaymentRequestsContract {
 
   @Test
   void anOperatorEndsAnAttemptWhoseProviderHasFailed() {
-    provider.answer(order, 500, "");
+    provider.respond(order, 500, "");
     request(0).send();
     Api operator = site.as(Api.OPERATOR);
     String path = Api.ADMIN_ORDERS + "/" + order + "/payment-requests";
@@ -229,7 +229,7 @@ abstract class PaymentRequestsContract {
   /** The provider has opened it, and only the answer was lost. */
   @Test
   void aPaymentThatEndsBeforeWeKnowItMakesRoomForAnother() {
-    provider.answer(order, 500, "");
+    provider.respond(order, 500, "");
     assertThat(request(0).key(id).send().summary()).isEqualTo("502 provider-failed");
     String event =
         "{\"type\":\"payment.expired\",\"data\":{\"orderId\":\"%s\",\"providerRef\":\"%s\"}}"
@@ -242,8 +242,8 @@ abstract class PaymentRequestsContract {
   /** Nobody knows which of the two has opened the payment that ends. */
   @Test
   void twoLostAnswersMakeRoomForAnotherPayment() {
-    provider.answer(order, 500, "");
-    provider.answer(order, 500, "");
+    provider.respond(order, 500, "");
+    provider.respond(order, 500, "");
     request(0).send();
     String end = "{\"attempt\":1,\"reason\":\"the provider shows none\"}";
     String path = Api.ADMIN_ORDERS + "/" + order + "/payment-requests/" + PROVIDER + "/end";
@@ -253,7 +253,7 @@ abstract class PaymentRequestsContract {
         "{\"type\":\"payment.expired\",\"data\":{\"orderId\":\"%s\",\"providerRef\":\"%s\"}}"
             .formatted(order, id);
     assertThat(site.webhooks().as(PROVIDER).deliver(id, event).send().text()).contains("NOTED");
-    provider.answer(order, 500, "");
+    provider.respond(order, 500, "");
     request(0).send();
     assertThat(site.webhooks().as(PROVIDER).deliver(id + "-2", event).send().text())
         .as("it has ended before")
@@ -272,7 +272,7 @@ abstract class PaymentRequestsContract {
     assertThat(site.webhooks().as(PROVIDER).deliver(id, event).send().text()).contains("NOTED");
     String same = first.text().replace("providerPaymentId", "id").replace("paymentUrl", "url");
     for (int request = 0; request < 2; request++) {
-      provider.answer(order, 200, same);
+      provider.respond(order, 200, same);
       assertThat(request(request).send().text()).isEqualTo(first.text());
     }
     assertThat(request(0).send().json()).isNotEqualTo(first.json());
@@ -315,7 +315,7 @@ abstract class PaymentRequestsContract {
     String body = Api.paymentRequestBody(PROVIDER).replace("}", wishes);
     assertThat(node(0).post(Api.ORDERS + "/" + order + "/payment-requests", body).send().status())
         .isEqualTo(202);
-    assertThat(provider.about(order).getString("body")).endsWith(wishes);
+    assertThat(provider.lastRequest(order).body()).endsWith(wishes);
   }
 
   @ParameterizedTest
@@ -332,9 +332,8 @@ abstract class PaymentRequestsContract {
     provider.fail(order, how);
     Answer opened = node(0).requestPayment(order, PROVIDER).key(id).send();
     assertThat(opened.status()).as(opened.text()).isEqualTo(202);
-    JsonObject asked = provider.about(order);
-    assertThat(asked.getInt("asked")).isEqualTo(2);
-    assertThat(asked.getInt("payments")).isEqualTo(1);
+    assertThat(provider.requestCount(order)).isEqualTo(2);
+    assertThat(provider.keys(order)).isEqualTo(1);
     assertThat(rows()).isEqualTo(1);
   }
 
@@ -368,10 +367,8 @@ abstract class PaymentRequestsContract {
     } while (retry.status() == 504 && tries < MOST_TRIES);
     assertThat(retry.status()).as(retry.text()).isEqualTo(202);
     assertThat(retry.isReplay()).isFalse();
-    JsonObject asked = provider.about(order);
-    assertThat(asked.getInt("asked")).isBetween(2, tries + 1);
-    assertThat(asked.getInt("keys")).isEqualTo(1);
-    assertThat(asked.getInt("payments")).isEqualTo(1);
+    assertThat(provider.requestCount(order)).isBetween(2, tries + 1);
+    assertThat(provider.keys(order)).isEqualTo(1);
     assertThat(rows()).isEqualTo(1);
   }
 
@@ -390,7 +387,7 @@ abstract class PaymentRequestsContract {
   void aPaymentOfAnotherOrderIsAFailureOfTheProvider() {
     Answer first = request(0).send();
     String other = node(0).newOrder();
-    provider.answer(
+    provider.respond(
         other,
         200,
         "{\"id\":\"%s\",\"url\":\"https://pay.example/1\"}"
@@ -417,7 +414,7 @@ abstract class PaymentRequestsContract {
     assertThat(replay.isReplay()).isTrue();
     assertThat(replay.body()).isEqualTo(refused.body());
     assertThat(request(1).send().summary()).isEqualTo(CONFLICT);
-    assertThat(provider.asked(order)).isEqualTo(1);
+    assertThat(provider.requestCount(order)).isEqualTo(1);
   }
 
   @Test
@@ -434,7 +431,7 @@ abstract class PaymentRequestsContract {
     Answer replay = request(1).key(id).send();
     assertThat(replay.isReplay()).isTrue();
     assertThat(replay.body()).isEqualTo(opened.body());
-    assertThat(provider.asked(order)).isEqualTo(1);
+    assertThat(provider.requestCount(order)).isEqualTo(1);
   }
 
   @ParameterizedTest
@@ -457,7 +454,7 @@ abstract class PaymentRequestsContract {
     JsonObject error = refused.json().getJsonArray("errors").getJsonObject(0);
     assertThat(error.getString("field")).isEqualTo(field);
     assertThat(error.getString("code")).isEqualTo(code);
-    assertThat(provider.asked(order)).isZero();
+    assertThat(provider.requestCount(order)).isZero();
   }
 
   @Test
@@ -471,7 +468,7 @@ abstract class PaymentRequestsContract {
         .isEqualTo("403 forbidden");
     assertThat(site.as(null).requestPayment(order, PROVIDER).send().summary())
         .isEqualTo("401 unauthenticated");
-    assertThat(provider.asked(order)).isZero();
+    assertThat(provider.requestCount(order)).isZero();
   }
 
   @Test
@@ -492,7 +489,7 @@ abstract class PaymentRequestsContract {
     String end = "{\"attempt\":1,\"reason\":\"the provider shows none\"}";
     String path = Api.ADMIN_ORDERS + "/" + order + "/payment-requests/" + PROVIDER + "/end";
     assertThat(site.as(Api.OPERATOR).post(path, end).send().text()).contains("true");
-    provider.answer(order, 500, "");
+    provider.respond(order, 500, "");
     request(1).send();
     provider.release(order);
     assertThat(late.join().summary()).isEqualTo("502 provider-failed");

@@ -2,6 +2,7 @@ package org.justonce.it.payments;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.justonce.it.rig.ProviderServer.refundsOf;
 
 import jakarta.json.JsonObject;
 import java.time.Duration;
@@ -17,8 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.ProviderMain;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
@@ -33,7 +33,7 @@ abstract class RefundsContract {
 
   private final String id = UUID.randomUUID().toString();
   private final String sku = TestArchive.sku(47);
-  private final ProviderProcess provider;
+  private final ProviderServer provider;
   private final Site site;
   private final List<Api> nodes;
   private final Api shop;
@@ -86,10 +86,6 @@ abstract class RefundsContract {
     return shop.get(Api.ORDERS + "/" + order).send().json().getInt("refundedMinor");
   }
 
-  private JsonObject atProvider() {
-    return provider.about(ProviderMain.REFUNDS + order);
-  }
-
   /** Each time as another delivery. */
   private String tell(String type, String members) {
     String event =
@@ -114,8 +110,8 @@ abstract class RefundsContract {
     assertThat(first.json().getString("status")).isEqualTo("PENDING");
     awaitFirst("DONE");
     assertThat(refunded()).isEqualTo(30);
-    assertThat(atProvider().getInt("asked")).isOne();
-    assertThat(atProvider().getString("body"))
+    assertThat(provider.requestCount(refundsOf(order))).isOne();
+    assertThat(provider.lastRequest(refundsOf(order)).body())
         .isEqualTo(
             "{\"refundId\":\"%s\",\"orderId\":\"%s\",\"providerRef\":\"%s\",\"amountMinor\":30,\"currency\":\"EUR\",\"reason\":\"too small\"}"
                 .formatted(first.json().getString("id"), order, id + order));
@@ -153,7 +149,7 @@ abstract class RefundsContract {
         .filteredOn("201"::equals)
         .hasSize(5);
     await("all").atMost(PATIENCE).until(() -> refunded() == 2 * Api.PRICE);
-    assertThat(atProvider().getInt("amount")).isEqualTo(2 * Api.PRICE);
+    assertThat(provider.refundedMinor(order)).isEqualTo(2 * Api.PRICE);
     assertThat(refund(shop, amount(1)).send().json().getString("detail")).contains("At most 0 EUR");
   }
 
@@ -176,22 +172,22 @@ abstract class RefundsContract {
   @ParameterizedTest
   @ValueSource(strings = {"disconnect", "break", "500", "401", "garbage"})
   void aProviderThatFailsIsAskedAgainWithTheSameKey(String how) {
-    String about = ProviderMain.REFUNDS + order;
+    String about = refundsOf(order);
     switch (how) {
-      case "500", "401" -> provider.answer(about, Integer.parseInt(how), "");
-      case "garbage" -> provider.answer(about, 200, "{\"id\":\"re-1\",\"status\":\"perhaps\"}");
+      case "500", "401" -> provider.respond(about, Integer.parseInt(how), "");
+      case "garbage" -> provider.respond(about, 200, "{\"id\":\"re-1\",\"status\":\"perhaps\"}");
       default -> provider.fail(about, how);
     }
     refund(shop, amount(30)).send();
     awaitFirst("DONE");
-    assertThat(atProvider().getInt("asked")).isGreaterThan(1);
-    assertThat(atProvider().getInt("keys")).isOne();
+    assertThat(provider.requestCount(refundsOf(order))).isGreaterThan(1);
+    assertThat(provider.keys(refundsOf(order))).isOne();
     assertThat(refunded()).isEqualTo(30);
   }
 
   @Test
   void aRefundThatTheProviderRefusesHasFailed() {
-    provider.answer(ProviderMain.REFUNDS + order, 422, "");
+    provider.respond(refundsOf(order), 422, "");
     refund(shop, amount(2 * Api.PRICE)).send();
     awaitFirst("FAILED");
     assertThat(first().getString("failure")).isEqualTo("http-422");
@@ -204,10 +200,8 @@ abstract class RefundsContract {
   @ParameterizedTest
   @ValueSource(strings = {"payment.refunded", "payment.refund-failed"})
   void aRefundThatTakesItsTimeEndsByTheProvidersWord(String type) {
-    provider.answer(
-        ProviderMain.REFUNDS + order,
-        201,
-        "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
+    provider.respond(
+        refundsOf(order), 201, "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
     refund(shop, amount(30)).send();
     await("the answer").atMost(PATIENCE).until(() -> !first().isNull("refundRef"));
     assertThat(first().getString("status")).isEqualTo("PENDING");
@@ -219,7 +213,7 @@ abstract class RefundsContract {
     boolean isMade = type.equals("payment.refunded");
     assertThat(first().getString("status")).isEqualTo(isMade ? "DONE" : "FAILED");
     assertThat(refunded()).isEqualTo(isMade ? 30 : 0);
-    assertThat(atProvider().getInt("asked")).isOne();
+    assertThat(provider.requestCount(refundsOf(order))).isOne();
   }
 
   /** What it tells of one refund says nothing about another. */
@@ -229,8 +223,7 @@ abstract class RefundsContract {
     awaitFirst("DONE");
     String name = first().getString("refundRef");
     order = paidBy(PROVIDER);
-    provider.answer(
-        ProviderMain.REFUNDS + order, 200, "{\"id\":\"%s\",\"status\":\"done\"}".formatted(name));
+    provider.respond(refundsOf(order), 200, "{\"id\":\"%s\",\"status\":\"done\"}".formatted(name));
     refund(shop, amount(2 * Api.PRICE)).send();
     await("an operator").atMost(PATIENCE).until(() -> first().getBoolean("needsOperator"));
     assertThat(refunded()).isZero();
@@ -241,10 +234,8 @@ abstract class RefundsContract {
 
   @Test
   void aRefundHasOneAmountWhateverTheProviderTells() {
-    provider.answer(
-        ProviderMain.REFUNDS + order,
-        201,
-        "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
+    provider.respond(
+        refundsOf(order), 201, "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
     refund(shop, amount(30)).send();
     await("the answer").atMost(PATIENCE).until(() -> !first().isNull("refundRef"));
     String told = "\"amountMinor\":%d,\"refundRef\":\"re-" + id + "\"";
@@ -258,14 +249,14 @@ abstract class RefundsContract {
   /** Its event overtakes its answer. */
   @Test
   void theProvidersWordEndsARefundWhoseAnswerIsOnTheWay() {
-    provider.hold(ProviderMain.REFUNDS + order);
+    provider.hold(refundsOf(order));
     String refund = refund(shop, amount(30)).send().json().getString("id");
-    await("the question").atMost(PATIENCE).until(() -> atProvider().getInt("waiting") == 1);
+    await("the question").atMost(PATIENCE).until(() -> provider.waiting(refundsOf(order)) == 1);
     String told =
         "\"amountMinor\":30,\"refundRef\":\"re-%s\",\"refundId\":\"%s\"".formatted(id, refund);
     assertThat(tell("payment.refunded", told)).isEqualTo("NOTED");
     assertThat(first().getString("status")).isEqualTo("DONE");
-    provider.release(ProviderMain.REFUNDS + order);
+    provider.release(refundsOf(order));
     assertThat(refunded()).isEqualTo(30);
     assertThat(refund(shop, amount(2 * Api.PRICE - 30)).send().status()).isEqualTo(201);
     await("the rest").atMost(PATIENCE).until(() -> refunded() == 2 * Api.PRICE);

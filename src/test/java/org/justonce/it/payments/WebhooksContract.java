@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.ProviderProcess;
+import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
@@ -24,7 +24,7 @@ import org.justonce.it.rig.WebhookSender;
 abstract class WebhooksContract {
 
   private final String id = UUID.randomUUID().toString();
-  private final ProviderProcess provider;
+  private final ProviderServer provider;
   private final Site site;
   private final Rows rows;
   private final WebhookSender sender;
@@ -300,9 +300,9 @@ abstract class WebhooksContract {
     String order = site.acme().newOrder();
     Answer opened = site.acme().requestPayment(order, "test-pay").key(id).send();
     assertThat(opened.status()).as(opened.text()).isEqualTo(202);
-    var webhook = site.server().uri(WebhookSender.path("test-pay"));
+    WebhookSender webhooks = site.webhooks().as("test-pay");
 
-    assertOutcome(provider.settle(order, webhook, ServerSetup.WEBHOOK_SECRET), "APPLIED", null);
+    assertOutcome(provider.settle(order, webhooks), "APPLIED", null);
     assertPaidOnce(order);
     assertThat(
             rows.run(
@@ -314,7 +314,7 @@ abstract class WebhooksContract {
         .as("the reference is the id that the provider gave")
         .containsExactly(order);
     assertOutcome(
-        provider.settle(order, webhook, ServerSetup.OLD_WEBHOOK_SECRET),
+        provider.settle(order, webhooks.signingWith(ServerSetup.OLD_WEBHOOK_SECRET)),
         "DUPLICATE_DELIVERY",
         null);
   }

@@ -98,6 +98,12 @@ public record Api(AppServer server, String apiKey) {
     return "{\"provider\":\"" + provider + "\"}";
   }
 
+  public Call moveStock(String sku, long quantity, String reference) {
+    return post(
+        "/api/v1/products/" + sku + "/stock-movements",
+        "{\"quantity\":%d,\"reference\":\"%s\"}".formatted(quantity, reference));
+  }
+
   public Call cancel(String orderId) {
     return post(ORDERS + "/" + orderId + "/cancellation");
   }

@@ -27,8 +27,8 @@ public final class TestBed implements AutoCloseable {
       new Lazy<>(() -> postgres.get().create("shared"));
   private final int providerPort = Ports.free();
   private final int demoProviderPort = Ports.free();
-  private final Lazy<ProviderProcess> provider =
-      new Lazy<>(() -> keep(ProviderProcess.start(providerPort)));
+  private final Lazy<ProviderServer> provider =
+      new Lazy<>(() -> keep(new ProviderServer(providerPort)));
   private final Lazy<Site> first = new Lazy<>(() -> node(setup("shared-1")));
   private final Lazy<Site> second = new Lazy<>(() -> node(setup("shared-2").givingUpSoon()));
   private final Lazy<Site> derby =
@@ -92,7 +92,7 @@ public final class TestBed implements AutoCloseable {
 
   /** Where that provider is. */
   public String providerUrl() {
-    return ProviderProcess.url(providerPort);
+    return ProviderServer.url(providerPort);
   }
 
   /** Where the nodes on PostgreSQL expect the provider that the demo starts. */
@@ -118,7 +118,7 @@ public final class TestBed implements AutoCloseable {
   }
 
   /** The payment provider that the shared servers ask. */
-  public ProviderProcess provider() {
+  public ProviderServer provider() {
     return provider.get();
   }
 

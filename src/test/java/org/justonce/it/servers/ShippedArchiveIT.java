@@ -27,7 +27,6 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
-import org.justonce.it.rig.LedgerScenario;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
@@ -93,8 +92,7 @@ class ShippedArchiveIT {
             .header("Content-Type", "application/json")
             .send();
     assertThat(made.status()).as(made.text()).isEqualTo(201);
-    assertThat(LedgerScenario.move(operator, TestArchive.sku(0), 50, "first").send().status())
-        .isEqualTo(201);
+    assertThat(operator.moveStock(TestArchive.sku(0), 50, "first").send().status()).isEqualTo(201);
   }
 
   private String keyOfANewClient() {
