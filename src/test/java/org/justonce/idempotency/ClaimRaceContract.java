@@ -2,11 +2,11 @@ package org.justonce.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.justonce.idempotency.IdempotencyStoreContract.CLAIM_WAIT;
-import static org.justonce.idempotency.IdempotencyStoreContract.answer;
-import static org.justonce.idempotency.IdempotencyStoreContract.fingerprint;
-import static org.justonce.idempotency.IdempotencyStoreContract.inTransaction;
-import static org.justonce.idempotency.IdempotencyStoreContract.store;
+import static org.justonce.idempotency.IdempotencyStoreTest.CLAIM_WAIT;
+import static org.justonce.idempotency.IdempotencyStoreTest.answer;
+import static org.justonce.idempotency.IdempotencyStoreTest.fingerprint;
+import static org.justonce.idempotency.IdempotencyStoreTest.inTransaction;
+import static org.justonce.idempotency.IdempotencyStoreTest.store;
 
 import java.time.Duration;
 import java.util.List;

@@ -2,10 +2,10 @@ package org.justonce.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.justonce.idempotency.IdempotencyStoreContract.CLAIM_WAIT;
-import static org.justonce.idempotency.IdempotencyStoreContract.fingerprint;
-import static org.justonce.idempotency.IdempotencyStoreContract.inTransaction;
-import static org.justonce.idempotency.IdempotencyStoreContract.store;
+import static org.justonce.idempotency.IdempotencyStoreTest.CLAIM_WAIT;
+import static org.justonce.idempotency.IdempotencyStoreTest.fingerprint;
+import static org.justonce.idempotency.IdempotencyStoreTest.inTransaction;
+import static org.justonce.idempotency.IdempotencyStoreTest.store;
 
 import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;

@@ -10,13 +10,13 @@ abstract class KeysContracts {
   class Races extends SharedClaimRaceContract {}
 
   @Nested
-  class Switch extends FailFastSwitchContract {}
+  class Switch extends FailFastSwitchTest {}
 
   @Nested
-  class Lists extends IdempotencyRecordsContract {}
+  class Lists extends IdempotencyRecordsTest {}
 
   @Nested
-  class Store extends IdempotencyStoreContract {}
+  class Store extends IdempotencyStoreTest {}
 
   @Nested
   class Renewals extends SkippingLeaseContract {}

@@ -1,8 +1,8 @@
 package org.justonce.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.idempotency.IdempotencyStoreContract.answer;
-import static org.justonce.idempotency.IdempotencyStoreContract.fingerprint;
+import static org.justonce.idempotency.IdempotencyStoreTest.answer;
+import static org.justonce.idempotency.IdempotencyStoreTest.fingerprint;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,10 @@
 package org.justonce.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -77,8 +78,10 @@ class RunningKeysTest {
   void whileACallStillAsksTheStoreNothingIsKnownOfIt() throws Exception {
     running.enter(first);
     RunningKeys.RunningCall call = running.enter(twin).orElseThrow();
-    CompletableFuture<Boolean> decision =
-        CompletableFuture.supplyAsync(() -> running.awaitDecision(call));
+    FutureTask<Boolean> decision = new FutureTask<>(() -> running.awaitDecision(call));
+    Thread waiter = new Thread(decision);
+    waiter.start();
+    await().until(() -> decision.isDone() || waiter.getState() == Thread.State.TIMED_WAITING);
     assertThat(decision).isNotDone();
     running.leave(first);
     assertThat(decision.get(60, TimeUnit.SECONDS)).isTrue();

@@ -1,11 +1,11 @@
 package org.justonce.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.idempotency.IdempotencyStoreContract.CLAIM_WAIT;
-import static org.justonce.idempotency.IdempotencyStoreContract.answer;
-import static org.justonce.idempotency.IdempotencyStoreContract.fingerprint;
-import static org.justonce.idempotency.IdempotencyStoreContract.leased;
-import static org.justonce.idempotency.IdempotencyStoreContract.store;
+import static org.justonce.idempotency.IdempotencyStoreTest.CLAIM_WAIT;
+import static org.justonce.idempotency.IdempotencyStoreTest.answer;
+import static org.justonce.idempotency.IdempotencyStoreTest.fingerprint;
+import static org.justonce.idempotency.IdempotencyStoreTest.leased;
+import static org.justonce.idempotency.IdempotencyStoreTest.store;
 
 import java.util.List;
 import java.util.UUID;

@@ -7,19 +7,19 @@ import org.junit.jupiter.api.Nested;
 abstract class MessagesContracts {
 
   @Nested
-  class Deliveries extends InboxContract {}
+  class Deliveries extends InboxTest {}
 
   @Nested
-  class Counts extends MessageCountsContract {}
+  class Counts extends MessageCountsTest {}
 
   @Nested
-  class Queries extends MessageQueriesContract {}
+  class Queries extends MessageQueriesTest {}
 
   @Nested
   class Claims extends SkippingOutboxClaimsContract {}
 
   @Nested
-  class Events extends OutboxEventsContract {}
+  class Events extends OutboxEventsTest {}
 
   @Nested
   class Owners extends EventOwnerContract {}

@@ -2,6 +2,7 @@ package org.justonce.platform;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -21,6 +22,8 @@ class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterE
 
   private static final ExtensionContext.Namespace SPACE =
       ExtensionContext.Namespace.create(DatabaseParameter.class);
+
+  private static final String SELECTED = "selected";
 
   private static final String POSTGRES_LOCK_WAITS =
       """
@@ -64,12 +67,24 @@ class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterE
             TestDatabase.class);
   }
 
-  private static String kind(ExtensionContext context) {
+  /** Makes the tests within the context run on this kind of database. */
+  static void select(ExtensionContext context, String kind) {
+    context.getStore(SPACE).put(SELECTED, kind);
+  }
+
+  static String kind(ExtensionContext context) {
+    return fixedKind(context).orElseGet(() -> context.getStore(SPACE).get(SELECTED, String.class));
+  }
+
+  /** The single database that the outermost test class is annotated with, if there is one. */
+  static Optional<String> fixedKind(ExtensionContext context) {
     Class<?> outermost =
         context.getEnclosingTestClasses().isEmpty()
             ? context.getRequiredTestClass()
             : context.getEnclosingTestClasses().get(0);
     return Map.of(
+            OnDerby.class,
+            "derby",
             OnPostgres.class,
             "postgresql",
             OnH2.class,
@@ -82,8 +97,7 @@ class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterE
         .stream()
         .filter(one -> outermost.isAnnotationPresent(one.getKey()))
         .map(Map.Entry::getValue)
-        .findFirst()
-        .orElse("derby");
+        .findFirst();
   }
 
   private static String lockWaits(String kind) {

@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 @OnPostgres
-class DatabasePostgresTest extends DatabaseContract {
+class DatabasePostgresTest {
 
   /** As behind a pooler, which takes no timeout with the login. */
   @Test

@@ -12,7 +12,7 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.TestDatabase;
 
 @OnPostgres
-class MoneyCheckPostgresTest extends MoneyCheckContract {
+class MoneyCheckPostgresTest {
 
   @ParameterizedTest
   @CsvSource({"0,15s", "1min,15s", "12s,12s"})

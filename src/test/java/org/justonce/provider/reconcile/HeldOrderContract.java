@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Function;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.justonce.order.ChangeResult;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.OnEachDatabase.AfterDatabase;
+import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 
@@ -20,6 +21,7 @@ import org.justonce.stripe.StripeApi.Fault;
  * plain}, which has no lookups. Webhooks are lost unless a test delivers them.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
 abstract class HeldOrderContract {
 
   TestedShop shop;
@@ -31,12 +33,12 @@ abstract class HeldOrderContract {
   /** Null at Stripe. */
   GenericAccount account;
 
-  @BeforeAll
+  @BeforeDatabase
   void wire(DataSource empty) {
     shop = new TestedShop(empty);
   }
 
-  @AfterAll
+  @AfterDatabase
   void close() {
     shop.close();
   }

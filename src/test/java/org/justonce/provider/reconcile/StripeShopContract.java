@@ -2,14 +2,16 @@ package org.justonce.provider.reconcile;
 
 import jakarta.json.JsonObject;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.OnEachDatabase.AfterDatabase;
+import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.stripe.StripeLedger;
 
 /** Each test has empty books but for an order whose customer has a payment page. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
 abstract class StripeShopContract {
 
   TestedShop shop;
@@ -17,7 +19,7 @@ abstract class StripeShopContract {
   String order;
   String session;
 
-  @BeforeAll
+  @BeforeDatabase
   void wire(DataSource empty) {
     shop = new TestedShop(empty);
   }
@@ -30,7 +32,7 @@ abstract class StripeShopContract {
     session = shop.open(order).orElseThrow();
   }
 
-  @AfterAll
+  @AfterDatabase
   void close() {
     shop.close();
   }

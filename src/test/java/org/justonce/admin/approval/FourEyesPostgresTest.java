@@ -1,6 +1,0 @@
-package org.justonce.admin.approval;
-
-import org.justonce.platform.OnPostgres;
-
-@OnPostgres
-class FourEyesPostgresTest extends FourEyesContract {}

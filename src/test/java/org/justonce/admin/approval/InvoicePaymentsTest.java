@@ -1,0 +1,378 @@
+package org.justonce.admin.approval;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.justonce.order.TestedOrders.TENANT;
+import static org.justonce.security.TestedCaller.as;
+
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.ResolvePayment;
+import org.justonce.application.TenantScope;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.application.paging.TimeSlice;
+import org.justonce.inquiry.Owned;
+import org.justonce.inquiry.Ownership;
+import org.justonce.order.ChangeResult;
+import org.justonce.order.OrderView;
+import org.justonce.order.Payment;
+import org.justonce.order.PlaceResult;
+import org.justonce.order.RefundResult;
+import org.justonce.order.ResolutionResult;
+import org.justonce.order.TestedOrders;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.ExtendOrder;
+import org.justonce.order.value.OrderFilter;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentShare;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.FieldError;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.OnEachDatabase.AfterDatabase;
+import org.justonce.platform.OnEachDatabase.BeforeDatabase;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.Rivals;
+import org.justonce.platform.StoredInstant;
+import org.justonce.platform.Transactions;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.provider.reconcile.TestedShop;
+import org.justonce.security.ApiClient;
+import org.justonce.security.Roles;
+
+/** Invoices of 13.00 EUR, and what operators decide about them above a threshold of 5.00. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
+class InvoicePaymentsTest {
+
+  private static final ApiClient ANN =
+      new ApiClient("ann", null, Set.of(Roles.FINANCE), "ann", "test");
+  private static final ApiClient BEN =
+      new ApiClient("ben", null, Set.of(Roles.FINANCE), "ben", "test");
+  private static final Decision WHY = new Decision("ann", "by the statement");
+  private static final Duration TERM = Duration.ofDays(30);
+
+  private TestedShop shop;
+  private TestedGate gate;
+  private GenericAccount bank;
+  private String invoice;
+
+  @BeforeDatabase
+  void wire(DataSource empty) {
+    shop = new TestedShop(empty);
+    gate = TestedGate.of(shop.books, shop.providers, shop.operator, "5 EUR", null);
+  }
+
+  @BeforeEach
+  void reset() {
+    shop.reset(List.of("plain", "of-globex"));
+    bank = shop.generic.get("plain");
+    invoice = shop.placeInvoice(TERM);
+  }
+
+  @AfterDatabase
+  void close() {
+    shop.close();
+  }
+
+  /** Returns the id of the payment. */
+  private String arrive(String order, long amount) {
+    String ref = bank.report(new GenericAccount.Paid(Identifiers.next(), order, amount));
+    shop.deliverAll();
+    return shop.books.strings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
+  }
+
+  private String state(String order) {
+    JsonObject json = shop.books.order(order);
+    return json.getString("status")
+        + " "
+        + json.getInt("paidMinor")
+        + (json.getBoolean("overdue", false) ? " overdue" : "");
+  }
+
+  private List<String> overdue() {
+    return shop.books.queries.list(OrderFilter.ofTenant(TENANT, null, null, true), null, 9).stream()
+        .map(OrderView::id)
+        .toList();
+  }
+
+  private ChangeResult extend(String order, Duration dueIn, Duration expiresIn) {
+    Instant now = StoredInstant.now();
+    return shop.books.deadlines.extend(
+        TenantScope.of(TENANT),
+        order,
+        new ExtendOrder(
+            dueIn == null ? null : now.plus(dueIn), expiresIn == null ? null : now.plus(expiresIn)),
+        Arrival.byApi());
+  }
+
+  /** Ann's command waits with this stake and changes nothing, until Ben approves it. */
+  private void approve(long stake, Supplier<Guarded<?>> command) {
+    JsonObject before = shop.books.order(invoice);
+    Approval request = as(ANN, command).waiting().orElseThrow();
+    assertThat(request.stake().amountMinor()).isEqualTo(stake);
+    assertThat(shop.books.order(invoice)).isEqualTo(before);
+    assertThat(as(BEN, () -> gate.approvals().approve(request.id())).status())
+        .isEqualTo(Approval.Status.APPROVED);
+  }
+
+  private Guarded<ResolutionResult> split(String payment, PaymentShare... shares) {
+    return gate.money()
+        .resolve(
+            payment,
+            new ResolvePayment(ResolutionAction.SPLIT, null, null, false, List.of(shares), WHY));
+  }
+
+  @Test
+  void oneThatIsPaidInTwoPartsOneAfterItsDueDateEndsPaidWithNobodyActing() {
+    arrive(invoice, 800);
+    shop.pass(1, Duration.ofDays(29));
+    assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800");
+    assertThat(overdue()).isEmpty();
+
+    shop.pass(3, Duration.ofDays(200));
+    assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800 overdue");
+    assertThat(overdue()).containsExactly(invoice);
+    arrive(invoice, 500);
+
+    assertThat(state(invoice)).isEqualTo("PAID 1300");
+    assertThat(overdue()).isEmpty();
+    assertThat(shop.books.events(invoice))
+        .containsExactly("order.placed", "order.overdue", "order.paid");
+  }
+
+  @Test
+  void oneThatIsPaidInTimeIsNeverOverdue() {
+    arrive(invoice, 1300);
+
+    shop.pass(2, TERM);
+
+    assertThat(shop.books.events(invoice)).containsExactly("order.placed", "order.paid");
+  }
+
+  @Test
+  void anExtensionMovesEitherDateAndEachDueDateIsAnnouncedOnce() {
+    shop.pass(2, TERM);
+    extend(invoice, TERM, TERM.multipliedBy(3));
+    assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 0");
+
+    shop.pass(2, TERM.plusDays(1));
+    assertThat(extend(invoice, TERM.multipliedBy(2), null))
+        .isInstanceOf(ChangeResult.Invalid.class);
+    shop.pass(1, TERM);
+
+    assertThat(shop.books.events(invoice))
+        .containsExactly("order.placed", "order.overdue", "order.overdue", "order.expired");
+    assertThat(extend(invoice, null, TERM)).isInstanceOf(ChangeResult.Refused.class);
+  }
+
+  @Test
+  void anOrderWithStockIsExtendedUpToItsLongestReservationAndHasNoDueDate() {
+    String cart = shop.place(false);
+    assertThat(extend(cart, null, Duration.ofDays(10))).isInstanceOf(ChangeResult.Changed.class);
+    shop.pass(1, Duration.ofDays(9));
+
+    assertThat(state(cart)).isEqualTo("INVENTORY_RESERVED 0");
+    assertThat(extend(cart, null, Duration.ofDays(6))).isInstanceOf(ChangeResult.Invalid.class);
+    assertThat(extend(cart, Duration.ofHours(1), null)).isInstanceOf(ChangeResult.Invalid.class);
+    String withStock =
+        "{'currency':'EUR','dueAt':'2020-01-01T00:00:00Z','lines':[{'sku':'%s','quantity':1}]}"
+            .formatted(shop.books.product(1));
+    assertThat(
+            shop.books.orders.place(
+                TENANT, PlaceOrder.read(new RequestDocument(TestedOrders.json(withStock)))))
+        .isInstanceOf(PlaceResult.Invalid.class);
+  }
+
+  @Test
+  void voidingItNeedsASecondPersonAndLeavesItsPartsToFinance() {
+    arrive(invoice, 300);
+
+    approve(1300, () -> gate.money().cancel(invoice, WHY));
+
+    assertThat(state(invoice)).isEqualTo("CANCELLED 0");
+    assertThat(shop.books.strings("SELECT reason FROM payment WHERE status = 'UNAPPLIED'"))
+        .containsExactly("order-cancelled");
+    assertThat(
+            shop.books.strings(
+                "SELECT actor || ': ' || note FROM order_history WHERE type = 'CANCELLED'"))
+        .containsExactly("ann: by the statement");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1350,1350", "1274,1300", "1,1300"})
+  void anAcceptedDifferenceCountsAsAllThatWasDue(long amount, long stake) {
+    PaymentFact fact = new PaymentFact("bank", "statement-1", invoice, amount, "EUR");
+
+    approve(stake, () -> gate.money().markPaid(new MarkOrderPaid(fact, true, WHY)));
+
+    assertThat(state(invoice)).isEqualTo("PAID " + amount);
+    assertThat(
+            shop.books.strings(
+                "SELECT amount_minor FROM order_note WHERE type = 'difference-accepted'"))
+        .containsExactly(String.valueOf(amount - 1300));
+  }
+
+  @Test
+  void onlyWhatACaptureGivesUpNeedsASecondPerson() {
+    invoice = shop.placeManual();
+    String other = shop.placeManual();
+    Stream.of(invoice, other).forEach(order -> bank.pay(shop.open(order, "plain").orElseThrow()));
+    shop.deliverAll();
+
+    approve(501, () -> gate.money().capture(invoice, new CapturePayment(799L), WHY));
+    assertThat(as(ANN, () -> gate.money().capture(other, new CapturePayment(null), WHY)).waiting())
+        .isEmpty();
+    shop.pass(1, Duration.ofSeconds(5));
+
+    assertThat(List.of(state(invoice), state(other))).containsExactly("PAID 799", "PAID 1300");
+  }
+
+  @Test
+  void oneTransferPaysThreeInvoicesOnceAndItsRemainderWaits() {
+    String second = shop.placeInvoice(TERM);
+    String third = shop.placeInvoice(TERM);
+    String transfer = arrive("INV-1 INV-2 INV-3", 3500);
+    PaymentShare[] shares = {
+      new PaymentShare(invoice, 1300, false),
+      new PaymentShare(second, 1274, true),
+      new PaymentShare(third, 700, false)
+    };
+
+    approve(3526, () -> split(transfer, shares));
+    bank.events.forEach(
+        event -> shop.deliver("plain", new GenericAccount.Event("again", event.body())));
+
+    assertThat(as(ANN, () -> split(transfer, shares)).result().orElseThrow())
+        .isInstanceOfSatisfying(
+            ResolutionResult.Resolved.class, again -> assertThat(again.alreadyResolved()).isTrue());
+    assertThat(Stream.of(invoice, second, third).map(this::state))
+        .containsExactly("PAID 1300", "PAID 1274", "INVENTORY_RESERVED 700");
+    assertThat(shop.books.strings("SELECT amount_minor FROM payment WHERE status = 'UNAPPLIED'"))
+        .containsExactly("226");
+    assertThat(
+            shop.books.strings("SELECT SUM(amount_minor) FROM payment WHERE status <> 'DISMISSED'"))
+        .containsExactly("3500");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1300,701,amount-mismatch",
+    "1301,1,amount-mismatch",
+    "9223372036854775807,9223372036854775807,amount-mismatch",
+    "1,0,order-not-found"
+  })
+  void sharesThatExceedThePaymentOrFitNoOrderChangeNothing(
+      long first, long second, String problem) {
+    String other = second == 0 ? "unknown" : shop.placeInvoice(TERM);
+    String transfer = arrive("INV-1", 2000);
+
+    Guarded<ResolutionResult> result =
+        as(
+            ANN,
+            () ->
+                split(
+                    transfer,
+                    new PaymentShare(other, Math.max(1, second), false),
+                    new PaymentShare(invoice, first, false)));
+
+    assertThat(
+            ((ResolutionResult.Refused) result.result().orElseThrow()).refusal().problem().code())
+        .isEqualTo(problem);
+    assertThat(shop.books.strings("SELECT status FROM payment")).containsExactly("UNAPPLIED");
+  }
+
+  @Test
+  void ofConcurrentSplitsOneTakesTheMoney() {
+    String transfer = arrive("INV-1", 2000);
+
+    try (Rivals rivals = new Rivals()) {
+      assertThat(
+              rivals.race(
+                  3,
+                  () ->
+                      shop.books.splits.split(
+                          transfer,
+                          List.of(new PaymentShare(shop.placeInvoice(TERM), 1300, false)),
+                          WHY)))
+          .filteredOn(ResolutionResult.Resolved.class::isInstance)
+          .hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1300,500,800", "1500,200,1300", "1500,700,800"})
+  void whatTheBankSendsBackOfASplitTransferComesFromItsRemainderThenFromItsShares(
+      long amount, long back, long left) {
+    String transfer = arrive("INV-1", amount);
+    shop.books.splits.split(transfer, List.of(new PaymentShare(invoice, 1300, false)), WHY);
+
+    bank.refundByStaff(bank.payments.get(0).ref(), back);
+    shop.deliverAll();
+
+    assertThat(shop.books.strings("SELECT id FROM payment WHERE status = 'UNAPPLIED'")).isEmpty();
+    assertThat(shop.books.strings("SELECT reason FROM provider_event"))
+        .hasSize(back == 200 ? 0 : 1);
+    assertThat(shop.refund(invoice, left + 1, "R-1", null))
+        .isInstanceOf(RefundResult.Refused.class);
+    assertThat(shop.refund(invoice, left, "R-2", null)).isInstanceOf(RefundResult.Asked.class);
+    shop.pass(1, Duration.ofSeconds(5));
+    assertThat(bank.refunds.values().stream().mapToLong(GenericAccount.Refund::amount).sum())
+        .isEqualTo(amount);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"of-globex,globex,true", "of-globex,acme,false", "plain,globex,false"})
+  void moneyThatNamesNoOrderIsTheTenantsThatItsProviderServesAlone(
+      String provider, String tenant, boolean sees) {
+    bank = shop.generic.get(provider);
+    String payment = arrive("INV-2027-1", 400);
+    shop.books.unapplied.refund(payment, WHY);
+    TenantScope scope = TenantScope.of(tenant);
+    Transactions container = shop.books.transactions;
+
+    assertThat(shop.books.paymentQueries.list(scope, Payment.Status.UNAPPLIED, null, 9))
+        .hasSize(sees ? 1 : 0);
+    assertThat(shop.books.refunds.list(scope, null, TimeSlice.oldestFirst(null), 9))
+        .hasSize(sees ? 1 : 0);
+    assertThat(
+            container.commit(
+                () -> new Ownership(container.database).has(scope, Owned.PAYMENT, payment)))
+        .isEqualTo(sees);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.5,100,quantity 1", "1,0.5,quantity 1", "-1,100,adjustments", "1,-100,adjustments"})
+  void aLineThatCannotBeTakenIsRejectedWithWhatToSend(
+      String quantity, String price, String advice) {
+    JsonObject body =
+        TestedOrders.json(
+            "{'currency':'EUR','lines':[{'name':'Hours','quantity':%s,'unitPriceMinor':%s}]}"
+                .formatted(quantity, price));
+
+    assertThatThrownBy(() -> PlaceOrder.read(new RequestDocument(body)))
+        .isInstanceOfSatisfying(
+            ProblemException.class,
+            e ->
+                assertThat(e.problem().errors())
+                    .singleElement()
+                    .extracting(FieldError::detail)
+                    .asString()
+                    .contains(advice));
+  }
+}

@@ -1,6 +1,0 @@
-package org.justonce.broker;
-
-import org.justonce.platform.OnPostgres;
-
-@OnPostgres
-class SplitDetectorPostgresTest extends SplitDetectorContract {}

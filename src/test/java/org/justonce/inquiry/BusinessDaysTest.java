@@ -1,0 +1,78 @@
+package org.justonce.inquiry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
+import org.justonce.console.page.Times;
+import org.justonce.order.report.MoneyByDay;
+import org.justonce.order.report.MoneyDays;
+import org.justonce.order.report.MoneyFigure;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.TestDatabase;
+import org.justonce.spreadsheet.TableWriter;
+
+/** Days of the business time zone, which the whole JVM shares. */
+@Isolated
+@OnEachDatabase
+class BusinessDaysTest {
+  @AfterEach
+  void backToUtc() {
+    BusinessTime.use("UTC");
+  }
+
+  /** With one payment in each hour, from the hour before the day to the hour after it. */
+  @ParameterizedTest
+  @CsvSource({
+    "Europe/Berlin,2021-03-28,2021-03-27T23:00:00Z,23,+01:00",
+    "Europe/Berlin,2021-10-31,2021-10-30T22:00:00Z,25,+02:00",
+    "Asia/Kolkata,2021-06-01,2021-05-31T18:30:00Z,24,+05:30"
+  })
+  void eachPaymentCountsOnOneDay(
+      String zone, LocalDate day, Instant start, long hours, String offset, TestDatabase database)
+      throws IOException {
+    BusinessTime.use(zone);
+    database.run(
+        entities -> {
+          Database sql = new Database(entities);
+          for (int hour = -1; hour <= hours; hour++) {
+            sql.execute(
+                """
+                INSERT INTO payment (id, provider, provider_ref, status, amount_minor, currency, reason, door, recorded_at)
+                VALUES (?, 'bank', ?, 'UNAPPLIED', 1, 'EUR', 'order-not-found', 'API', ?)""",
+                Identifiers.next(),
+                Identifiers.next(),
+                Timestamp.from(start.plus(Duration.ofHours(hour))));
+          }
+          assertThat(
+                  new MoneyDays(day.minusDays(1), day.plusDays(1), TenantScope.ALL)
+                      .list(new MoneyByDay(entities)))
+              .extracting(one -> one.sum(MoneyFigure.WAITING).longValue())
+              .containsExactly(1L, hours, 1L);
+          List<Long> byHour = new HourlyFigures(sql).ofDay(HourlyFigure.PAYMENTS_RECEIVED, day);
+          assertThat(byHour).hasSize(24).startsWith(1L, 1L, hours - 23, 1L);
+        });
+
+    ByteArrayOutputStream export = new ByteArrayOutputStream();
+    try (TableWriter csv = TableWriter.csv(export, Locale.ROOT)) {
+      csv.write(List.of(BusinessTime.cell(start)));
+    }
+    assertThat(export.toString(UTF_8)).contains(day + "T00:00:00" + offset);
+    assertThat(Times.exactly(start)).startsWith(day + " 00:00:00 ");
+  }
+}

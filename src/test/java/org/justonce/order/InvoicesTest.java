@@ -1,0 +1,188 @@
+package org.justonce.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.justonce.order.TestedOrders.TENANT;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.application.TenantScope;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.catalogue.Product;
+import org.justonce.catalogue.PutProduct;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.platform.FieldError;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.OnEachDatabase.BeforeDatabase;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.Rivals;
+import org.justonce.platform.StoredInstant;
+import org.justonce.platform.TestDatabase;
+
+/** Orders that reserve nothing: lines without a product, and products without stock tracking. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
+class InvoicesTest {
+  private static final String CONSULTING =
+      "{'name':'Consulting','quantity':3,'unitPriceMinor':5000}";
+  private TestedOrders shop;
+  private String id;
+
+  @BeforeDatabase
+  void wire(TestDatabase database) {
+    shop = new TestedOrders(database);
+  }
+
+  @BeforeEach
+  void name() {
+    id = UUID.randomUUID().toString();
+  }
+
+  private PlaceResult place(String members, String... lines) {
+    String json = "{'currency':'EUR',%s'lines':[%s]}".formatted(members, String.join(",", lines));
+    try (JsonReader reader = Json.createReader(new StringReader(json.replace('\'', '"')))) {
+      return shop.orders.place(TENANT, PlaceOrder.read(new RequestDocument(reader.readObject())));
+    }
+  }
+
+  private String placed(String... lines) {
+    return ((PlaceResult.Placed) place("", lines)).order().id();
+  }
+
+  private static String line(String sku, int quantity) {
+    return "{'sku':'%s','quantity':%d}".formatted(sku, quantity);
+  }
+
+  private void track(String sku, Boolean isTracked) {
+    shop.transactions.commit(
+        () -> shop.stock.catalogue().put(new PutProduct(sku, "Download", "EUR", 100, isTracked)));
+  }
+
+  @Test
+  void aMixedOrderIsPaidAndRefundedAndOnlyTrackedUnitsReturn() {
+    String tea = shop.product(10);
+    track(id, false);
+    String order = placed(CONSULTING, line(tea, 2), line(id, 7), CONSULTING);
+
+    shop.orders.markPaid(
+        TenantScope.ALL, new PaymentFact("bank", id, order, 30_900, "EUR"), Arrival.byApi());
+    RefundResult refund =
+        shop.refunds.ask(
+            TenantScope.of(TENANT),
+            order,
+            new AskRefund(
+                5200, null, id, List.of(new PlaceOrder.Line(tea, 1), new PlaceOrder.Line(id, 1))),
+            Arrival.byApi());
+
+    assertThat(refund).isInstanceOf(RefundResult.Asked.class);
+    assertThat(shop.events(order)).containsExactly("order.placed", "order.paid");
+    assertThat(shop.order(order).getValue("/lines/0")).hasToString(CONSULTING.replace('\'', '"'));
+    assertThat(shop.order(order).getValue("/lines/2/sku")).isEqualTo(Json.createValue(id));
+    assertThat(List.of(shop.available(tea), shop.available(id))).containsExactly(9L, 0L);
+  }
+
+  @Test
+  void aCancellationReleasesWhatWasReservedWhateverIsTrackedByThen() {
+    String sku = shop.product(10);
+    String holding = placed(line(sku, 2), CONSULTING);
+    track(sku, false);
+    track(sku, null);
+    String free = placed(line(sku, 500));
+
+    shop.orders.cancel(TenantScope.of(TENANT), holding, Arrival.byApi());
+    track(sku, true);
+    shop.orders.cancel(TenantScope.of(TENANT), free, Arrival.byApi());
+
+    assertThat(shop.available(sku)).isEqualTo(10);
+  }
+
+  @Test
+  void anOrderDoesNotHoldTheRowOfAnUntrackedProduct() {
+    track(id, false);
+    try (Rivals rivals = new Rivals()) {
+      Map<String, Product> locked =
+          shop.transactions.commit(
+              () -> {
+                placed(line(id, 1));
+                return Rivals.result(
+                    rivals.start(
+                        () ->
+                            shop.transactions.commit(
+                                () -> shop.stock.inventory().lock(List.of(id)))));
+              });
+      assertThat(locked).containsKey(id);
+    }
+  }
+
+  @RepeatedTest(5)
+  void concurrentInvoicesWithOneReferenceAreOne() {
+    String reference = "'reference':'" + id + "',";
+    try (Rivals rivals = new Rivals()) {
+      assertThat(rivals.race(6, () -> place(reference, CONSULTING).getClass().getSimpleName()))
+          .containsOnly("Placed", "PlacedBefore")
+          .containsOnlyOnce("Placed");
+    }
+    assertThat(
+            List.of(
+                place(reference, CONSULTING, CONSULTING),
+                place(reference, CONSULTING.replace("5000", "5001"))))
+        .hasOnlyElementsOfType(PlaceResult.Refused.class);
+  }
+
+  @Test
+  void onlyAnOrderWithoutStockWaitsForMonths() {
+    JsonObject invoice = shop.order(placed(CONSULTING));
+
+    assertThat(
+            Duration.between(
+                Instant.parse(invoice.getString("createdAt")),
+                Instant.parse(invoice.getString("expiresAt"))))
+        .hasDays(90);
+    assertThat(place(dueIn(89), CONSULTING)).isInstanceOf(PlaceResult.Placed.class);
+    assertThat(place(dueIn(91), CONSULTING)).isInstanceOf(PlaceResult.Invalid.class);
+    assertThat(place(dueIn(15), CONSULTING, line(shop.product(1), 1)))
+        .isInstanceOf(PlaceResult.Invalid.class);
+  }
+
+  private static String dueIn(int days) {
+    return "'expiresAt':'" + StoredInstant.now().plus(Duration.ofDays(days)) + "',";
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "'name':'x'|unitPriceMinor",
+        "'unitPriceMinor':1|name",
+        "'name':'','unitPriceMinor':1|name",
+        "'name':'x','unitPriceMinor':-1|unitPriceMinor",
+        "'sku':'x','unitPriceMinor':1|unitPriceMinor",
+        "'sku':null|sku"
+      })
+  void aLineHasASkuOrNameAndPrice(String members, String wrong) {
+    assertThatThrownBy(() -> place("", "{'quantity':1," + members + "}"))
+        .isInstanceOfSatisfying(
+            ProblemException.class,
+            e ->
+                assertThat(e.problem().errors())
+                    .extracting(FieldError::field)
+                    .containsExactly("lines[0]." + wrong));
+  }
+}

@@ -1,0 +1,334 @@
+package org.justonce.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.persistence.EntityManager;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.catalogue.Product;
+import org.justonce.order.report.MoneyByDay;
+import org.justonce.order.report.MoneyDays;
+import org.justonce.order.report.MoneyFigure;
+import org.justonce.order.report.MoneyMovement;
+import org.justonce.order.report.MoneyOfDay;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.TestDatabase;
+
+/** On which day money counts, and as what, on any database. */
+@OnEachDatabase
+class MoneyByDayTest {
+
+  private static final MoneyDays ALL =
+      new MoneyDays(LocalDate.parse("2026-03-01"), LocalDate.parse("2026-03-31"), TenantScope.ALL);
+
+  private static final String MONDAY = "2026-03-02";
+  private static final String TUESDAY = "2026-03-03";
+  private static final String FRIDAY = "2026-03-06";
+
+  /** Each test has a provider of its own. */
+  private final String provider = UUID.randomUUID().toString().substring(0, 30);
+
+  private TestDatabase database;
+  private String order;
+
+  @BeforeEach
+  void place(TestDatabase itsDatabase) {
+    database = itsDatabase;
+    order = Identifiers.next();
+    database.run(
+        em -> {
+          em.persist(new Product(order, "EUR", 100, 10));
+          em.persist(
+              new Order(
+                  order,
+                  "acme",
+                  "EUR",
+                  List.of(new OrderLine(1, order, 1, 100)),
+                  OrderDetails.NONE,
+                  Instant.EPOCH,
+                  Instant.EPOCH));
+        });
+  }
+
+  /** A payment, at noon or at the given time. */
+  private String paid(String day, String status, String reference, Long amount) {
+    String id = Identifiers.next();
+    boolean isApplied = status.equals("APPLIED");
+    boolean isResolved = status.equals("REFUNDED") || status.equals("DISMISSED");
+    insert(
+        """
+        INSERT INTO payment (id, provider, provider_ref, status, order_id, amount_minor, currency,
+          reason, door, recorded_at, resolved_at, resolved_by)
+        VALUES (%s, %s, %s, %s, %s, %s, %s, %s, 'API', %s, %s, %s)""",
+        id,
+        provider,
+        reference,
+        status,
+        isApplied ? order : null,
+        amount,
+        amount == null ? null : "EUR",
+        isApplied ? null : "order-not-found",
+        time(day),
+        isResolved ? time(FRIDAY) : null,
+        isResolved ? "demo-ops" : null);
+    return id;
+  }
+
+  private static String time(String day) {
+    return day.length() > 10 ? day : day + " 12:00:00";
+  }
+
+  private void settledAs(String payment, String settled) {
+    insert(
+        """
+        UPDATE payment SET status = 'DISMISSED', order_id = NULL, reason = 'order-not-found',
+          resolved_at = %s, resolved_by = 'demo-ops', settled_as = %s WHERE id = %s""",
+        time(FRIDAY), settled, payment);
+  }
+
+  private void told(String day, String kind, String state, String payment, long amount) {
+    insert(
+        """
+        INSERT INTO money_back (id, order_id, kind, provider, back_ref, provider_ref, amount_minor,
+          currency, state, told_at)
+        VALUES (%s, %s, %s, %s, %s, %s, %s, 'EUR', %s, %s)""",
+        Identifiers.next(),
+        order,
+        kind,
+        provider,
+        UUID.randomUUID(),
+        payment,
+        amount,
+        state,
+        time(day));
+  }
+
+  private void insert(String sql, Object... values) {
+    Object[] written =
+        Stream.of(values)
+            .map(one -> one == null ? "NULL" : one instanceof Long ? one : "'" + one + "'")
+            .toArray();
+    database.execute(sql.formatted(written));
+  }
+
+  private <T> T read(Function<MoneyByDay, T> question) {
+    return database.commit((EntityManager em) -> question.apply(new MoneyByDay(em)));
+  }
+
+  /** For example {@code 2026-03-02 arrived 100 applied 100}; sums of nothing are left out. */
+  private List<String> list() {
+    return read(ALL::list).stream()
+        .filter(one -> one.provider().equals(provider))
+        .map(MoneyByDayTest::text)
+        .toList();
+  }
+
+  private static String text(MoneyOfDay one) {
+    return one.day()
+        + Stream.of(MoneyFigure.values())
+            .filter(figure -> one.sum(figure).signum() != 0)
+            .map(figure -> " " + figure.name().toLowerCase(Locale.ROOT) + " " + one.sum(figure))
+            .collect(Collectors.joining())
+        + (one.unreadable() == 0 ? "" : " unreadable " + one.unreadable());
+  }
+
+  private List<MoneyMovement> movements(String day) {
+    return read(
+        money -> money.ofDay(TenantScope.ALL, LocalDate.parse(day), provider, null, null, 100));
+  }
+
+  @Test
+  void aPaymentCountsOnItsDayAsWhatItIsNow() {
+    paid(MONDAY + " 00:00:00", "APPLIED", "a", 1L);
+    paid(MONDAY + " 23:59:59.999999", "UNAPPLIED", "b", 20L);
+    paid(TUESDAY + " 00:00:00", "APPLIED", "c", 300L);
+    paid("2026-02-28 23:59:59.999999", "APPLIED", "d", 4000L);
+    paid("2026-04-01 00:00:00", "APPLIED", "e", 50000L);
+    assertThat(list())
+        .containsExactly(
+            "2026-03-03 arrived 300 applied 300", "2026-03-02 arrived 21 applied 1 waiting 20");
+    assertThat(movements(MONDAY)).extracting(MoneyMovement::providerRef).containsExactly("a", "b");
+  }
+
+  @Test
+  void anotherApplicationsMoneyCountsNowhere() {
+    paid(MONDAY, "UNAPPLIED", "ours", 20L);
+    insert(
+        "UPDATE payment SET reason = 'other-application' WHERE id = %s",
+        paid(MONDAY, "UNAPPLIED", "theirs", 700L));
+    told(MONDAY, "REFUND", "DONE", "theirs", 100);
+    told(MONDAY, "DISPUTE", "OPEN", "theirs", 600);
+    assertThat(list()).containsExactly("2026-03-02 arrived 20 waiting 20");
+  }
+
+  @Test
+  void moneyThatWasBookedAnewCountsOnceOnTheDayOnWhichItCame() {
+    String first = paid(MONDAY, "UNAPPLIED", "tx-1", 70L);
+    settledAs(first, paid(TUESDAY, "APPLIED", provider + ":tx-1", 70L));
+    assertThat(list()).containsExactly("2026-03-02 arrived 70 applied 70");
+    assertThat(movements(MONDAY))
+        .singleElement()
+        .satisfies(
+            one -> {
+              assertThat(one.providerRef()).as("as the provider calls it").isEqualTo("tx-1");
+              assertThat(one.orderId()).isEqualTo(order);
+              assertThat(one.id()).isEqualTo(first);
+            });
+    assertThat(movements(TUESDAY)).isEmpty();
+  }
+
+  @Test
+  void anUnreadablePaymentIsCountedUntilItIsBookedOrDismissed() {
+    String event = paid(MONDAY, "UNAPPLIED", null, null);
+    String again = paid(MONDAY + " 13:00:00", "UNAPPLIED", null, null);
+    paid(MONDAY, "DISMISSED", null, null);
+    assertThat(list()).containsExactly("2026-03-02 unreadable 2");
+    String found = paid(TUESDAY, "APPLIED", "tx-1", 70L);
+    settledAs(event, found);
+    settledAs(again, found);
+    assertThat(list()).containsExactly("2026-03-02 arrived 70 applied 70");
+    settledAs(found, paid(FRIDAY, "UNAPPLIED", provider + ":tx-1", 70L));
+    assertThat(list()).as("booked once more").containsExactly("2026-03-02 arrived 70 waiting 70");
+    assertThat(movements(MONDAY)).extracting(MoneyMovement::providerRef).containsExactly("tx-1");
+  }
+
+  @Test
+  void aPaymentThatWasReadableBeforeCountsOnItsOwnDay() {
+    String readable = paid(MONDAY, "APPLIED", "tx-1", 70L);
+    settledAs(paid(TUESDAY, "UNAPPLIED", null, null), readable);
+    assertThat(list()).containsExactly("2026-03-02 arrived 70 applied 70");
+  }
+
+  @Test
+  void whatGoesBackCountsOnTheDayOnWhichItIsTold() {
+    paid(MONDAY, "APPLIED", "tx-1", 100L);
+    told(TUESDAY, "REFUND", "DONE", "tx-1", 30);
+    told(TUESDAY, "REFUND", "FAILED", "tx-1", 5);
+    told(FRIDAY, "DISPUTE", "OPEN", "tx-1", 20);
+    told(FRIDAY, "DISPUTE", "LOST", "tx-1", 1);
+    told(FRIDAY, "DISPUTE", "WON", "tx-1", 7);
+    assertThat(list())
+        .containsExactly(
+            "2026-03-06 disputed 21",
+            "2026-03-03 given_back 30",
+            "2026-03-02 arrived 100 applied 100");
+    assertThat(movements(TUESDAY))
+        .extracting(MoneyMovement::countsAs)
+        .containsExactlyInAnyOrder("givenBack", null);
+  }
+
+  @Test
+  void whatAnOperatorHasSentBackCountsOnceWhoeverTellsOfIt() {
+    paid(MONDAY, "REFUNDED", "tx-1", 100L);
+    assertThat(list())
+        .containsExactly("2026-03-06 given_back 100", "2026-03-02 arrived 100 returned 100");
+    told(TUESDAY, "REFUND", "DONE", "tx-1", 30);
+    assertThat(list())
+        .containsExactly(
+            "2026-03-06 given_back 70",
+            "2026-03-03 given_back 30",
+            "2026-03-02 arrived 100 returned 100");
+    told(TUESDAY, "REFUND", "DONE", "tx-1", 70);
+    assertThat(list())
+        .containsExactly("2026-03-03 given_back 100", "2026-03-02 arrived 100 returned 100");
+  }
+
+  @Test
+  void aRefundThatEndedAPaymentAndFailedIsNotTakenForAnOperatorsWord() {
+    String payment = paid(MONDAY, "REFUNDED", "tx-1", 100L);
+    told(FRIDAY, "REFUND", "FAILED", "tx-1", 100);
+    insert(
+        "UPDATE payment SET resolved_by = %s WHERE id = %s",
+        PaymentReversalLedger.BY_PROVIDER + provider, payment);
+    assertThat(list()).containsExactly("2026-03-06", "2026-03-02 arrived 100 returned 100");
+  }
+
+  @Test
+  void aRefundThatIsToldUnderTheProvidersNameIsFoundForMoneyThatWasBookedAnew() {
+    settledAs(
+        paid(MONDAY, "UNAPPLIED", "tx-1", 70L), paid(TUESDAY, "REFUNDED", provider + ":tx-1", 70L));
+    told(TUESDAY, "REFUND", "DONE", "tx-1", 60);
+    assertThat(list())
+        .containsExactly(
+            "2026-03-06 given_back 10",
+            "2026-03-03 given_back 60",
+            "2026-03-02 arrived 70 returned 70");
+  }
+
+  @Test
+  void pagesOfAnySizeTogetherHaveEachMovementOnce() {
+    for (int i = 0; i < 5; i++) {
+      paid(MONDAY + " 12:00:0" + i / 2, "APPLIED", "tx-" + i, 1L);
+    }
+    told(MONDAY, "REFUND", "DONE", "tx-1", 1);
+    List<MoneyMovement> all = movements(MONDAY);
+    assertThat(all).hasSize(6);
+    for (int size = 1; size <= 6; size++) {
+      assertThat(walk(size)).as("pages of %d", size).isEqualTo(all);
+    }
+    List<MoneyMovement> dollars =
+        read(
+            money ->
+                money.ofDay(TenantScope.ALL, LocalDate.parse(MONDAY), provider, "USD", null, 100));
+    assertThat(dollars).isEmpty();
+  }
+
+  private List<MoneyMovement> walk(int size) {
+    List<MoneyMovement> seen = new ArrayList<>();
+    List<MoneyMovement> page = List.of();
+    do {
+      ListCursor after = seen.isEmpty() ? null : seen.get(seen.size() - 1).cursor();
+      page =
+          read(
+              money ->
+                  money.ofDay(
+                      TenantScope.ALL, LocalDate.parse(MONDAY), provider, "EUR", after, size));
+      seen.addAll(page);
+    } while (page.size() == size);
+    return seen;
+  }
+
+  /** More than fits a number of 64 bits. */
+  @Test
+  void sumsMayBeLargerThanAnyPayment() {
+    paid(MONDAY, "UNAPPLIED", "tx-1", Long.MAX_VALUE);
+    paid(MONDAY, "UNAPPLIED", "tx-2", Long.MAX_VALUE);
+    assertThat(list())
+        .containsExactly("2026-03-02 arrived 18446744073709551614 waiting 18446744073709551614");
+  }
+
+  @Test
+  void aDifferenceFromTheOrdersIsShown() {
+    assertThat(check("USD")).isEmpty();
+    database.execute("UPDATE customer_order SET currency = 'CHF' WHERE id = '" + order + "'");
+    assertThat(check("CHF")).containsExactly("0 0 0 0", "0 0 0 0", "0 0 0 0");
+    paid(MONDAY, "APPLIED", "tx-1", 100L);
+    database.execute("UPDATE payment SET currency = 'CHF' WHERE order_id = '" + order + "'");
+    assertThat(check("CHF")).containsExactly("100 0 0 100", "0 0 0 0", "0 0 0 0");
+    database.execute("UPDATE customer_order SET status = 'PAID' WHERE id = '" + order + "'");
+    assertThat(check("CHF")).containsExactly("100 0 100 0", "0 0 0 0", "0 0 0 0");
+  }
+
+  private List<String> check(String currency) {
+    return read(money -> money.check(LocalDate.EPOCH)).stream()
+        .filter(one -> one.currency().equals(currency))
+        .map(
+            one ->
+                "%d %d %d %d"
+                    .formatted(one.listed(), one.withoutOrder(), one.ofOrders(), one.difference()))
+        .toList();
+  }
+}

@@ -1,0 +1,231 @@
+package org.justonce.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.justonce.order.TestedOrders.TENANT;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.justonce.application.TenantScope;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.OnEachDatabase.BeforeDatabase;
+import org.justonce.platform.Rivals;
+import org.justonce.platform.TestDatabase;
+
+/** Placing, paying, cancelling and expiring orders, on every database. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
+class OrderServiceTest {
+
+  private static final int CALLERS = 6;
+
+  private final Rivals callers = new Rivals();
+  private TestDatabase database;
+  private TestedOrders shop;
+  private String sku;
+  private String order;
+
+  @BeforeDatabase
+  void wire(TestDatabase own) {
+    database = own;
+    shop = new TestedOrders(own);
+  }
+
+  @BeforeEach
+  void placeOrder() {
+    sku = shop.product(10);
+    order = shop.place(sku, 2, false);
+  }
+
+  @AfterAll
+  void stopCallers() {
+    callers.close();
+  }
+
+  private String pay(Door channel, String orderId, String reference, long amountMinor) {
+    PaymentFact fact = new PaymentFact("demo", sku + reference, orderId, amountMinor, "EUR");
+    return shop.orders
+        .markPaid(TenantScope.ALL, fact, new Arrival(channel, "delivery", "{}"))
+        .map(
+            applied -> "applied",
+            paid -> "already-paid",
+            rejected -> rejected.refusal().problem().code());
+  }
+
+  private String place(int quantity, String reference) {
+    PlaceResult result =
+        shop.orders.place(TENANT, TestedOrders.command(sku, quantity, reference, false));
+    return result instanceof PlaceResult.Refused rejected
+        ? rejected.refusal().problem().code()
+        : result.getClass().getSimpleName();
+  }
+
+  private List<String> payments() {
+    return shop.strings("SELECT status FROM payment WHERE provider_ref LIKE ?", sku + "%");
+  }
+
+  private void letItsTimePass() {
+    database.execute(
+        "UPDATE customer_order SET expires_at = '2020-01-01 00:00:00' WHERE id = '" + order + "'");
+  }
+
+  @Test
+  void concurrentOrdersTakeNoMoreThanIsInStock() {
+    assertThat(callers.race(CALLERS, () -> place(3, null)))
+        .containsOnly("Placed", "insufficient-inventory")
+        .filteredOn("Placed"::equals)
+        .hasSize(2);
+    assertThat(shop.available(sku)).isEqualTo(2);
+  }
+
+  @Test
+  void anOrderWithAReferenceIsPlacedOnce() {
+    assertThat(callers.race(CALLERS, () -> place(1, sku)))
+        .containsOnly("Placed", "PlacedBefore")
+        .containsOnlyOnce("Placed");
+    assertThat(place(2, sku)).isEqualTo("order-reference-used");
+    assertThat(shop.available(sku)).isEqualTo(7);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Door.class)
+  void aPaymentThatIsReportedConcurrentlyIsAppliedOnce(Door channel) {
+    assertThat(callers.race(CALLERS, () -> pay(channel, order, "a", 200)))
+        .containsOnly("applied", "already-paid")
+        .containsOnlyOnce("applied");
+    assertThat(payments()).containsExactly("APPLIED");
+    assertThat(shop.events(order)).containsExactly("order.placed", "order.paid");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Door.class)
+  void aPaymentWaitsForTheLockOfItsOrderAndSeesWhatTheHolderDid(Door channel) {
+    Future<String> payment =
+        shop.transactions.commit(
+            () -> {
+              shop.orders.lockDue(TenantScope.of(TENANT), order);
+              Future<String> waiting = callers.start(() -> pay(channel, order, "a", 200));
+              await().until(() -> waiting.isDone() || database.someoneWaitsForALock());
+              shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi());
+              return waiting;
+            });
+
+    assertThat(Rivals.result(payment)).isEqualTo("order-state-conflict");
+    assertThat(shop.events(order)).containsExactly("order.placed", "order.cancelled");
+  }
+
+  @Test
+  void onePaymentSettlesOneOrder() {
+    String other = shop.place(sku, 2, false);
+
+    assertThat(pay(Door.API, order, "a", 200)).isEqualTo("applied");
+    assertThat(pay(Door.QUEUE, other, "a", 200)).isEqualTo("payment-reference-used");
+    assertThat(shop.order(other).getInt("dueMinor")).isEqualTo(200);
+  }
+
+  @Test
+  void anOrderTakesAReferenceOnceWhicheverProviderReportsIt() {
+    order = shop.place(sku, 2, true);
+    pay(Door.API, order, "a", 50);
+
+    assertThat(
+            shop.orders.markPaid(
+                TenantScope.of(TENANT),
+                new PaymentFact("other", sku + "a", order, 50, "EUR"),
+                Arrival.byApi()))
+        .isInstanceOf(PaymentResult.Refused.class);
+    assertThat(shop.order(order).getInt("paidMinor")).isEqualTo(50);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"API, 0", "OPERATOR, 0", "CALLBACK, 1", "QUEUE, 1"})
+  void aWrongAmountIsKeptOnceIfAProviderReportsIt(Door channel, int kept) {
+    assertThat(pay(channel, order, "a", 199)).isEqualTo("amount-mismatch");
+    pay(channel, order, "a", 199);
+
+    assertThat(payments()).isEqualTo(Collections.nCopies(kept, "UNAPPLIED"));
+    assertThat(shop.events(order)).containsExactly("order.placed");
+  }
+
+  @Test
+  void partialPaymentsAddUpToTheTotalAndNoFurther() {
+    order = shop.place(sku, 2, true);
+
+    assertThat(pay(Door.API, order, "a", 50)).isEqualTo("applied");
+    assertThat(pay(Door.QUEUE, order, "a", 50)).isEqualTo("already-paid");
+    assertThat(pay(Door.API, order, "b", 151)).isEqualTo("amount-mismatch");
+    assertThat(shop.events(order)).containsExactly("order.placed");
+    assertThat(pay(Door.CALLBACK, order, "b", 150)).isEqualTo("applied");
+    assertThat(shop.events(order)).containsExactly("order.placed", "order.paid");
+  }
+
+  @Test
+  void aCancellationRestocksOnceAndLeavesADepositToAnOperator() {
+    order = shop.place(sku, 3, true);
+    pay(Door.API, order, "a", 50);
+
+    assertThat(
+            callers.race(
+                CALLERS, () -> shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi())))
+        .hasOnlyElementsOfType(ChangeResult.Changed.class);
+    assertThat(shop.available(sku)).isEqualTo(8);
+    assertThat(payments()).containsExactly("UNAPPLIED");
+    assertThat(shop.events(order)).containsExactly("order.placed", "order.cancelled");
+  }
+
+  @Test
+  void anOrderExpiresOnceAndOnlyAfterItsTime() {
+    assertThat(shop.orders.expire(order)).isFalse();
+    letItsTimePass();
+
+    assertThat(callers.race(CALLERS, () -> shop.orders.expire(order))).containsOnlyOnce(true);
+    assertThat(shop.available(sku)).isEqualTo(10);
+    assertThat(pay(Door.CALLBACK, order, "a", 200)).isEqualTo("order-state-conflict");
+    assertThat(payments()).containsExactly("UNAPPLIED");
+  }
+
+  @Test
+  void anOverdueOrderThatIsPaidNeitherExpiresNorIsCancelled() {
+    letItsTimePass();
+
+    assertThat(pay(Door.QUEUE, order, "a", 200)).isEqualTo("applied");
+    assertThat(shop.orders.expire(order)).isFalse();
+    assertThat(shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi()))
+        .isInstanceOf(ChangeResult.Refused.class);
+    assertThat(shop.available(sku)).isEqualTo(8);
+  }
+
+  @Test
+  void theProviderOfAnotherTenantPaysNoOrderAndItsMoneyIsKept() {
+    shop.orders.markPaid(
+        TenantScope.ALL,
+        new PaymentFact("of-globex", sku, order, 200, "EUR"),
+        new Arrival(Door.CALLBACK, "delivery", "{}"));
+    String kept =
+        shop.strings(
+                "SELECT id FROM payment WHERE provider_ref = ? AND reason = 'provider-not-allowed'",
+                sku)
+            .get(0);
+
+    assertThat(shop.resolutions.apply(kept, order, null, false, new Decision("ann", "fits")))
+        .isInstanceOf(ResolutionResult.Refused.class);
+    assertThat(shop.strings("SELECT status FROM payment WHERE id = ?", kept))
+        .containsExactly("UNAPPLIED");
+    shop.orders.keepUnreadable("of-globex", order, new Arrival(Door.CALLBACK, "other", "{}"));
+    assertThat(shop.strings("SELECT id FROM payment WHERE claimed_order_id = ?", order))
+        .as("what the order's tenant can see and refund")
+        .isEmpty();
+  }
+}

@@ -1,0 +1,269 @@
+package org.justonce.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.justonce.application.TenantScope;
+import org.justonce.order.job.MetadataIndexing;
+import org.justonce.order.search.MetadataBackfill;
+import org.justonce.order.search.MetadataIndex;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ListQuery;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.OnEachDatabase.BeforeDatabase;
+import org.justonce.platform.Rivals;
+import org.justonce.platform.StoredInstant;
+import org.justonce.platform.TestDatabase;
+
+/** Metadata is found through its index, whoever has placed the order, until it is erased. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
+class PersonalDataTest {
+
+  private final Rivals rivals = new Rivals();
+  private TestedOrders shop;
+  private Database database;
+  private String email;
+
+  @BeforeDatabase
+  void wire(TestDatabase rows) {
+    shop = new TestedOrders(rows);
+    database = shop.transactions.database;
+  }
+
+  @BeforeEach
+  void name() {
+    email = "ann." + UUID.randomUUID() + "@example.org";
+  }
+
+  @AfterAll
+  void stop() {
+    rivals.close();
+  }
+
+  private String place(String tenant, String reference, String key, String value) {
+    JsonObject metadata = JSON.createObjectBuilder().add(key, value).build();
+    PlaceOrder command =
+        new PlaceOrder(
+            "EUR",
+            List.of(new PlaceOrder.Line(null, 1, "Tea", 100L)),
+            new OrderDetails(reference, metadata, List.of(), null, false, null, false));
+    return ((PlaceResult.Placed) shop.orders.place(tenant, command)).order().id();
+  }
+
+  private String place(String key) {
+    return place(TestedOrders.TENANT, null, key, email);
+  }
+
+  private List<String> find(String keys, String value) {
+    ListQuery query = new ListQuery("SELECT id FROM customer_order");
+    new MetadataIndex(keys).narrow(query, value);
+    return shop.transactions.commit(() -> query.rows(database, row -> row.getString(1), 1000));
+  }
+
+  private List<String> indexed(String order) {
+    return shop.strings("SELECT metadata_key FROM order_metadata_index WHERE order_id = ?", order);
+  }
+
+  private MetadataIndexing indexing(String keys) {
+    return new MetadataIndexing(
+        new MetadataIndex(keys),
+        shop.transactions.managed(MetadataBackfill.class, new MetadataBackfill(database)));
+  }
+
+  private void run(String change, Object... values) {
+    shop.transactions.commit(() -> database.execute(change, values));
+  }
+
+  @Test
+  void onlyASearchableKeyIsIndexedAndItsValueIsFoundInAnyCase() {
+    String order = place(TestedOrders.TENANT, null, "email", " Zoe\u0308 . " + email);
+    String other = place("note");
+
+    assertThat(find("email", "ZO\u00cb." + email.toUpperCase(Locale.ROOT))).containsExactly(order);
+    assertThat(find("none", "zo\u00eb." + email)).isEmpty();
+    assertThat(find("phone", "zo\u00eb." + email)).isEmpty();
+    assertThat(indexed(other)).isEmpty();
+  }
+
+  @Test
+  void aKeyThatIsConfiguredLaterFindsAllEarlierOrders() {
+    String key = UUID.randomUUID().toString();
+    List<String> orders = IntStream.range(0, 503).mapToObj(i -> place(key)).toList();
+    run(
+        "UPDATE customer_order SET created_at = ? WHERE metadata LIKE ?",
+        Timestamp.from(Instant.parse("2020-01-01T00:00:00Z")),
+        "%" + key + "%");
+    String newest = place(key);
+
+    indexing("email, " + key).catchUp(StoredInstant.now());
+
+    List<String> found = find(key, email);
+    assertThat(orders).filteredOn(order -> !found.contains(order)).isEmpty();
+    assertThat(found).contains(newest).hasSize(504);
+  }
+
+  @Test
+  void anOrderThatAnotherNodeCommitsLateIsIndexedWhenItHasSettled() {
+    String key = UUID.randomUUID().toString();
+    MetadataIndexing indexing = indexing(key);
+    Instant now = StoredInstant.now();
+    indexing.catchUp(now);
+    String order = place(key);
+    run(
+        "UPDATE customer_order SET created_at = ? WHERE id = ?",
+        Timestamp.from(now.minusSeconds(30)),
+        order);
+
+    indexing.catchUp(now.plusSeconds(10));
+    indexing.catchUp(now.plus(Duration.ofMinutes(6)));
+
+    assertThat(find(key, email)).containsExactly(order);
+  }
+
+  @Test
+  void erasureRemovesTheHashEvenWhileTheOrderIsBeingIndexed() {
+    MetadataBackfill backfill =
+        shop.transactions.managed(MetadataBackfill.class, new MetadataBackfill(database));
+    for (String key : List.of("email", "late", "late", "late", "late", "late", "late")) {
+      String order = place(key);
+      AtomicBoolean isFirst = new AtomicBoolean(true);
+
+      rivals.race(
+          2,
+          () -> {
+            if (isFirst.getAndSet(false)) {
+              return shop.erasure.erase(order);
+            }
+            backfill.index(order, key);
+            return true;
+          });
+
+      assertThat(indexed(order)).isEmpty();
+    }
+  }
+
+  @Test
+  void whatAnOlderReleaseHasErasedIsNotFound() {
+    run("UPDATE customer_order SET metadata = '{}' WHERE id = ?", place("email"));
+
+    assertThat(find("email", email)).isEmpty();
+  }
+
+  private String event(String subject) {
+    return """
+        {"type":"payment.settled","payer":"%1$s","data":{%2$s,"amountMinor":99,"billing":{"id":"%1$s"},"to":["%1$s"]}}"""
+        .formatted(email, subject);
+  }
+
+  private void arrive(String providerRef, String named) {
+    shop.orders.markPaid(
+        TenantScope.ALL,
+        new PaymentFact("bank", providerRef, named, 99, "EUR"),
+        new Arrival(Door.CALLBACK, providerRef, event("\"orderId\":\"" + named + "\"")));
+  }
+
+  private String keep(String provider, String body) {
+    String id = Identifiers.next();
+    run(
+        "INSERT INTO provider_event (id, provider, reason, body, times, received_at, repeated_at) VALUES (?, ?, 'unknown-type', ?, 1, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)",
+        id,
+        provider,
+        body);
+    run(
+        "INSERT INTO closed_message (id, consumer, message_id, action, body, actor, reason, closed_at, confirmed) VALUES (?, ?, 'm', 'DEAD_LETTER_DISCARDED', ?, 'ann', 'r', CURRENT_TIMESTAMP, 1)",
+        id,
+        provider.equals("queue") ? "payment-results" : "webhook:" + provider,
+        body);
+    return id;
+  }
+
+  private List<String> stillPersonal(String table, String id, String body) {
+    return shop.strings(
+        "SELECT %s FROM %s WHERE %s LIKE ?".formatted(id, table, body), "%" + email + "%");
+  }
+
+  @Test
+  void erasureReachesEachProviderEventOfTheOrderAndNoOther() {
+    String reference = "W-" + UUID.randomUUID();
+    String order = place(TestedOrders.TENANT, reference, "email", email);
+    String other = place("email");
+    arrive("pi_" + order.substring(9), order);
+    arrive("by-" + reference, reference);
+    arrive("of-" + other, other);
+    String ofPayment = event("\"providerRef\":\"pi_" + order.substring(9) + "\"");
+    keep("bank", event("\"orderId\":\"" + order.toUpperCase(Locale.ROOT) + "\""));
+    keep("bank", "order=" + order + "&payer=" + email);
+    keep("bank", ofPayment);
+    keep("cards", event("\"reference\":\"" + reference + "\""));
+    keep("bank", event("\"object\":{\"payment_intent\":\"pi_" + order.substring(9) + "\"}"));
+    keep("queue", ofPayment.replace("\"amountMinor", "\"provider\":\"bank\",\"amountMinor"));
+    List<String> foreign =
+        List.of(
+            keep("cards", ofPayment),
+            keep("bank", ofPayment.replace("providerRef", "comment")),
+            keep(
+                "bank",
+                ofPayment.replace("\"amountMinor", "\"orderId\":\"" + other + "\",\"amountMinor")),
+            keep("bank", event("\"orderId\":\"" + other + "\"")));
+
+    shop.erasure.erase(order);
+
+    assertThat(stillPersonal("payment", "claimed_order_id", "raw_event")).containsExactly(other);
+    assertThat(stillPersonal("provider_event", "id", "body")).hasSameElementsAs(foreign);
+    assertThat(stillPersonal("closed_message", "id", "body")).hasSameElementsAs(foreign);
+    assertThat(shop.strings("SELECT raw_event FROM payment WHERE claimed_order_id = ?", order))
+        .containsExactly(
+            """
+            {"type":"payment.settled","data":{"orderId":"%s","amountMinor":99},"erased":true}"""
+                .formatted(order));
+  }
+
+  @Test
+  void theEventOfAnUnreadablePaymentStaysUntilThePaymentIsResolved() {
+    String order = place("email");
+    shop.orders.keepUnreadable(
+        "bank", order, new Arrival(Door.CALLBACK, order, event("\"sum\":\"1,00\"")));
+
+    shop.erasure.erase(order);
+    List<String> kept = stillPersonal("payment", "id", "raw_event");
+    assertThat(kept).hasSize(1);
+
+    shop.resolutions.dismiss(kept.get(0), new Decision("ann", "no money"));
+    shop.erasure.erase(order);
+    assertThat(stillPersonal("payment", "id", "raw_event")).isEmpty();
+  }
+
+  @Test
+  void aPaymentThatNamesAReferenceOfSeveralTenantsBelongsToNone() {
+    String reference = "W-" + UUID.randomUUID();
+    String order = place(TestedOrders.TENANT, reference, "email", email);
+    place("globex", reference, "note", "theirs");
+    arrive("by-" + reference, reference);
+
+    shop.erasure.erase(order);
+
+    assertThat(stillPersonal("payment", "claimed_order_id", "raw_event"))
+        .containsExactly(reference);
+  }
+}

@@ -1,4 +1,0 @@
-package org.justonce.platform;
-
-@OnDerby
-class DatabaseDerbyTest extends DatabaseContract {}

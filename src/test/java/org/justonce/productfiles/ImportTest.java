@@ -1,0 +1,373 @@
+package org.justonce.productfiles;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.TenantScope;
+import org.justonce.catalogue.MoveStock;
+import org.justonce.catalogue.ProductQueries;
+import org.justonce.catalogue.PutProduct;
+import org.justonce.catalogue.TestedCatalogue;
+import org.justonce.order.TestedOrders;
+import org.justonce.order.value.Arrival;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.OnEachDatabase.BeforeDatabase;
+import org.justonce.platform.TestDatabase;
+import org.justonce.platform.Transactions;
+import org.justonce.spreadsheet.Xlsx;
+
+/**
+ * Files of products from reading to the stock. Each test begins with one product at 20.00 EUR, 50
+ * in stock, which files call {@code @}.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
+class ImportTest {
+  private TestedOrders shop;
+  private ProductQueries products;
+  private ImportStore store;
+  private FileReading reading;
+  private Path file;
+  private String sku;
+
+  @BeforeDatabase
+  void wire(TestDatabase database, @TempDir Path folder) {
+    file = folder.resolve("upload");
+    shop = new TestedOrders(database);
+    Transactions each = shop.transactions;
+    products = TestedCatalogue.queries(each, shop.levels);
+    ImportRows rows =
+        each.managed(ImportRows.class, new ImportRows(each.entityManager, each.database));
+    store =
+        each.managed(ImportStore.class, new ImportStore(each.entityManager, each.database, rows));
+    reading = new FileReading(store, rows, products);
+  }
+
+  @BeforeEach
+  void makeProduct() {
+    sku = shop.product(50);
+    put(sku);
+  }
+
+  private void put(String name) {
+    shop.transactions.commit(
+        () -> shop.stock.catalogue().put(new PutProduct(name, "Tea", "EUR", 2000, null)));
+  }
+
+  private ProductImport preview(byte[] content, String parameter) throws IOException {
+    String id = shop.transactions.commit(() -> store.begin("test", true)).id();
+    ImportOptions options =
+        ImportOptions.read(
+            name ->
+                parameter != null && parameter.startsWith(name + "=")
+                    ? parameter.substring(name.length() + 1)
+                    : null);
+    store.endReading(id, reading.read(id, new ProductFile(Files.write(file, content), options)));
+    return store.find(id).orElseThrow();
+  }
+
+  private ProductImport preview(String csv, String parameter) throws IOException {
+    return preview(csv.replace("@", sku).replace(" / ", "\n").getBytes(UTF_8), parameter);
+  }
+
+  /** The codes of problems and warnings, then price and stock. */
+  private String confirm(ProductImport seen) {
+    shop.transactions.commit(() -> store.confirm(store.find(seen.id()).orElseThrow()));
+    new ImportApplication(store, shop.stock.many()).apply(seen);
+    JsonObject product = products.find(sku).orElseThrow().json();
+    return Stream.of("problems", "warnings")
+            .flatMap(list -> seen.json().getJsonArray(list).stream())
+            .map(one -> one.asJsonObject().getString("code") + " ")
+            .collect(Collectors.joining())
+        + product.get("priceMinor")
+        + " "
+        + product.get("available");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sku,Price (cents) / @,2100 | | 2100 50
+          sku,Price (cents) / @,2100 | priceColumn=Price (cents) | unclear-column 2000 50
+          sku,Price (JPY) / @,2100 | | other-currency 2000 50
+          sku,Price $ / @,21 | | other-currency 2000 50
+          sku,Amount usd / @,21 | priceColumn=amount USD | other-currency 2000 50
+          sku,Preis in € / @,21 | | 2100 50
+          sku,Price (per 100) / @,21 | | unclear-column 2000 50
+          sku,Preis (EK),Verkaufspreis / @,9,21 | | 2100 50
+          sku,Preis (EK),stock / @,9,7 | | unclear-column 2000 50
+          sku,Preis (EK),stock / @,9,7 | priceColumn=- | 2000 7
+          sku,Preis,Verkaufspreis / @,9,21 | | double-column 2000 50
+          sku,Preis,Verkaufspreis / @,9,21 | priceColumn=Verkaufspreis | 2100 50
+          sku,Price,price / @,9,21 | priceColumn=Price | double-column 2000 50
+          sku,Price,price / @,9,21 | priceColumn=Price@C | 2100 50
+          sku,Price,price / @,9,21 | priceColumn=@b | 900 50
+          sku,Price,Cost / @,9,21 | priceColumn=Price@C | missing-column 2000 50
+          sku,Price / @,9 | priceColumn=@C | missing-column 2000 50
+          sku,Price (JPY),Price (JPY) / @,9,21 | priceColumn=@C | other-currency 2000 50
+          List,May / Code,Code,price / x,@,21 | skuColumn=Code@B | text-above-header 2100 50
+          List,May / sku,sku,price / x,@,21 | skuColumn=@B | text-above-header 2100 50
+          sku,price / @,21 | stockColumn=Lager | missing-column 2000 50
+          sku,Stock (minimum),Quantity / @,5,70 | | 2000 70
+          sku,In stock / @,1 | | unclear-column 2000 50
+          sku,In stock / @,7 | | 2000 7
+          sku,Stock +/- / @,7 | | unclear-column 2000 50
+          sku,Price % / @,7 | | unclear-column 2000 50
+          sku,stock / @,+7 | | ambiguous-number 2000 50
+          Prices in USD / sku,price / @,21 | | other-currency text-above-header 2000 50
+          Prices in cents / sku,price / @,21 | | unclear-column text-above-header 2000 50
+          All prices / sku,price / @,21 | | text-above-header 2100 50
+          Handle,Title,Variant SKU,Variant Price / tea,Tea,@,21 / tea,,'4138,22 | currency=EUR | no-stock 2100 50
+          sku,In stock? / @,1 | | ignored-column 2000 50
+          sku,stock,on hand / @,1,2 | | double-column 2000 50
+          sku,stock,on hand / @,1,2 | onHandColumn=on hand | 2000 2
+          sku,price,stock / @,1,299.00, | | cell-count 2000 50
+          Product ID,Reference,Unit price / 1,@,21 | | 2100 50
+          Product ID,Description,Unit price / @,Tea,21 | | 2100 50
+          Product ID,Price tax excluded,Reference #,Unit price / 1,21,@, | | unclear-column 2000 50
+          Reference,Price (tax excl.),Price (tax incl.) / @,20,24 | | 2400 50
+          SKU,Name,Description,In stock?,Stock,Sale price,Regular price / @,Tea,Green,1,7,18,21 | | 2100 7
+          Handle,Title,Variant SKU,Variant Inventory Qty,Variant Price / tea,Tea,@,7,21.00 / tea,,,, | | skipped 2100 7
+          sku,price,special_price,qty,out_of_stock_qty / @,21.0000,,7.0000,0 | | 2100 7
+          Internal Reference,Sales Price,Cost,Quantity On Hand / @,21.0,9.0,7.0 | | 2100 7
+          sku,name,price / @,Tea,21 / @-set,Set, | currency=EUR | required 2000 50
+          sku,name,price / @,Tea,21 / @-set,Set, | skipUnpriced=true | skipped 2100 50
+          sku,name,price / 04-Mar,Tea,21 | currency=EUR | similar-sku 2000 50
+          sku,name,price / 3/4/2026,Tea,21 | currency=EUR | similar-sku 2000 50
+          """)
+  void aValueIsTakenOnlyIfItHasOneMeaning(String csv, String parameter, String outcome)
+      throws IOException {
+    assertThat(confirm(preview(csv, parameter))).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sku,name,price,currency,stock / @-a,Cup,21,EUR,1 / @,,,,7 | B2:B3 C2:C3 D2:D3 | | 2100 7
+          sku,price,stock / @-a,,7 / @,21, | C2:C3 | skipUnpriced=true | merged-cell skipped 2000 50
+          sku,name,price (EUR),on hand / @-a,Cup,1,7 / @,,21, | D2:D3 | | merged-cell 2000 50
+          sku,price,stock,note / @,21,7,green / ,,,loose | A2:A3 B2:B3 C2:C3 | | skipped 2100 7
+          sku,price / @,21 / ,22 | A2:A3 | | merged-cell 2000 50
+          sku,price / Teas, / @,21 | A2:B2 | | skipped 2100 50
+          sku,Price, / ,net,gross / @,20,24 | A1:A2 B1:C1 | | 2400 50
+          sku,Price, / ,net,gross / @,20,24 | B1:C1 | | 2400 50
+          sku,Price, / ,19,23 / @,20,24 | B1:C1 | priceColumn=Price@C | required 2000 50
+          sku,name,price (EUR) / @-a,Shirt,1 / Mugs,, / @-b,,2 | A3:C3 | handleColumn=name | required skipped no-stock 2000 50
+          sku,Price, / @,20,24 | B1:C1 | priceColumn=Price@C | 2400 50
+          sku,price / ~@,21 | | | hidden-row 2100 50
+          """)
+  void aMergedValueCountsForEachProductButAMergedCountForNone(
+      String rows, String merged, String parameter, String outcome) throws IOException {
+    assertThat(confirm(preview(Xlsx.grid(rows.replace("@", sku), merged).bytes(), parameter)))
+        .isEqualTo(outcome);
+  }
+
+  @Test
+  void theReportNamesTheFirstHiddenRowsAndCountsAll() throws IOException {
+    JsonObject report =
+        preview(Xlsx.grid("sku,name / ,Tea" + " / ~,Tea".repeat(101), null).bytes(), null).json();
+
+    assertThat(report.getInt("hiddenRows")).isEqualTo(101);
+    assertThat(report.getValue("/warnings/0").toString()).contains("\"row\":3,", "hidden-row");
+  }
+
+  /** The mapping that the first problem advises. */
+  private static String advice(ProductImport rejected) {
+    assertThat(rejected.state()).isEqualTo(ImportState.REFUSED);
+    return rejected
+        .json()
+        .getJsonArray("problems")
+        .getJsonObject(0)
+        .getString("detail")
+        .replaceFirst(".*[( ](\\w+Column=.*?)\\)[,.] .*", "$1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sku,Price,Price / @,21,9 | price | Price@B | Price@C
+          sku,Preis (EUR),preis  (eur) / @,21,9 | price | Preis (EUR)@B | preis (eur)@C
+          May / SKU,price,SKU / @,21,x | sku | SKU@A | SKU@C
+          """)
+  void theAdviceTellsColumnsWithOneTitleApart(String csv, String field, String taken, String other)
+      throws IOException {
+    ProductImport rejected = preview(csv, null);
+    ProductImport seen = preview(csv, advice(rejected));
+
+    assertThat(rejected.json().get("ignoredColumns").toString()).contains(taken, other);
+    assertThat(seen.json().getJsonObject("columns").getString(field)).isEqualTo(taken);
+    assertThat(seen.json().getJsonArray("ignoredColumns").getString(0)).isEqualTo(other);
+    assertThat(confirm(seen)).endsWith("2100 50");
+  }
+
+  @Test
+  void aTitleThatLooksLikeAPositionIsATitle() throws IOException {
+    byte[] csv = ("sku,Net,Net@B\n" + sku + ",9,21").getBytes(UTF_8);
+
+    assertThat(confirm(preview(csv, "priceColumn=Net@B"))).isEqualTo("2100 50");
+  }
+
+  private List<String> names(String... suffixes) {
+    return Stream.of(suffixes)
+        .map(suffix -> products.find(sku + suffix).orElseThrow().json().getString("name"))
+        .toList();
+  }
+
+  /** Laid out as by Squarespace, BigCommerce and Wix; then a handle that is not repeated. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Product URL,Title,Description,SKU,Price (EUR) / cup,Cup,Big,@-a,1 / ,,,@-b,2 / pot,Pot,Hot,@-c,3 / ,,,@-d,4",
+        "Item,ID,Name,SKU,Price (EUR) / Product,1,Cup,@-a,1 / Image,7,,, / Variant,8,,@-b,2 / Product,2,Pot,@-c,3 / Variant,9,,@-d,4",
+        "handleId,name,sku,price (EUR) / p1,Cup,, / p1,,@-a,1 / p1,,@-b,2 / p2,Pot,, / p2,,@-c,3 / p2,,@-d,4",
+        "Handle,Description,SKU,Price (EUR) / cup,Cup,@-a,1 / ,,@-b,2 / pot,Pot,@-c,3 / ,,@-d,4"
+      })
+  void theAdviceGivesVariantsTheNameOfTheirProduct(String csv) throws IOException {
+    assertThat(confirm(preview(csv, advice(preview(csv, null))))).contains("variant");
+    assertThat(names("-a", "-b", "-c", "-d")).containsExactly("Cup", "Cup", "Pot", "Pot");
+  }
+
+  @Test
+  void aRowWithoutNameAndHandleRenamesNoProduct() throws IOException {
+    String csv = "URL,Title,SKU,Price (EUR) / cup,Cup,@-a,1 / ,,@,21 / ,,@-b,2";
+
+    assertThat(confirm(preview(csv, "handleColumn=URL"))).endsWith("2100 50");
+    assertThat(names("", "-b")).containsExactly("Tea", "Cup");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {",,@-b,2", "pot,,@-b,2", "pot,,, / ,,@-b,2", ",Pot,@-c,3 / ,,@-b,2"})
+  void aNameDoesNotPassToAnotherProduct(String rows) throws IOException {
+    String above = rows.startsWith(",,") ? "" : "cup,Cup,@-a,1 / ";
+
+    assertThat(confirm(preview("URL,Title,SKU,Price (EUR) / " + above + rows, "handleColumn=URL")))
+        .startsWith("required ");
+  }
+
+  @Test
+  void theReportNamesTheColumnsAndANewProductGetsWhatTheySay() throws IOException {
+    ProductImport seen =
+        preview("Variant SKU,Title,Price (JPY),Track stock / @-new,Tea,2000,no", null);
+    confirm(seen);
+
+    assertThat(seen.json().getJsonObject("columns").getString("price")).isEqualTo("Price (JPY)");
+    assertThat(products.find(sku + "-new").orElseThrow().json().toString())
+        .contains("\"JPY\"", ":2000,", "\"trackStock\":false");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "#,##0.00\\ [$€-407]|2100 50",
+        "_-* #,##0.00\\ \"€\"_-;-0|2100 50",
+        "General|2100 50",
+        "[$$-409]0.00|other-currency 2000 50",
+        "\"£\"0|other-currency 2000 50",
+        "0\" ct\"|other-currency 2000 50"
+      })
+  void theFormatOfACellCounts(String format, String outcome) throws IOException {
+    assertThat(
+            confirm(
+                preview(
+                    Xlsx.of("<row>" + Xlsx.text(sku) + "<c s='1'><v>21</v></c></row>")
+                        .formats(format)
+                        .bytes(),
+                    null)))
+        .isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({",sheet 2000 50", "sheet=New,2200 50", "sheet=Newer,sheet 2000 50"})
+  void ofTwoSheetsTheSenderChooses(String parameter, String outcome) throws IOException {
+    String rows = "<row>" + Xlsx.text("sku") + Xlsx.text("price") + "</row><row>" + Xlsx.text(sku);
+    byte[] book =
+        new Xlsx()
+            .sheet("Old", "", rows + Xlsx.text("21") + "</row>")
+            .sheet("New", "", rows + Xlsx.text("22") + "</row>")
+            .bytes();
+
+    assertThat(confirm(preview(book, parameter))).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Tea-Pot,TEA-POT", "00123,123", "7.10,7.1", "12E3,12000"})
+  void aSimilarSkuMakesNoSecondProductUnlessThatIsAllowed(String existing, String written)
+      throws IOException {
+    put(existing);
+    String csv = "sku,name,price,currency / " + written + ",Tea,1,EUR";
+
+    assertThat(preview(csv, null).json().getValue("/problems/0/detail").toString())
+        .contains(existing, written);
+    assertThat(preview(csv, "allowSimilarSkus=true").state()).isEqualTo(ImportState.PREVIEWED);
+  }
+
+  @Test
+  void aCountTakesEffectOnceAndSalesAndDeliveriesKeepTheirs() throws IOException {
+    ProductImport first = preview("sku,stock / @,80", null);
+    shop.place(sku, 3, false);
+    ProductImport again = preview("sku,stock / @,80", null);
+    shop.transactions.commit(
+        () -> shop.stock.catalogue().move(new MoveStock(sku, 10, "delivery", null), "test"));
+
+    assertThat(List.of(confirm(first), confirm(again)))
+        .allMatch(outcome -> outcome.endsWith(" 87"));
+    assertThat(confirm(preview("sku,stock / @,80", null))).as("counted anew").endsWith(" 80");
+  }
+
+  @Test
+  void aCorrectedCountReplacesTheOneBefore() throws IOException {
+    ProductImport first = preview("sku,stock / @,80", null);
+    ProductImport forgotten = preview("sku,stock / @,10", null);
+    ProductImport corrected = preview("sku,stock / @,70", null);
+    confirm(first);
+    shop.place(sku, 3, false);
+
+    assertThat(List.of(confirm(corrected), confirm(forgotten))).containsOnly("2000 67");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stock,50,units-reserved 2000 54",
+    "on hand,50,2000 50",
+    "on hand,3,negative 2000 50"
+  })
+  void reservedUnitsAreSubtractedOrWarnedOf(String title, int count, String outcome)
+      throws IOException {
+    String order = shop.place(sku, 4, false);
+    ProductImport seen = preview("sku," + title + " / @," + count, null);
+    shop.orders.cancel(TenantScope.of(TestedOrders.TENANT), order, Arrival.byApi());
+
+    assertThat(confirm(seen)).isEqualTo(outcome);
+  }
+
+  @Test
+  void aBuiltInFormatOfMoneyIsInDollars() throws IOException {
+    Xlsx book =
+        Xlsx.of("<row>" + Xlsx.text(sku) + "<c s='0'><v>21</v></c></row>")
+            .with(
+                "xl/styles.xml", "<styleSheet><cellXfs><xf numFmtId='7'/></cellXfs></styleSheet>");
+
+    assertThat(confirm(preview(book.bytes(), null))).isEqualTo("other-currency 2000 50");
+  }
+}

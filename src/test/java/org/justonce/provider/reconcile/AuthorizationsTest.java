@@ -1,0 +1,321 @@
+package org.justonce.provider.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.TenantScope;
+import org.justonce.order.PaymentResult;
+import org.justonce.order.TestedOrders;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.platform.Rivals;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.stripe.StripeApi.Fault;
+
+/** Holds, beside what {@link CaptureFailuresTest} covers. */
+class AuthorizationsTest extends HeldOrderContract {
+
+  @Test
+  void onlyAHeldOrderIsCapturedAndAtMostItsHold() {
+    authorize("plain");
+    assertThat(outcome(shop.capture(order, null))).isEqualTo("capture-conflict");
+    assertThat(outcome(shop.capture(shop.place(false), null))).isEqualTo("capture-conflict");
+    shop.deliverAll();
+
+    assertThat(outcome(shop.capture(order, 1301L))).isEqualTo("capture-too-high");
+    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+  }
+
+  @Test
+  void ofConcurrentCapturesAndACancellationOneWins() {
+    hold("asked");
+    AtomicLong amounts = new AtomicLong(100);
+    try (Rivals rivals = new Rivals()) {
+      assertThat(
+              rivals.race(
+                  4,
+                  () -> {
+                    long amount = amounts.incrementAndGet();
+                    return outcome(
+                        amount == 103 ? shop.cancel(order) : shop.capture(order, amount));
+                  }))
+          .containsOnlyOnce("done");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stripe,40,amount_too_small", "asked,300,failed", "plain,300,failed"})
+  void aRejectedCaptureLeavesTheHoldForAnother(String at, long amount, String reason) {
+    hold(at);
+    shop.generic.values().forEach(one -> one.rejected.add(300));
+    shop.capture(order, amount);
+    work();
+    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+    assertThat(authorization().getString("reason")).isEqualTo(reason);
+
+    shop.capture(order, null);
+    work();
+
+    assertThat(events()).containsExactly("authorized", "capture-failed", "paid");
+    assertThat(taken()).containsExactly(1300L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stripe", "asked"})
+  void afterACancellationInTheDashboardTheCustomerCanPayAgain(String at) {
+    hold(at);
+    cancelByStaff();
+    shop.passMinutes(4);
+    assertThat(state()).isEqualTo("INVENTORY_RESERVED RELEASED 0");
+
+    authorizeAgain();
+    shop.deliverAll();
+
+    assertThat(authorization().getString("providerRef")).isEqualTo(ref);
+    assertThat(events()).containsExactly("authorized", "authorization-ended", "authorized");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stripe", "asked"})
+  void aCaptureOfAHoldThatHasJustEndedFails(String at) {
+    hold(at);
+    cancelByStaff();
+
+    shop.capture(order, null);
+    work();
+
+    assertThat(events()).containsExactly("authorized", "capture-failed", "authorization-ended");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSecondHoldIsReleasedUnlessTheFirstHasEnded(boolean hasEnded) {
+    shop.reset(List.of("asked", "plain"));
+    order = shop.placeManual();
+    String first = shop.open(order, "asked").orElseThrow();
+    page = shop.open(order, "plain").orElseThrow();
+    account = shop.generic.get("plain");
+    shop.generic.get("asked").pay(first);
+    account.pay(page);
+    shop.deliverAll();
+    if (hasEnded) {
+      shop.generic.get("asked").cancelByStaff(first);
+    }
+
+    shop.pass(2, Duration.ofSeconds(5));
+
+    assertThat(isOnTheCard()).isEqualTo(hasEnded);
+    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+    assertThat(authorization().getString("provider")).isEqualTo(hasEnded ? "plain" : "asked");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1300,PAID RELEASED 1300", "900,INVENTORY_RESERVED HELD 0"})
+  void otherMoneyPaysOnlyTheTotalAndThenReleasesTheHold(long amount, String state) {
+    hold("plain");
+
+    account.report(new GenericAccount.Paid("transfer", order, amount));
+    shop.deliverAll();
+    work();
+
+    assertThat(state()).isEqualTo(state);
+  }
+
+  @Test
+  void aHoldIsNoPaymentButAnOperatorCanBookACaptureThatIsUnknown() {
+    hold("plain");
+    PaymentFact held = new PaymentFact("plain", ref, order, 1300, "EUR");
+    assertThat(
+            Stream.of(Arrival.byApi(), Arrival.byOperator("ann"))
+                .map(by -> shop.books.orders.markPaid(TenantScope.ALL, held, by)))
+        .hasOnlyElementsOfType(PaymentResult.Refused.class);
+    failCaptures(Fault.LOST, Fault.LOST);
+    shop.capture(order, null);
+    work();
+
+    shop.books.orders.markPaid(TenantScope.ALL, held, Arrival.byOperator("ann"));
+
+    assertThat(state()).isEqualTo("PAID CAPTURED 1300");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"plain,LOST,CAPTURED", "asked,FAILED_BEFORE,RELEASED"})
+  void anOperatorsCancellationDoesNotLoseACaptureThatWasSent(String at, Fault fault, String end) {
+    hold(at);
+    failCaptures(fault);
+    shop.capture(order, null);
+    work();
+
+    shop.books.orders.cancel(TenantScope.ALL, order, Arrival.byOperator("ann"));
+    shop.passMinutes(2);
+
+    assertThat(state()).isEqualTo("CANCELLED " + end + " 0");
+    assertThat(shop.books.strings("SELECT status FROM payment WHERE status = 'UNAPPLIED'"))
+        .hasSameSizeAs(taken());
+  }
+
+  @Test
+  void aCustomerMayPayAgainOnThePageOfAHoldThatHasEnded() {
+    hold("plain");
+    cancelByStaff();
+    shop.deliverAll();
+    String event =
+        "{'type':'payment.authorized','data':{'orderId':'%s','providerRef':'again','paymentId':'%s','amountMinor':1300,'currency':'EUR'}}";
+
+    shop.deliver(
+        "plain",
+        new GenericAccount.Event("again", TestedOrders.json(event.formatted(order, page))));
+
+    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+  }
+
+  @Test
+  void aReleaseThatAlwaysFailsEndsSomeDaysAfterTheLapse() {
+    hold("asked");
+    account.behave(() -> Fault.FAILED_BEFORE);
+    shop.cancel(order);
+
+    shop.pass(9, Duration.ofDays(1));
+    assertThat(state()).isEqualTo("CANCELLED RELEASING 0");
+    shop.pass(2, Duration.ofDays(1));
+
+    assertThat(state()).isEqualTo("CANCELLED RELEASED 0");
+  }
+
+  /** Half is captured, and a day later refunded; we hear of both only then. */
+  @ParameterizedTest
+  @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+  void aRefundIsToldFromAReleaseOfTheSameAmountByStripesOwnTimes(
+      boolean isOldVersion, boolean isLookedUp) {
+    hold("stripe");
+    shop.stripe.holds.makeRefundObjects(isOldVersion);
+    shop.clock.advance(Duration.ofHours(1));
+    captureByStaff(650);
+    shop.clock.advance(Duration.ofDays(1));
+    String refund = shop.stripe.refund(ref, 650, "succeeded", Map.of());
+    List<JsonObject> events = new ArrayList<>(shop.stripe.takeWebhooks());
+    Collections.reverse(events);
+
+    if (isLookedUp) {
+      shop.operator.askAbout(order);
+    }
+    events.forEach(shop::deliver);
+
+    assertThat(shop.books.strings("SELECT back_ref FROM money_back")).containsExactly(refund);
+    assertThat(shop.books.order(order).getInt("refundedMinor")).isEqualTo(650);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"asked", "plain"})
+  void capturedMoneyMayHaveAReferenceOfItsOwn(String at) {
+    hold(at);
+    account.renamesMoney = true;
+
+    captureByStaff(900);
+    shop.deliverAll();
+
+    assertThat(state()).isEqualTo("PAID CAPTURED 900");
+  }
+
+  /** Before 2025-03-31, what is not captured becomes a refund object. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 400, 650, 900})
+  void stripesEventsGiveTheSameBooksInAnyOrder(int captured) {
+    for (int seed = 0; seed < 12; seed++) {
+      authorize("stripe");
+      shop.stripe.holds.makeRefundObjects(true);
+      if (captured == 0) {
+        cancelByStaff();
+      } else {
+        captureByStaff(captured);
+      }
+      List<JsonObject> events = new ArrayList<>(shop.stripe.takeWebhooks());
+      Collections.shuffle(events, new Random(seed));
+
+      events.forEach(shop::deliver);
+      shop.operator.askAbout(order);
+
+      String end =
+          captured == 0 ? "INVENTORY_RESERVED (RELEASED|none) 0" : "PAID CAPTURED " + captured;
+      assertThat(state()).as("seed %d", seed).matches(end);
+      assertThat(shop.books.strings("SELECT back_ref FROM money_back"))
+          .as("seed %d", seed)
+          .isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/v1/events", "/v1/refunds"})
+  void theTimeOfACaptureIsNotGuessedWhileStripeForbidsReadingIt(String path) {
+    hold("stripe");
+    shop.stripe.holds.makeRefundObjects(true);
+    captureByStaff(900);
+    shop.clock.advance(Duration.ofHours(1));
+    shop.api.behave(call -> call.contains(path) ? Fault.FORBIDDEN : Fault.NONE);
+    shop.operator.askAbout(order);
+
+    shop.deliverAll();
+
+    assertThat(state()).isEqualTo("PAID CAPTURED 900");
+    assertThat(shop.books.strings("SELECT back_ref FROM money_back")).isEmpty();
+  }
+
+  @Test
+  void aLaterRefundOfJustWhatWasNotCapturedIsReal() {
+    hold("stripe");
+    shop.capture(order, 900L);
+    shop.passMinutes(2);
+
+    shop.stripe.refund(ref, 400, "succeeded", Map.of());
+    shop.deliverAll();
+
+    assertThat(shop.books.order(order).getInt("refundedMinor")).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stripe", "asked", "plain"})
+  void aCaptureThatIsRepeatedAfterARestoreTakesNoMore(String at) {
+    hold(at);
+    shop.dump();
+    shop.capture(order, 600L);
+    work();
+    shop.restore();
+
+    shop.capture(order, 600L);
+    work();
+
+    assertThat(taken()).containsExactly(600L);
+    assertThat(state()).isEqualTo("PAID CAPTURED 600");
+  }
+
+  @Test
+  void anOrderThatAskedForNoHoldLeavesOneToItsShopAndShowsNothingNew() {
+    shop.reset(List.of("plain"));
+    order = shop.place(false);
+    JsonObject before = shop.books.order(order);
+    String event =
+        "{'type':'payment.authorized','data':{'orderId':'%s','providerRef':'own','amountMinor':1300,'currency':'EUR'}}";
+
+    shop.deliver(
+        "plain", new GenericAccount.Event("evt", TestedOrders.json(event.formatted(order))));
+    work();
+
+    assertThat(shop.books.order(order))
+        .isEqualTo(before)
+        .doesNotContainKeys("capture", "authorization", "dueAt", "overdue");
+    assertThat(shop.generic.get("plain").calls).isEmpty();
+    assertThat(shop.kept()).containsExactly("unknown-subject");
+  }
+}

@@ -1,0 +1,206 @@
+package org.justonce.provider.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.TenantScope;
+import org.justonce.order.RefundResult;
+import org.justonce.order.ResolutionResult;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.OnEachDatabase.AfterDatabase;
+import org.justonce.platform.OnEachDatabase.BeforeDatabase;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.provider.generic.GenericAccount.Paid;
+
+/** Payments that share a reference, and providers and applications that share an account. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
+class SharedMoneyTest {
+
+  private static final Decision WHY = new Decision("ann", "the statement shows it");
+  private static final List<String> TWO = List.of("stripe", "stripe-b");
+
+  private TestedShop shop;
+
+  @BeforeDatabase
+  void wire(DataSource empty) {
+    shop = new TestedShop(empty);
+  }
+
+  @AfterDatabase
+  void close() {
+    shop.close();
+  }
+
+  private List<String> waiting() {
+    return shop.books.strings("SELECT id FROM payment WHERE status = 'UNAPPLIED'");
+  }
+
+  /** Pays an order in full, and reports the same reference twice for this one or another. */
+  private List<String> shareAReference(boolean isOtherOrder, long amount) {
+    shop.reset(List.of("pay"));
+    String first = shop.place();
+    String second = isOtherOrder ? shop.place() : first;
+    GenericAccount provider = shop.generic.get("pay");
+    provider.report(new Paid("tx", first, TestedShop.TOTAL));
+    provider.report(new Paid("tx", second, amount));
+    provider.report(new Paid("tx", second, amount));
+    shop.deliverAll();
+    return List.of(first, second);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 500", "true, 1300", "false, 500"})
+  void aKnownReferenceWithAnotherOrderOrAmountWaitsOnceAndCanBeDismissed(
+      boolean isOtherOrder, int amount) {
+    List<String> orders = shareAReference(isOtherOrder, amount);
+    assertThat(waiting()).hasSize(1);
+    JsonObject kept = shop.books.paymentQueries.find(waiting().get(0)).orElseThrow().json();
+    assertThat(List.of("providerRef", "reason", "claimedOrderId"))
+        .extracting(kept::getString)
+        .containsExactly("tx", "payment-reference-used", orders.get(1));
+    assertThat(kept.getInt("amountMinor")).isEqualTo(amount);
+    shop.books.resolutions.dismiss(kept.getString("id"), WHY);
+    assertThat(waiting()).isEmpty();
+  }
+
+  @Test
+  void aFurtherSharePaysItsOrderAndIsRefundedUnderTheProvidersReference() {
+    List<String> orders = shareAReference(true, TestedShop.TOTAL);
+    assertThat(shop.books.resolutions.apply(waiting().get(0), orders.get(1), null, false, WHY))
+        .isInstanceOf(ResolutionResult.Resolved.class);
+    shop.refund(orders.get(1), 400, null, null);
+    shop.work();
+    shop.deliverAll();
+    assertThat(shop.generic.get("pay").refunds.values())
+        .extracting(GenericAccount.Refund::ref)
+        .containsExactly("tx");
+    assertThat(orders)
+        .extracting(order -> shop.books.order(order).getInt("refundedMinor"))
+        .containsExactly(0, 400);
+  }
+
+  @Test
+  void whatOverdrawsTheFirstPaymentIsNotLeftOfItsShare() {
+    shareAReference(true, 500);
+    shop.generic.get("pay").refundByStaff("tx", TestedShop.TOTAL + 200);
+    shop.deliverAll();
+    RefundResult.Asked refund =
+        (RefundResult.Asked) shop.books.unapplied.refund(waiting().get(0), WHY);
+    assertThat(refund.parts().get(0).amountMinor()).isEqualTo(300);
+  }
+
+  @Test
+  void whatOverdrawsAShareIsNotLeftOfTheFirstPayment() {
+    List<String> orders = shareAReference(true, 500);
+    PaymentFact gone = new PaymentFact("pay", "tx", orders.get(1), 1700, "EUR");
+    shop.books.transactions.commit(
+        () ->
+            shop.books.moneyBack.take(
+                new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, gone, "re", null),
+                Arrival.byNobody()));
+    assertThat(shop.books.order(orders.get(0)).getInt("refundedMinor")).isZero();
+    assertThat(shop.refund(orders.get(0), 101, null, null))
+        .isInstanceOf(RefundResult.Refused.class);
+    assertThat(shop.refund(orders.get(0), 100, null, null)).isInstanceOf(RefundResult.Asked.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void twoProvidersOnOneAccountBookAPaymentAndItsRefundOnce(boolean isRefundFirst) {
+    shop.reset(TWO);
+    String order = shop.place();
+    String intent = shop.stripe.pay(shop.open(order, "stripe-b").orElseThrow());
+    shop.stripe.refund(intent, 400, "succeeded", Map.of("orderId", order));
+    shop.stripe.payElsewhere(700, Map.of());
+    if (isRefundFirst) {
+      shop.deliver(shop.stripe.all("event", "type", "refund.created").get(0));
+    }
+    shop.pass(2, Duration.ofMinutes(17));
+    assertThat(shop.books.strings("SELECT provider FROM payment WHERE amount_minor = 1300"))
+        .containsExactly("stripe-b");
+    assertThat(waiting()).as("the other application's").hasSize(1);
+    assertThat(shop.books.order(order).getInt("refundedMinor")).isEqualTo(400);
+  }
+
+  @Test
+  void aPaymentWithoutAMarkEndsAtTheProviderOfItsOrdersTenant() {
+    shop.reset(List.of("stripe", "stripe-of-globex"));
+    String order = shop.place();
+    shop.stripe.payElsewhere(TestedShop.TOTAL, Map.of("orderId", order));
+    JsonObject event = shop.stripe.takeWebhooks().get(0);
+    shop.deliver("stripe-of-globex", event);
+    shop.deliver("stripe", event);
+    assertThat(shop.books.order(order).getString("status")).isEqualTo("PAID");
+    assertThat(waiting()).isEmpty();
+  }
+
+  @Test
+  void aReferenceThatTheShopHasReportedAtTheOtherProviderLosesNoMoney() {
+    shop.reset(TWO);
+    String intent = shop.stripe.pay(shop.open(shop.place()).orElseThrow());
+    shop.books.orders.markPaid(
+        TenantScope.ALL,
+        new PaymentFact("stripe-b", intent, shop.place(), 500, "EUR"),
+        Arrival.byApi());
+    shop.deliverAll();
+    assertThat(shop.books.strings("SELECT amount_minor FROM payment WHERE status = 'UNAPPLIED'"))
+        .containsExactly("1300");
+  }
+
+  @Test
+  void theUpgradeDismissesTheCopiesThatWereKeptBefore() throws IOException {
+    shop.reset(TWO);
+    String order = shop.place();
+    for (String reference : List.of("pi_1", "tx-1")) {
+      for (String provider : TWO) {
+        shop.books.orders.markPaid(
+            TenantScope.ALL,
+            new PaymentFact(provider, reference, order, 600, "EUR"),
+            new Arrival(Door.CALLBACK, "delivery", "{}"));
+      }
+    }
+    String copy =
+        shop.books
+            .strings("SELECT id FROM payment WHERE provider = 'stripe-b' AND provider_ref = 'pi_1'")
+            .get(0);
+    assertThat(shop.books.unapplied.refund(copy, WHY)).isInstanceOf(RefundResult.Refused.class);
+    String migration = Files.readString(Path.of("sql/migration/V42__shared_references.sql"));
+    shop.clock.database.execute(migration.substring(migration.indexOf("UPDATE")).replace(";", ""));
+    assertThat(shop.books.strings("SELECT status FROM payment ORDER BY provider_ref, provider"))
+        .containsExactly("APPLIED", "DISMISSED", "APPLIED", "UNAPPLIED");
+  }
+
+  @Test
+  void aPaymentWithoutOurMarkIsAnotherApplicationsUnlessItNamesAnOrderOfOurs() {
+    shop.reset();
+    String order = shop.place();
+    String page = shop.open(order).orElseThrow();
+    shop.stripe.payElsewhere(700, Map.of("orderId", "WEB-77"));
+    shop.stripe.payElsewhere(TestedShop.TOTAL, Map.of("orderId", order));
+    shop.deliverAll();
+    shop.work();
+    assertThat(shop.books.strings("SELECT reason FROM payment ORDER BY amount_minor"))
+        .containsExactly("other-application", null);
+    assertThat(shop.books.unapplied.refund(waiting().get(0), WHY))
+        .isInstanceOf(RefundResult.Refused.class);
+    assertThat(shop.stripe.isOpen(page)).as("our page, which has not brought it").isFalse();
+  }
+}

@@ -1,6 +1,0 @@
-package org.justonce.reply;
-
-import org.justonce.platform.OnDerby;
-
-@OnDerby
-class RepliesDerbyTest extends RepliesContract {}

@@ -1,6 +1,0 @@
-package org.justonce.reply;
-
-import org.justonce.platform.OnPostgres;
-
-@OnPostgres
-class RepliesPostgresTest extends RepliesContract {}
