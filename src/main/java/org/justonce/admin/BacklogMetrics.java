@@ -1,34 +1,22 @@
 package org.justonce.admin;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import org.eclipse.microprofile.metrics.Metadata;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.inquiry.Backlog;
 import org.justonce.inquiry.Backlogs;
 import org.justonce.platform.Meters;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.StoredInstant;
 
 /** Shows what waits for people as metrics: approval requests, and holds that will lapse. */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class BacklogMetrics {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  @EJB private PeriodicWork work;
   @Inject private Backlogs backlogs;
   @Inject private Meters metrics;
 
@@ -36,8 +24,7 @@ public class BacklogMetrics {
 
   private volatile long lapsing;
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     metrics.gauge(
         named("justonce_approvals_waiting", "Requests that wait for a second person."),
         () -> (double) waiting.count());
@@ -46,13 +33,13 @@ public class BacklogMetrics {
             "justonce_approvals_oldest_waiting_seconds",
             "For how long the oldest request has waited for a second person."),
         () -> secondsOf(waiting));
-    work.every(INTERVAL, "Count of approval requests", () -> waiting = backlogs.approvals());
+    jobs.every(INTERVAL, "Count of approval requests", () -> waiting = backlogs.approvals());
     metrics.gauge(
         named(
             "justonce_authorizations_lapsing",
             "Holds that are not captured, and lapse within a day."),
         () -> (double) lapsing);
-    work.every(
+    jobs.every(
         INTERVAL,
         "Count of lapsing holds",
         () -> lapsing = backlogs.lapsingAuthorizations().count());

@@ -2,6 +2,7 @@ package org.justonce.admin;
 
 import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -21,8 +22,8 @@ import org.justonce.messaging.OutboxRelay;
 public class BrokerReadiness implements HealthCheck {
 
   @EJB private OutboxRelay relay;
-  @EJB private DestinationWatch destinations;
-  @EJB private PairWatch pair;
+  @Inject private DestinationWatch destinations;
+  @Inject private PairWatch pair;
 
   @Override
   public HealthCheckResponse call() {

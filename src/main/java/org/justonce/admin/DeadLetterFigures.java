@@ -1,25 +1,18 @@
 package org.justonce.admin;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.broker.UnreadableDeadLetters;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.platform.Figures;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.ProblemException;
 
 /**
@@ -27,19 +20,13 @@ import org.justonce.platform.ProblemException;
  * A broker gives no application their number, so they are looked at one by one, some seconds apart
  * and no more than needed to raise an alarm.
  */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class DeadLetterFigures {
 
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
   /** Of each queue, so many are counted. */
   public static final int MOST = 100;
-
-  @EJB private PeriodicWork work;
 
   @Inject private Figures figures;
   @Inject private DeadLetters letters;
@@ -56,13 +43,12 @@ public class DeadLetterFigures {
    */
   public record Dead(ConsumedQueue queue, int count, Instant since) {}
 
-  @PostConstruct
-  void show() {
+  void schedule(@Observes JobSchedule jobs) {
     figures.show(
         "justonce_dead_letters",
         "Messages in the dead letter queue, counted up to 100 for each queue that they came from.",
         () -> dead);
-    work.every(INTERVAL, "Dead letter count", this::count);
+    jobs.every(INTERVAL, "Dead letter count", this::count);
   }
 
   /** The queues that had dead letters at the last count. */
@@ -75,7 +61,7 @@ public class DeadLetterFigures {
     return !isAway;
   }
 
-  /** Counts now. Transaction: none is used. */
+  /** Counts now. Transaction: the caller must have none. */
   public synchronized void count() {
     double sum = 0;
     List<Dead> found = new ArrayList<>();

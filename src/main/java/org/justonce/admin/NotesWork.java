@@ -1,24 +1,16 @@
 package org.justonce.admin;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import org.justonce.platform.PeriodicWork;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Purge;
 import org.justonce.platform.PurgeRule;
 
 /** Stores the refusals of keys that this node has counted, and deletes old notes for operators. */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class NotesWork {
 
   private static final int BATCH = 1000;
@@ -35,15 +27,13 @@ public class NotesWork {
           new PurgeRule(
               "closed_message", List.of("id"), "closed_at", ClosedMessages.KEPT, "1 = 1"));
 
-  @EJB private PeriodicWork work;
   @Inject private FreshRefusals fresh;
   @Inject private KeyRefusals refusals;
   @Inject private Purge purge;
 
-  @PostConstruct
-  void begin() {
-    work.every(Duration.ofSeconds(5), "Note of refused keys", () -> fresh.handTo(refusals::add));
-    work.every(
+  void schedule(@Observes JobSchedule jobs) {
+    jobs.every(Duration.ofSeconds(5), "Note of refused keys", () -> fresh.handTo(refusals::add));
+    jobs.every(
         Duration.ofMinutes(10),
         "Purge of old notes for operators",
         () -> OLD.forEach(rule -> purge.run(rule, BATCH, PAUSE)));

@@ -1,14 +1,7 @@
 package org.justonce.broker;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -22,23 +15,20 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.metrics.Tag;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.ConsumerActivity;
 import org.justonce.messaging.Destinations;
 import org.justonce.messaging.QueueReader;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
-import org.justonce.platform.PeriodicWork;
 
 /** Watches whether this node consumes its queues, and whether the broker may drop messages. */
-@Singleton
-@Startup
-@DependsOn("PulledQueues") // and so on PeriodicWork; Payara takes both for a cycle
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class DestinationWatch {
 
   private static final Log LOG = Log.of(DestinationWatch.class);
@@ -48,8 +38,7 @@ public class DestinationWatch {
 
   private static final int MOST_DOUBLINGS = 8;
 
-  @EJB private PeriodicWork work;
-  @EJB private PulledQueues pulled;
+  @Inject private PulledQueues pulled;
   @Inject @Any private Instance<QueueReader> readers;
   @Inject private ConsumerActivity activity;
   @Inject private Figures figures;
@@ -59,13 +48,12 @@ public class DestinationWatch {
   @ConfigProperty(name = "justonce.broker.kind", defaultValue = "remote")
   private String kind;
 
-  private final List<Supplier<QueueState>> states = new ArrayList<>();
+  private final List<Supplier<QueueState>> states = new CopyOnWriteArrayList<>();
   private volatile List<String> dropping = List.of();
   private Instant nextQuestion = Instant.MIN;
   private int unanswered;
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     List<WatchedQueue> queues =
         readers.stream()
             .map(QueueReader::queue)
@@ -82,19 +70,19 @@ public class DestinationWatch {
                   .map(Integer::doubleValue)
                   .orElse(Double.NaN),
           new Tag("queue", name));
-      work.every(INTERVAL, "Watch of " + name, () -> look(queue));
-      watchProgress(queue, name);
+      jobs.every(INTERVAL, "Watch of " + name, () -> look(queue));
+      watchProgress(jobs, queue, name);
     }
     figures.show(
         "justonce_destinations_dropping",
         "Destinations for which the broker says that it drops messages when they are full.",
         () -> dropping.size());
     if (kind.equals("remote")) {
-      work.every(QUESTION_INTERVAL, "Questions to the broker", this::ask);
+      jobs.every(QUESTION_INTERVAL, "Questions to the broker", this::ask);
     }
   }
 
-  private void watchProgress(WatchedQueue queue, String name) {
+  private void watchProgress(JobSchedule jobs, WatchedQueue queue, String name) {
     QueueProgress progress =
         new QueueProgress(queue.state().queue(), activity, InstantSource.system());
     Supplier<QueueState> state = () -> progress.addTo(queue.state());
@@ -104,7 +92,7 @@ public class DestinationWatch {
         "1 while this node does not consume a queue.",
         () -> state.get().fault() == null ? 0 : 1,
         new Tag("queue", name));
-    work.every(
+    jobs.every(
         PROGRESS_INTERVAL,
         "Watch of the progress of " + name,
         () -> progress.look(queue.state(), BrokerQuestions.ofApplication()));

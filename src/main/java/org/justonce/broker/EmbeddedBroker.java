@@ -9,11 +9,13 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.application.Configured;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.messaging.Destinations;
 import org.justonce.setting.Setting;
 
@@ -118,12 +120,11 @@ public class EmbeddedBroker {
                 Destinations.configured()));
   }
 
-  /**
-   * What starts the embedded broker again if it has stopped by itself, and throws when that is not
-   * possible yet; empty on a server without one. To run it again and again is safe.
-   */
-  public Optional<Runnable> restart() {
-    return Optional.ofNullable(broker).map(running -> running::keepRunning);
+  /** Schedules the job that restarts the broker if it has stopped by itself. */
+  public void schedule(@Observes JobSchedule jobs) {
+    if (broker != null) {
+      jobs.every(Duration.ofSeconds(3), "Embedded broker", broker::keepRunning);
+    }
   }
 
   private static IllegalStateException missing(String name) {

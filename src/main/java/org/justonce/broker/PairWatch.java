@@ -1,15 +1,7 @@
 package org.justonce.broker;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -27,18 +19,14 @@ import java.util.Optional;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.messaging.QueueReader;
 import org.justonce.platform.Database;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
-import org.justonce.platform.PeriodicWork;
 
 /** Follows the active broker of a pair, and watches whether both are active. */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class PairWatch {
 
   private static final Log LOG = Log.of(PairWatch.class);
@@ -47,7 +35,6 @@ public class PairWatch {
   private static final long LONGEST_RECEIVE_MS = 200;
   private static final int MESSAGES_OF_A_TURN = 500;
 
-  @EJB private PeriodicWork work;
   @Inject @Any private Instance<QueueReader> readers;
   @Inject private BrokerTerms terms;
   @Inject private Database database;
@@ -63,17 +50,17 @@ public class PairWatch {
 
   private final List<BrokerProbe> probes = new ArrayList<>();
   private ActiveBroker active;
-  private SplitDetector detector;
+  private volatile SplitDetector detector;
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
+    jobs.onStop(this::stop);
     try {
       Optional<ArtemisPair> pair =
           kind.equals("remote")
               ? ArtemisPair.behind(BrokerQuestions.ofApplication().broker())
               : Optional.empty();
       if (pair.isPresent()) {
-        watch(pair.get());
+        watch(jobs, pair.get());
       }
     } catch (ReflectiveOperationException | NamingException | RuntimeException e) {
       LOG.warn(
@@ -85,7 +72,8 @@ public class PairWatch {
         () -> currentSplit().isPresent() ? 1 : 0);
   }
 
-  private void watch(ArtemisPair pair) throws ReflectiveOperationException, NamingException {
+  private void watch(JobSchedule jobs, ArtemisPair pair)
+      throws ReflectiveOperationException, NamingException {
     Map<String, BrokerProbe> ofDetector = new LinkedHashMap<>();
     pair.probes().forEach(broker -> ofDetector.put(broker.address(), broker));
     detector =
@@ -102,11 +90,11 @@ public class PairWatch {
                 : List.of(pair));
     probes.addAll(pair.probes());
     for (BrokerProbe broker : probes) {
-      work.every(INTERVAL, "Watch of " + broker.address(), () -> active.look(broker));
-      work.every(INTERVAL, "Reading " + broker.address(), () -> readDuringSplit(broker));
+      jobs.every(INTERVAL, "Watch of " + broker.address(), () -> active.look(broker));
+      jobs.every(INTERVAL, "Reading " + broker.address(), () -> readDuringSplit(broker));
     }
     probes.addAll(ofDetector.values());
-    work.every(SPLIT_INTERVAL, "Watch for a split of the brokers", detector::look);
+    jobs.every(SPLIT_INTERVAL, "Watch for a split of the brokers", detector::look);
   }
 
   /** Of all nodes, as of some seconds ago. It lasts until one broker has been gone for 30 s. */
@@ -147,8 +135,7 @@ public class PairWatch {
     }
   }
 
-  @PreDestroy
-  void end() {
+  private void stop() {
     if (active != null) {
       active.release();
     }

@@ -1,15 +1,7 @@
 package org.justonce.broker;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -29,11 +21,11 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.application.Configured;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.messaging.BrokerSession;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.QueueReader;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.setting.Setting;
 
 /**
@@ -44,16 +36,11 @@ import org.justonce.setting.Setting;
  * <p>Transaction: a local one of the broker for each message, committed after that of the database.
  * A crash between the two delivers again, which the inbox recognises.
  */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class PulledQueues {
   private static final Duration BETWEEN_CONNECTIONS = Duration.ofSeconds(1);
   private static final long LONGEST_RECEIVE_MS = 1_000;
 
-  @EJB private PeriodicWork work;
   @Inject @Any private Instance<QueueReader> readers;
 
   @Inject
@@ -67,15 +54,15 @@ public class PulledQueues {
   private final Map<ConsumedQueue, Integer> open = new ConcurrentHashMap<>();
   private volatile boolean isStopping;
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     if (factory.isEmpty()) {
       return;
     }
+    jobs.onStop(() -> isStopping = true);
     for (QueueReader reader : readers) {
       for (int i = 0; i < sessions; i++) {
         AtomicBoolean hasFailed = new AtomicBoolean();
-        work.every(
+        jobs.every(
             BETWEEN_CONNECTIONS,
             "Reading " + reader.queue().queue(),
             () -> pull(reader, hasFailed));
@@ -86,11 +73,6 @@ public class PulledQueues {
   /** How many fetch from the queue now; empty where the listeners consume it. */
   public OptionalInt consumers(ConsumedQueue queue) {
     return factory.isEmpty() ? OptionalInt.empty() : OptionalInt.of(open.getOrDefault(queue, 0));
-  }
-
-  @PreDestroy
-  void end() {
-    isStopping = true;
   }
 
   /**

@@ -43,7 +43,7 @@ class Concerns {
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
   @EJB private OutboxRelay relay;
-  @EJB private DeadLetterFigures deadLetters;
+  @Inject private DeadLetterFigures deadLetters;
   @Inject private BusinessConcerns business;
   @Inject private FailFastSwitch failFast;
   @Inject private IdempotencyRecords records;

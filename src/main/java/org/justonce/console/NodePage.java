@@ -1,6 +1,5 @@
 package org.justonce.console;
 
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,7 +16,7 @@ import org.justonce.platform.Outcomes;
 @RequestScoped
 public class NodePage {
 
-  @EJB private RecentFigures recent;
+  @Inject private RecentFigures recent;
   @Inject private Outcomes outcomes;
   @Inject private IdempotencyRecords records;
   @Inject private NodeName node;

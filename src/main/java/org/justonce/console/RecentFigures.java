@@ -1,14 +1,7 @@
 package org.justonce.console;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -18,21 +11,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.console.page.Chart;
 import org.justonce.console.page.Labels;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Outcomes;
-import org.justonce.platform.PeriodicWork;
 
 /**
  * How the figures of this node have gone in the last ten minutes, for the console. They are kept in
  * memory and cost the database nothing.
  */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@TransactionManagement(TransactionManagementType.BEAN)
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@ApplicationScoped
 public class RecentFigures {
 
   /** How many values of a figure are kept. */
@@ -54,8 +43,6 @@ public class RecentFigures {
           "justonce_message_failures", "Failed messages",
           "justonce_dead_letters", "Dead letters (counted up to 100)");
 
-  @EJB private PeriodicWork work;
-
   @Inject private Figures figures;
   @Inject private Outcomes outcomes;
 
@@ -70,9 +57,8 @@ public class RecentFigures {
     return titles;
   }
 
-  @PostConstruct
-  void begin() {
-    work.every(INTERVAL, "Update of the console's charts", this::sample);
+  void schedule(@Observes JobSchedule jobs) {
+    jobs.every(INTERVAL, "Update of the console's charts", this::sample);
   }
 
   private synchronized void sample() {

@@ -1,6 +1,5 @@
 package org.justonce.console;
 
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -34,7 +33,7 @@ public class SearchPage {
   private static final String BROKER_AWAY =
       "The broker does not respond, so dead letters were not searched.";
 
-  @EJB private DeadLetterFigures dead;
+  @Inject private DeadLetterFigures dead;
   @Inject private Search search;
   @Inject private DeadLetters letters;
   @Inject private OrderList list;

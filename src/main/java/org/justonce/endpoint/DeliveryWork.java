@@ -1,17 +1,7 @@
 package org.justonce.endpoint;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
-import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,16 +13,12 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.outbound.OutboundProxy;
 import org.justonce.platform.Meters;
-import org.justonce.platform.PeriodicWork;
 
 /** Sends events to endpoints, on every node. It looks for work five times a second. */
-@Singleton
-@Startup
-@DependsOn("SecretsWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class DeliveryWork {
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
@@ -49,8 +35,6 @@ public class DeliveryWork {
           .withDescription("Tries of this node to send an event to a webhook endpoint.")
           .build();
 
-  @EJB private PeriodicWork work;
-  @Resource private ManagedThreadFactory containersThreads;
   @Inject private EndpointSettings settings;
   @Inject private DeliveryTurns turns;
   @Inject private Meters meters;
@@ -61,11 +45,10 @@ public class DeliveryWork {
   private Dispatcher dispatcher;
   private int looksToLeaveOut;
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     DeliveryRules rules = settings.rules();
     ScheduledThreadPoolExecutor deadlines =
-        keep(new ScheduledThreadPoolExecutor(1, containersThreads));
+        keep(new ScheduledThreadPoolExecutor(1, jobs.threads()));
     deadlines.setRemoveOnCancelPolicy(true);
     client = new EndpointClient(settings.targets(), rules.timeout(), deadlines, proxy);
     Stream.of("taken", "refused", "unanswered").forEach(this::counter);
@@ -74,11 +57,12 @@ public class DeliveryWork {
             (endpoint, done, room) -> turns.turn(endpoint, done, room, rules),
             this::send,
             new Dispatcher.Threads(
-                keep(Executors.newFixedThreadPool(TURNS_AT_ONCE, containersThreads)),
-                keep(Executors.newFixedThreadPool(1, containersThreads)),
-                keep(Executors.newCachedThreadPool(containersThreads))),
+                keep(Executors.newFixedThreadPool(TURNS_AT_ONCE, jobs.threads())),
+                keep(Executors.newFixedThreadPool(1, jobs.threads())),
+                keep(Executors.newCachedThreadPool(jobs.threads()))),
             rules.maxConcurrent());
-    work.every(INTERVAL, "Deliveries to webhook endpoints", this::look);
+    jobs.onStop(this::stop);
+    jobs.every(INTERVAL, "Deliveries to webhook endpoints", this::look);
   }
 
   private <E extends ExecutorService> E keep(E executor) {
@@ -108,8 +92,7 @@ public class DeliveryWork {
     return meters.counter(TRIES, new Tag("outcome", outcome));
   }
 
-  @PreDestroy
-  void end() {
+  private void stop() {
     executors.forEach(ExecutorService::shutdownNow);
     client.close();
   }

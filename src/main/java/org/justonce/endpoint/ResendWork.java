@@ -1,31 +1,20 @@
 package org.justonce.endpoint;
 
-import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.messaging.Destinations;
 import org.justonce.messaging.TransactedSender;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.platform.PeriodicWork;
 
 /** Works off the resends, a page of each in turn, on every node. */
-@Singleton
-@Startup
-@DependsOn("SecretsWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class ResendWork {
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -33,13 +22,11 @@ public class ResendWork {
   /** For a topic that is full. */
   private static final Duration LONGEST_SEND = Duration.ofSeconds(20);
 
-  @EJB private PeriodicWork work;
   @Resource private ManagedScheduledExecutorService timer;
   @Inject private Resends resends;
 
-  @PostConstruct
-  void begin() {
-    work.every(INTERVAL, "Resend of events", this::workOff);
+  void schedule(@Observes JobSchedule jobs) {
+    jobs.every(INTERVAL, "Resend of events", this::workOff);
   }
 
   /** A resend that fails keeps its claim, so the next run goes on with the others. */

@@ -1,14 +1,7 @@
 package org.justonce.endpoint;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,26 +9,21 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.ToDoubleFunction;
 import org.justonce.application.Configured;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Figures;
 import org.justonce.platform.MeasuredPurge;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.setting.Setting;
 
 /**
  * Gives up what has failed for too long, shows how the endpoints are, and purges; on every node.
  */
-@Singleton
-@Startup
-@DependsOn("SecretsWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class UpkeepWork {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final int PURGE_BATCH = 1000;
   private static final Duration PURGE_PAUSE = Duration.ofMillis(20);
 
-  @EJB private PeriodicWork work;
   @Inject private EndpointSettings settings;
   @Inject private Upkeep upkeep;
   @Inject private Figures figures;
@@ -52,8 +40,7 @@ public class UpkeepWork {
   /** Null when it is not known. */
   private volatile Upkeep.Survey last;
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     show(
         "justonce_endpoint_oldest_waiting_seconds",
         "Age of the oldest event that waits for an enabled webhook endpoint; 0 if none does.",
@@ -67,8 +54,8 @@ public class UpkeepWork {
         "Webhook endpoints that Justonce has switched off: after a 410, or days without a success.",
         Upkeep.Survey::switchedOff);
     Duration giveUpAfter = settings.rules().giveUpAfter();
-    work.every(INTERVAL, "Upkeep of webhook endpoints", () -> keepUp(giveUpAfter));
-    work.every(
+    jobs.every(INTERVAL, "Upkeep of webhook endpoints", () -> keepUp(giveUpAfter));
+    jobs.every(
         purgeInterval,
         "Purge of old deliveries",
         () -> Upkeep.purges(retention).forEach(rule -> purge.run(rule, PURGE_BATCH, PURGE_PAUSE)));

@@ -1,5 +1,6 @@
 package org.justonce.gateway;
 
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import org.eclipse.microprofile.config.Config;
 import org.justonce.application.Configured;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.idempotency.FailFastCause;
 import org.justonce.idempotency.FailFastSwitch;
 import org.justonce.idempotency.KeyRules;
@@ -55,13 +57,22 @@ class Gateway {
   /** Payara goes on taking requests after SIGTERM, and then cuts them. */
   private final Thread atSigterm = new Thread(() -> isStopping = true);
 
+  void schedule(@Observes JobSchedule jobs) {
+    if (open(jobs.threads())) {
+      // One second is a third of the shortest lease.
+      jobs.every(Duration.ofSeconds(1), "Lease renewal of the gateway", keys::keep);
+      jobs.every(Duration.ofSeconds(5), "Check of the gateway's store", this::checkStore);
+    }
+    jobs.onStop(this::close);
+  }
+
   /**
    * Opens the routes, and connects to nothing yet.
    *
    * @return whether there are any
    * @throws IllegalArgumentException when a setting is wrong
    */
-  boolean open(ThreadFactory threads) {
+  private boolean open(ThreadFactory threads) {
     GatewaySettings settings =
         GatewaySettings.read(
             config.getPropertyNames(), name -> config.getOptionalValue(name, String.class));
@@ -129,7 +140,7 @@ class Gateway {
     return watch.isDegraded();
   }
 
-  void checkStore() {
+  private void checkStore() {
     watch.check(store);
   }
 
@@ -155,7 +166,7 @@ class Gateway {
     }
   }
 
-  void close() {
+  private void close() {
     if (store != null) {
       keys.end();
       services.values().forEach(Service::close);

@@ -1,12 +1,7 @@
 package org.justonce.inquiry;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -14,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Outcomes;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.Purge;
 import org.justonce.platform.PurgeRule;
 
@@ -23,24 +18,19 @@ import org.justonce.platform.PurgeRule;
  * Adds the outcomes of this node to the figures by hour, and deletes old figures. What the database
  * does not take counts in the hour in which it takes it; a node that ends loses its last seconds.
  */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class HourlyTally {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final int BATCH = 1000;
 
-  @EJB private PeriodicWork work;
   @Inject private Outcomes outcomes;
   @Inject private HourlyFigures figures;
   @Inject private Purge purge;
 
   private Map<HourlyFigure, Long> added = Map.of();
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     PurgeRule old =
         new PurgeRule(
             "hourly_figure",
@@ -48,8 +38,8 @@ public class HourlyTally {
             "begins_at",
             HourlyFigures.KEPT,
             "1 = 1");
-    work.every(INTERVAL, "Update of the figures by hour", this::add);
-    work.every(
+    jobs.every(INTERVAL, "Update of the figures by hour", this::add);
+    jobs.every(
         Duration.ofHours(1),
         "Purge of old figures by hour",
         () -> purge.run(old, BATCH, Duration.ZERO));

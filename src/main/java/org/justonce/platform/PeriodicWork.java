@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
  * Runs what the application does by itself, on threads that the container makes, from its start
  * until its stop.
  *
- * <p>Features register their work in a {@code @Startup} bean that {@code @DependsOn} this one. Each
- * piece of work has a thread of its own, so that a long run of one delays no other.
+ * <p>Work is registered from a {@code @Startup} bean that {@code @DependsOn} this one. Each piece
+ * of work has a thread of its own, so that a long run of one delays no other.
  */
 @ApplicationScoped
 @Singleton

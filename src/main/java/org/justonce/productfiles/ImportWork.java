@@ -1,14 +1,6 @@
 package org.justonce.productfiles;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
@@ -17,9 +9,9 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Log;
 import org.justonce.platform.MeasuredPurge;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.PurgeRule;
 import org.justonce.platform.WakeUp;
 
@@ -27,11 +19,7 @@ import org.justonce.platform.WakeUp;
  * Reads the files that this node has received, one after another, and applies imports that are
  * ready, also those that another node has left in the middle.
  */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class ImportWork {
 
   private static final Log LOG = Log.of(ImportWork.class);
@@ -48,7 +36,6 @@ public class ImportWork {
           Duration.ofDays(30),
           "state NOT IN ('READING', 'APPLYING')");
 
-  @EJB private PeriodicWork work;
   @Inject private ImportStore store;
   @Inject private ImportRows rows;
   @Inject private FileReading reading;
@@ -58,10 +45,9 @@ public class ImportWork {
   private final ConcurrentLinkedDeque<ReceivedFile> files = new ConcurrentLinkedDeque<>();
   private final WakeUp wakeUp = new WakeUp();
 
-  @PostConstruct
-  void begin() {
-    work.every(INTERVAL, "Import of products", this::run, wakeUp);
-    work.every(
+  void schedule(@Observes JobSchedule jobs) {
+    jobs.every(INTERVAL, "Import of products", this::run, wakeUp);
+    jobs.every(
         CARE,
         "Care for imports",
         () -> {
@@ -71,20 +57,18 @@ public class ImportWork {
             // one batch after another
           }
         });
-    work.every(
+    jobs.every(
         Duration.ofHours(1),
         "Purge of old imports",
         () -> purge.run(OLD, PURGE_BATCH, PURGE_PAUSE));
   }
 
-  /** For the container. */
-  public void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReceivedFile file) {
+  void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReceivedFile file) {
     files.add(file);
     wakeUp.now();
   }
 
-  /** For the container. */
-  public void rolledBack(@Observes(during = TransactionPhase.AFTER_FAILURE) ReceivedFile file) {
+  void rolledBack(@Observes(during = TransactionPhase.AFTER_FAILURE) ReceivedFile file) {
     delete(file);
   }
 

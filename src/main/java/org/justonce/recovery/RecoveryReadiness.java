@@ -1,7 +1,7 @@
 package org.justonce.recovery;
 
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -11,7 +11,7 @@ import org.eclipse.microprofile.health.Readiness;
 @Readiness
 @ApplicationScoped
 public class RecoveryReadiness implements HealthCheck {
-  @EJB private RecoveryWatch watch;
+  @Inject private RecoveryWatch watch;
 
   @Override
   public HealthCheckResponse call() {

@@ -2,34 +2,23 @@ package org.justonce.recovery;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.persistence.PersistenceException;
 import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.justonce.application.Configured;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Figures;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.setting.Setting;
 
 /** Runs this node's {@link RecoveryDetector}, and shows the open recoveries as a metric. */
-@Singleton
-@Startup
-@DependsOn({"PeriodicWork", "SchemaMigration"})
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class RecoveryWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  @EJB private PeriodicWork work;
   @Inject private Figures figures;
 
   @Resource(name = "jdbc/justonce")
@@ -43,22 +32,25 @@ public class RecoveryWatch {
   private volatile int open;
 
   @PostConstruct
-  void begin() {
+  void createDetector() {
     detector = new RecoveryDetector(dataSource, hold);
+  }
+
+  void schedule(@Observes JobSchedule jobs) {
     figures.show(
         "justonce_recoveries_open",
         "Restores and failovers that may have lost commits, and that no operator has checked.",
         () -> open);
-    work.every(INTERVAL, "Heartbeat in the database", () -> look(true));
+    jobs.every(INTERVAL, "Heartbeat in the database", () -> look(true));
   }
 
   /**
    * Records a recovery that has happened since the last heartbeat. Call it before doing what a lost
    * commit would make wrong.
    *
-   * <p>Transaction: none.
+   * <p>Transaction: the caller must have none.
    *
-   * @throws EJBException when the database fails
+   * @throws PersistenceException when the database fails
    */
   public void lookNow() {
     look(false);

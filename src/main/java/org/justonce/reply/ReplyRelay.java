@@ -1,16 +1,8 @@
 package org.justonce.reply;
 
-import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
@@ -25,11 +17,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import org.justonce.application.Configured;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.TransactedSender;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.WakeUp;
 import org.justonce.setting.Setting;
 
@@ -42,11 +34,7 @@ import org.justonce.setting.Setting;
  * other: it is tried again after pauses that grow up to five minutes, and given up in the end. The
  * other nodes have their turn first, since each may have a broker of its own.
  */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class ReplyRelay {
 
   private static final Log LOG = Log.of(ReplyRelay.class);
@@ -66,7 +54,6 @@ public class ReplyRelay {
   private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
 
-  @EJB private PeriodicWork work;
   @Resource private ManagedScheduledExecutorService timer;
   @Inject private Replies replies;
   @Inject private UnreadReplies unread;
@@ -83,11 +70,10 @@ public class ReplyRelay {
   private final BlockingQueue<ReplyAppended> asked = new LinkedBlockingQueue<>();
   private final LeftToOthers leftToOthers = new LeftToOthers();
 
-  @PostConstruct
-  void begin() {
-    work.every(INTERVAL, "Answers to messages", this::relay, wakeUp);
-    work.every(UnreadReplies.FIRST_BACKOFF, "Offers of unread replies", unread::offer);
-    work.every(
+  void schedule(@Observes JobSchedule jobs) {
+    jobs.every(INTERVAL, "Answers to messages", this::relay, wakeUp);
+    jobs.every(UnreadReplies.FIRST_BACKOFF, "Offers of unread replies", unread::offer);
+    jobs.every(
         COUNT_INTERVAL,
         "Count of undeliverable replies",
         () -> undeliverable = replies.undeliverable());
@@ -102,8 +88,7 @@ public class ReplyRelay {
     return undeliverable;
   }
 
-  /** For the container. */
-  public void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReplyAppended reply) {
+  void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReplyAppended reply) {
     asked.add(reply);
     wakeUp.now();
   }

@@ -1,13 +1,8 @@
 package org.justonce.application.schema;
 
-import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.io.File;
 import java.sql.Connection;
@@ -17,18 +12,15 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Log;
-import org.justonce.platform.PeriodicWork;
 
 /**
  * Opens the embedded database again that was opened on a full disk. It closes itself when it cannot
  * write, the next connection opens it, and if there is no room yet, it stays read-only for as long
  * as it is open. Since nobody can write then, nothing is lost when it is closed.
  */
-@Singleton
-@Startup
-@DependsOn({"PeriodicWork", "SchemaMigration"})
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class ReadOnlyWatch {
 
   private static final Log LOG = Log.of(ReadOnlyWatch.class);
@@ -41,8 +33,6 @@ public class ReadOnlyWatch {
   /** Whoever asks it for a connection closes the database, and gets none. */
   private static final String CLOSING = "jdbc/justonce-closing";
 
-  @EJB private PeriodicWork work;
-
   @Resource(name = "jdbc/justonce")
   private DataSource dataSource;
 
@@ -54,10 +44,9 @@ public class ReadOnlyWatch {
   @ConfigProperty(name = "justonce.data.dir", defaultValue = "data")
   private String dataFolder;
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     if (kind.equals("derby")) {
-      work.every(PERIOD, "Watch over the disk of the database", this::reopen);
+      jobs.every(PERIOD, "Watch over the disk of the database", this::reopen);
     }
   }
 

@@ -1,42 +1,29 @@
 package org.justonce.application.schema;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
-import org.justonce.platform.PeriodicWork;
 
 /** Reports when a failover could lose commits, and when commits wait for a standby. */
-@Singleton
-@Startup
-@DependsOn({"PeriodicWork", "SchemaMigration"})
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class ReplicationWatch {
 
   private static final Log LOG = Log.of(ReplicationWatch.class);
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
-  @EJB private PeriodicWork work;
   @Inject private Figures figures;
   @Inject private ReplicationProbe probe;
 
   private volatile ReplicationState state = ReplicationState.UNKNOWN;
   private ReplicationState logged = ReplicationState.NONE;
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     show(
         "justonce_replication_asynchronous",
         "1 while the database confirms commits before a standby has them.",
@@ -46,7 +33,7 @@ public class ReplicationWatch {
         "1 while commits wait for a synchronous standby that is not there.",
         ReplicationState.WAITING_FOR_STANDBY);
     look();
-    work.every(PERIOD, "Check of the database's standbys", this::look);
+    jobs.every(PERIOD, "Check of the database's standbys", this::look);
   }
 
   private void show(String name, String description, ReplicationState shown) {

@@ -1,6 +1,5 @@
 package org.justonce.application.schema;
 
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -14,7 +13,7 @@ import org.justonce.platform.StoreProbe;
 public class StoreReadiness implements HealthCheck {
 
   @Inject private StoreProbe store;
-  @EJB private ReplicationWatch replication;
+  @Inject private ReplicationWatch replication;
 
   @Override
   public HealthCheckResponse call() {

@@ -1,6 +1,5 @@
 package org.justonce.console.messages;
 
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -26,7 +25,7 @@ public class DeadLetterActions {
   private static final int MOST_AT_ONCE = 200;
   private static final int MAX_REASON = 1024;
 
-  @EJB private DeadLetterFigures figures;
+  @Inject private DeadLetterFigures figures;
   @Inject private DeadLettersPage page;
   @Inject private AuditedRedrives changes;
 

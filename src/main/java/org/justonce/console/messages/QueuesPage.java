@@ -26,10 +26,10 @@ public class QueuesPage {
   private static final int MOST_DESTINATIONS = 100;
   private static final int MOST_COUNTED = 1000;
 
-  @EJB private DestinationWatch destinations;
+  @Inject private DestinationWatch destinations;
   @EJB private OutboxRelay relay;
-  @EJB private PairWatch pair;
-  @EJB private ReplyRelay replies;
+  @Inject private PairWatch pair;
+  @Inject private ReplyRelay replies;
   @Inject private UnreadableDeadLetters unreadable;
 
   /** For each queue with dead letters that only the broker can show. */

@@ -1,29 +1,18 @@
 package org.justonce.order.job;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.search.MetadataBackfill;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.StoredInstant;
 
 /** Keeps the index of metadata complete, on every node. The newest orders come first. */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class MetadataIndexing {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -33,8 +22,6 @@ public class MetadataIndexing {
 
   private static final int BATCH = 500;
 
-  @EJB private PeriodicWork work;
-
   private MetadataIndex index;
   private MetadataBackfill backfill;
   private boolean hasRun;
@@ -42,17 +29,15 @@ public class MetadataIndexing {
   /** For the container. */
   public MetadataIndexing() {}
 
-  /** Without periodic work until the container has started it. */
   @Inject
   public MetadataIndexing(MetadataIndex index, MetadataBackfill backfill) {
     this.index = index;
     this.backfill = backfill;
   }
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     if (!index.keys().isEmpty()) {
-      work.every(INTERVAL, "Indexing of metadata", () -> catchUp(StoredInstant.now()));
+      jobs.every(INTERVAL, "Indexing of metadata", () -> catchUp(StoredInstant.now()));
     }
   }
 

@@ -1,14 +1,8 @@
 package org.justonce.order.job;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
 import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +11,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.justonce.application.Configured;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.order.DeadlineService;
 import org.justonce.order.OrderService;
 import org.justonce.order.query.OrderQueries;
@@ -24,7 +19,6 @@ import org.justonce.order.value.Overdue;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.SparingLook;
 import org.justonce.recovery.RecoveryWatch;
 import org.justonce.setting.Setting;
@@ -34,20 +28,15 @@ import org.justonce.setting.Setting;
  * in a transaction of its own. The nodes take their orders in different sequence, so that they
  * seldom wait for one another.
  */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class OrderExpiry {
 
   private static final Log LOG = Log.of(OrderExpiry.class);
   private static final int BATCH = 200;
 
-  @EJB private PeriodicWork work;
   @EJB private OrderService orders;
   @Inject private DeadlineService deadlines;
-  @EJB private RecoveryWatch recoveries;
+  @Inject private RecoveryWatch recoveries;
 
   @Inject private OrderQueries queries;
   @Inject private Database database;
@@ -56,16 +45,18 @@ public class OrderExpiry {
   @Configured(Setting.ORDER_EXPIRY_INTERVAL)
   private Duration interval;
 
-  @PostConstruct
-  void begin() {
-    every("Expiry of unpaid orders", queries::overdue, orders::expire);
-    every("Notices of overdue invoices", queries::pastDue, deadlines::announceOverdue);
+  void schedule(@Observes JobSchedule jobs) {
+    every(jobs, "Expiry of unpaid orders", queries::overdue, orders::expire);
+    every(jobs, "Notices of overdue invoices", queries::pastDue, deadlines::announceOverdue);
   }
 
   private void every(
-      String name, BiFunction<Overdue, Integer, List<Overdue>> find, Consumer<String> change) {
+      JobSchedule jobs,
+      String name,
+      BiFunction<Overdue, Integer, List<Overdue>> find,
+      Consumer<String> change) {
     SparingLook look = new SparingLook();
-    work.every(interval, name, () -> changeAll(look, find, change));
+    jobs.every(interval, name, () -> changeAll(look, find, change));
   }
 
   /**

@@ -1,17 +1,20 @@
 package org.justonce.order.stock;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Query;
 import jakarta.transaction.Transactional;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.catalogue.StockLevel;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.platform.Database;
@@ -146,6 +149,14 @@ public class StockLevelQueries implements StockLevels {
 
   private static long number(Object column) {
     return ((Number) column).longValue();
+  }
+
+  /** Static, so that the job calls this bean through its proxy, which begins the transactions. */
+  static void schedule(@Observes JobSchedule jobs, StockLevelQueries levels) {
+    jobs.every(
+        Duration.ofSeconds(10),
+        "Counting of products",
+        () -> levels.uncounted().forEach(levels::open));
   }
 
   /**

@@ -1,21 +1,14 @@
 package org.justonce.provider.inbound;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
-import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.MeasuredPurge;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.PurgeRule;
 import org.justonce.provider.ProviderEventCounts;
 import org.justonce.provider.ProviderEvents;
@@ -24,11 +17,7 @@ import org.justonce.provider.ProviderEvents;
  * Remembers callbacks with a wrong signature until it is time to write them down: whoever sends
  * them costs the database nothing. Forgets what providers have sent long ago.
  */
-@Singleton
-@Startup
-@DependsOn("PeriodicWork")
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class RefusedCallbacks {
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -37,7 +26,6 @@ public class RefusedCallbacks {
   private static final PurgeRule OLD =
       new PurgeRule("provider_event", List.of("id"), "repeated_at", Duration.ofDays(90), "1 = 1");
 
-  @EJB private PeriodicWork work;
   @Inject private ProviderEvents events;
   @Inject private ProviderEventCounts counts;
   @Inject private MeasuredPurge purge;
@@ -46,10 +34,9 @@ public class RefusedCallbacks {
 
   private final ConcurrentMap<Refused, Integer> waiting = new ConcurrentHashMap<>();
 
-  @PostConstruct
-  void begin() {
-    work.every(INTERVAL, "Notes of refused callbacks", this::write);
-    work.every(
+  void schedule(@Observes JobSchedule jobs) {
+    jobs.every(INTERVAL, "Notes of refused callbacks", this::write);
+    jobs.every(
         Duration.ofHours(1),
         "Purge of old provider events",
         () -> purge.run(OLD, PURGE_BATCH, PURGE_PAUSE));

@@ -1,7 +1,6 @@
 package org.justonce.provider.inbound;
 
 import jakarta.annotation.PostConstruct;
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -37,7 +36,7 @@ class WebhookService {
   @Inject private PaymentDeliveries deliveries;
   @Inject private MessageFailures failures;
   @Inject private ProviderEvents events;
-  @EJB private RefusedCallbacks refused;
+  @Inject private RefusedCallbacks refused;
 
   @Inject
   @Configured(Setting.WEBHOOK_MAX_CONCURRENT)

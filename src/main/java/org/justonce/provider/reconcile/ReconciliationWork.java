@@ -1,21 +1,12 @@
 package org.justonce.provider.reconcile;
 
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
-import jakarta.annotation.Resource;
-import jakarta.ejb.ConcurrencyManagement;
-import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.DependsOn;
 import jakarta.ejb.EJB;
-import jakarta.ejb.Singleton;
-import jakarta.ejb.Startup;
-import jakarta.ejb.TransactionManagement;
-import jakarta.ejb.TransactionManagementType;
-import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
+import org.justonce.application.job.JobSchedule;
 import org.justonce.order.value.ProviderWorkDue;
 import org.justonce.platform.Log;
 import org.justonce.platform.Meters;
-import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.WakeUp;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
@@ -39,41 +30,36 @@ import org.justonce.provider.ProviderEventCounts;
  * Runs a {@link Lane} for each provider, on every node: every few seconds, and at once when a
  * refund, capture or release is committed.
  */
-@Singleton
-@Startup
-@DependsOn({"PeriodicWork", "PaymentProviders"})
-@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
-@TransactionManagement(TransactionManagementType.BEAN)
+@ApplicationScoped
 public class ReconciliationWork {
 
   private static final Log LOG = Log.of(ReconciliationWork.class);
   private static final int STOP_SECONDS = 5;
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  @EJB private PeriodicWork work;
   @EJB private PaymentProviders providers;
-  @Resource private ManagedThreadFactory containersThreads;
   @Inject private Reconciliation reconciliation;
   @Inject private ProviderAccounts accounts;
   @Inject private ProviderEventCounts counts;
   @Inject private Meters metrics;
 
   private ExecutorService threads;
-  private final Map<String, WakeUp> wakeUps = new HashMap<>();
+  private final Map<String, WakeUp> wakeUps =
+      Collections.synchronizedMap(new HashMap<>(Map.of(DueWork.MANUAL, new WakeUp())));
 
-  @PostConstruct
-  void begin() {
+  void schedule(@Observes JobSchedule jobs) {
     // not the container's executor, whose few threads one provider could hold
-    threads = Executors.newCachedThreadPool(containersThreads);
+    threads = Executors.newCachedThreadPool(jobs.threads());
+    jobs.onStop(this::stop);
     List<PaymentProvider> all = providers.all();
     all.forEach(provider -> counts.begin(provider.name()));
-    all.forEach(this::begin);
+    all.forEach(provider -> scheduleLane(jobs, provider));
     Lane manual = lane(DueWork.MANUAL);
-    work.every(INTERVAL, "Refunds for operators", manual::run, wakeUps.get(DueWork.MANUAL));
-    work.every(INTERVAL, "Notes of the last webhooks", () -> all.forEach(this::noteLastWebhook));
+    jobs.every(INTERVAL, "Refunds for operators", manual::run, wakeUps.get(DueWork.MANUAL));
+    jobs.every(INTERVAL, "Notes of the last webhooks", () -> all.forEach(this::noteLastWebhook));
   }
 
-  private void begin(PaymentProvider provider) {
+  private void scheduleLane(JobSchedule jobs, PaymentProvider provider) {
     String name = provider.name();
     AtomicLong failing =
         gauge(
@@ -96,7 +82,7 @@ public class ReconciliationWork {
       return;
     }
     Lane lane = lane(name);
-    work.every(
+    jobs.every(
         INTERVAL,
         "Work at payment provider " + name,
         () -> {
@@ -110,7 +96,7 @@ public class ReconciliationWork {
   }
 
   private Lane lane(String name) {
-    wakeUps.put(name, new WakeUp());
+    wakeUps.putIfAbsent(name, new WakeUp());
     return new Lane(name, reconciliation, threads);
   }
 
@@ -123,13 +109,11 @@ public class ReconciliationWork {
     return value;
   }
 
-  /** For the container. */
-  public void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ProviderWorkDue due) {
+  void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ProviderWorkDue due) {
     wakeUps.getOrDefault(due.provider(), wakeUps.get(DueWork.MANUAL)).now();
   }
 
-  @PreDestroy
-  void stop() {
+  private void stop() {
     threads.shutdownNow();
     try {
       if (!threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {

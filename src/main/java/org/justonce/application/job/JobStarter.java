@@ -1,4 +1,4 @@
-package org.justonce.gateway;
+package org.justonce.application.job;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -10,34 +10,40 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import org.justonce.platform.PeriodicWork;
 
-/** Starts and stops the gateway. A wrong setting keeps the application from starting. */
+/**
+ * The startup bean that fires the {@link JobSchedule}. It depends on the singleton EJBs that the
+ * observers use; {@code ejb-jar.xml} puts schema and broker before {@link PeriodicWork}.
+ */
 @Singleton
 @Startup
-@DependsOn("PeriodicWork")
+@DependsOn({"PeriodicWork", "PaymentProviders"})
 @TransactionManagement(TransactionManagementType.BEAN)
-public class GatewayLife {
-
-  /** A third of the shortest lease. */
-  private static final Duration RENEWAL = Duration.ofSeconds(1);
+public class JobStarter {
 
   @EJB private PeriodicWork work;
   @Resource private ManagedThreadFactory threads;
-  @Inject private Gateway gateway;
+  @Inject private Event<JobSchedule> event;
+
+  private JobSchedule jobs;
 
   @PostConstruct
   void start() {
-    if (gateway.open(threads)) {
-      work.every(RENEWAL, "Lease renewal of the gateway", gateway.keys()::keep);
-      work.every(Duration.ofSeconds(5), "Check of the gateway's store", gateway::checkStore);
+    jobs = new JobSchedule(work, threads);
+    try {
+      event.fire(jobs);
+    } catch (RuntimeException e) {
+      // The container does not call @PreDestroy after a failed @PostConstruct.
+      stop();
+      throw e;
     }
   }
 
   @PreDestroy
   void stop() {
-    gateway.close();
+    jobs.stop();
   }
 }
