@@ -8,10 +8,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.TenantScope;
 import org.justonce.platform.Database;
+import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 
 /** The check of an order's day sees all the money of the order, however late it has moved. */
-abstract class MoneyCheckContract {
+@OnEachDatabase
+class MoneyCheckTest {
 
   private static final LocalDate PLACED = LocalDate.parse("2019-03-10");
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the statements beside JPA promise, on any database. */
-abstract class DatabaseContract {
+@OnEachDatabase
+class DatabaseTest {
 
   private static final String INSERT =
       "INSERT INTO product (sku, currency, price_minor, available) VALUES (?, 'EUR', ?, 1)";
