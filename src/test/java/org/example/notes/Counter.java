@@ -1,6 +1,6 @@
 package org.example.notes;
 
-/** Gives each caller another number. */
+/** A counter that returns a new number on each call. */
 public interface Counter {
 
   long next();

@@ -2,7 +2,10 @@ package org.example.notes;
 
 import jakarta.ejb.Singleton;
 
-/** Has a final method: a server refuses such a bean if an interceptor is bound to its class. */
+/**
+ * An EJB with a final method. A server would reject this bean if the library bound an interceptor
+ * to its class.
+ */
 @Singleton
 public class CounterBean implements Counter {
 

@@ -4,7 +4,7 @@ import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Converter;
 import java.time.Instant;
 
-/** This application stores its instants in a way of its own. */
+/** Stores every {@code Instant} of this application as epoch milliseconds, not as a timestamp. */
 @Converter(autoApply = true)
 public class EpochMillis implements AttributeConverter<Instant, Long> {
 

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import org.justonce.idempotency.Idempotent;
 
-/** Takes a text in each way in which a form can be read, and says what it has got. */
+/** Echoes a form field, with one operation for each way to read a form. */
 @Path("forms")
 @RequestScoped
 @Idempotent

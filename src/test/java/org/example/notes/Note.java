@@ -5,7 +5,7 @@ import jakarta.persistence.Id;
 import java.time.Instant;
 import java.util.UUID;
 
-/** What somebody has written down. */
+/** A piece of text and the time at which it was written. */
 @Entity
 public class Note {
 
@@ -13,7 +13,7 @@ public class Note {
   String text;
   Instant written;
 
-  /** For JPA. */
+  /** Required by JPA. */
   protected Note() {}
 
   Note(String text) {

@@ -13,7 +13,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.justonce.idempotency.Idempotent;
 
-/** Keeps notes. The first word of a text may make that fail, after the note was written. */
+/**
+ * Stores notes. If the text begins with "broken", "rude" or "lost", the request fails after the
+ * note has been inserted.
+ */
 @Path("notes")
 @RequestScoped
 @Consumes("application/json")

@@ -4,7 +4,7 @@ import jakarta.enterprise.context.SessionScoped;
 import jakarta.transaction.Transactional;
 import java.io.Serializable;
 
-/** Lives in a session: a server deploys it only if all its interceptors can be serialized too. */
+/** A session-scoped bean. A server deploys it only if all its interceptors are serializable. */
 @SessionScoped
 @Transactional
 public class Pad implements Serializable {

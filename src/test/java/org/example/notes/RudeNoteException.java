@@ -4,12 +4,12 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 
-/** A refusal that the application answers in its own words. */
+/** Rejects a note with the application's own error response. */
 public class RudeNoteException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Its answer. */
+  /** Maps the exception to a 422 response. */
   @Provider
   public static class Mapper implements ExceptionMapper<RudeNoteException> {
 

@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
 import org.justonce.idempotency.Idempotent;
 
-/** Its operation is declared by an interface. */
+/** An idempotent resource that inherits its {@code @POST} annotation from an interface. */
 @Path("stamps")
 @RequestScoped
 @Idempotent

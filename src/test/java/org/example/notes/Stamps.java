@@ -3,7 +3,7 @@ package org.example.notes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 
-/** An API as a generator makes it. */
+/** A JAX-RS interface in the style that OpenAPI generators produce. */
 @Path("stamps")
 public interface Stamps {
 

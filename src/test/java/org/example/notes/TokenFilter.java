@@ -9,7 +9,10 @@ import jakarta.servlet.annotation.WebFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 
-/** Asks for a parameter as a filter against CSRF does, upon which the server consumes a form. */
+/**
+ * Reads a request parameter, as a CSRF filter does. This makes the server consume a form body
+ * before JAX-RS sees it.
+ */
 @WebFilter("/*")
 public class TokenFilter implements Filter {
 

@@ -9,7 +9,10 @@ import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.ext.Provider;
 import java.security.Principal;
 
-/** Takes a caller's word for its name, of which the server learns nothing. */
+/**
+ * Takes the caller's name from the {@code Writer} header, unchecked. Only JAX-RS sees this login;
+ * the server's own security does not.
+ */
 @Provider
 @PreMatching
 @Priority(Priorities.AUTHENTICATION)
@@ -23,7 +26,7 @@ public class WriterFilter implements ContainerRequestFilter {
     }
   }
 
-  /** A caller that is known by its name alone. */
+  /** The security context of a caller that has a name and no roles. */
   public record Writer(String name) implements SecurityContext {
 
     @Override

@@ -27,7 +27,7 @@ public final class Checkout {
     };
   }
 
-  /** Goes on with an order whose key and body the shop has stored. */
+  /** Resumes an order request from the idempotency key and body that the shop has stored. */
   public Outcome finish(String storedKey, String storedJson) {
     return client.send(order(storedJson), storedKey);
   }

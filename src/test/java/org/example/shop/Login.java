@@ -5,7 +5,10 @@ import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.client.ClientRequestContext;
 import jakarta.ws.rs.client.ClientRequestFilter;
 
-/** Adds the API key. It runs late, and still before the filter that sends. */
+/**
+ * Adds the API key to each request. This filter runs late, but still before {@code JustonceFilter}
+ * sends the request.
+ */
 @Priority(Priorities.USER + 1000)
 public class Login implements ClientRequestFilter {
 

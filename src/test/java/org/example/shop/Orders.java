@@ -11,7 +11,7 @@ import org.eclipse.microprofile.rest.client.annotation.RegisterProvider;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.justonce.client.JustonceFilter;
 
-/** The orders of Justonce, for a MicroProfile Rest Client. */
+/** A MicroProfile Rest Client interface for the orders API of Justonce. */
 @RegisterProvider(Login.class)
 @RegisterProvider(Refusals.class)
 @RegisterRestClient(configKey = "justonce")

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.justonce.client.JustonceClient;
 import org.justonce.client.JustonceFilter;
 
-/** The filter with the shop's own settings. */
+/** A {@link JustonceFilter} that retries for up to two minutes and counts its retries. */
 @Priority(Integer.MAX_VALUE)
 public class PatientFilter extends JustonceFilter {
 

@@ -4,10 +4,10 @@ import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.rest.client.ext.ResponseExceptionMapper;
 import org.justonce.client.Problem;
 
-/** Turns a refusal into the shop's own exception. */
+/** Maps an error response to the shop's own exception. */
 public class Refusals implements ResponseExceptionMapper<Refusals.RefusedException> {
 
-  /** Its message is the code of the problem. */
+  /** A rejected request. The exception message is the problem code. */
   public static class RefusedException extends RuntimeException {
     RefusedException(String code) {
       super(code);

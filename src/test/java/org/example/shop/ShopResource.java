@@ -26,7 +26,9 @@ import org.justonce.client.JustonceFilter;
 import org.justonce.client.NotDoneException;
 import org.justonce.client.OutcomeUnknownException;
 
-/** Places an order in one of several ways, and tells in a line what the caller saw. */
+/**
+ * Places an order through each kind of HTTP client, and returns the outcome as one line of text.
+ */
 @Path("/")
 @RequestScoped
 @Produces(MediaType.TEXT_PLAIN)
@@ -38,7 +40,7 @@ public class ShopResource {
   @ConfigProperty(name = "justonce/mp-rest/url")
   private String server;
 
-  /** An interface that names no filter. */
+  /** A client interface without registered providers; the caller registers them on the builder. */
   @Path("/api/v1/orders")
   public interface BareOrders extends AutoCloseable {
     @POST
@@ -106,7 +108,9 @@ public class ShopResource {
     return orders.find(id).status();
   }
 
-  /** The status and some headers of a raw response. */
+  /**
+   * Sends a DELETE, and returns the response's status, its replay header and whether it has a body.
+   */
   @POST
   @Path("raw")
   public String raw() {
@@ -126,7 +130,7 @@ public class ShopResource {
     return PatientFilter.RETRIES.sum();
   }
 
-  /** Tells the tests that the shop is up. */
+  /** The readiness probe of the tests, which wait for a 401. */
   @GET
   @Path("guarded")
   public Response guarded() {

@@ -6,7 +6,10 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptors;
 import jakarta.interceptor.InvocationContext;
 
-/** An enterprise bean whose own interceptor writes in its transaction, after it has returned. */
+/**
+ * An EJB whose interceptor writes a row after the business method has returned, in the same
+ * transaction.
+ */
 @Stateless
 @Interceptors(AuditedWarehouse.Audit.class)
 public class AuditedWarehouse {

@@ -7,7 +7,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 
-/** Has a generated id and a version. Its name is unique on its shelf. */
+/** An entity with a generated id and a version. An item's name is unique on its shelf. */
 @Entity
 @Table(name = "item")
 public class Item {
@@ -31,7 +31,7 @@ public class Item {
     this.name = name;
   }
 
-  /** As a client sends back what it has read. */
+  /** Creates a detached item, like one that a client has read and sends back. */
   public static Item copyOf(long id, String shelf, String name) {
     Item copy = new Item(shelf, name);
     copy.id = id;

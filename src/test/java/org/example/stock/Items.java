@@ -7,12 +7,12 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 
-/** Changes items, each time in a transaction. */
+/** A transactional CDI service that reads and changes items. */
 @ApplicationScoped
 @Transactional
 public class Items {
 
-  /** Checked, so that the transaction commits. */
+  /** A checked exception, which does not roll the transaction back. */
   public static class ComplaintException extends Exception {}
 
   @PersistenceContext(unitName = "stock")

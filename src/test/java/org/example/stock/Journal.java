@@ -8,14 +8,14 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 
-/** Writes a row for each event whose transaction has succeeded. */
+/** Observes CDI events, and writes a journal row for each event whose transaction has committed. */
 @ApplicationScoped
 public class Journal {
 
-  /** Fired in a transaction. */
+  /** An event that is fired inside a transaction. */
   public record Added(String shelf, String name, Item item) {}
 
-  /** Fired outside any, and so observed at once. */
+  /** An event that is fired outside a transaction, and is therefore observed immediately. */
   public record Seen(String shelf, String name) {}
 
   @PersistenceContext(unitName = "stock")

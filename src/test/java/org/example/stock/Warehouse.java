@@ -3,7 +3,7 @@ package org.example.stock;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 
-/** Changes items as an enterprise bean, which calls another bean. */
+/** An EJB that adds items by calling the CDI bean {@link Items}. */
 @Stateless
 public class Warehouse {
 

@@ -1,2 +1,5 @@
-/** Entities and services of an application that knows nothing of keys. In an EAR, its EJB jar. */
+/**
+ * The entities and services of the stock example, which know nothing of idempotency keys. In an
+ * EAR, they form the EJB jar.
+ */
 package org.example.stock;

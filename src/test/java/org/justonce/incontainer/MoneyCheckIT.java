@@ -29,15 +29,15 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PlaceOrder;
 
-/** Money is compared with the orders in the middle of another transaction: nobody deadlocks. */
+/** Tests that reconciling payments with orders does not deadlock with a concurrent transaction. */
 @InContainer
 class MoneyCheckIT {
 
   private static final String TENANT = "acme";
 
   @Inject private OrderService orders;
-  @Inject private MoneyByDay money;
-  @Inject private PaymentReversalService moneyBack;
+  @Inject private MoneyByDay reconciliation;
+  @Inject private PaymentReversalService reversals;
   @Inject private PaymentResolutionService resolutions;
   @Inject private Inventory inventory;
   @Inject private StockLevels levels;
@@ -54,7 +54,7 @@ class MoneyCheckIT {
   }
 
   @BeforeEach
-  void place() throws Exception {
+  void placeOrder() throws Exception {
     crowd = new Crowd();
     sku = bench.product(10);
     PlaceOrder order = new PlaceOrder("EUR", List.of(new PlaceOrder.Line(sku, 3)));
@@ -62,18 +62,18 @@ class MoneyCheckIT {
   }
 
   @AfterEach
-  void sendHome() {
+  void stopCallers() {
     crowd.close();
   }
 
   @Test
-  void withinACancellationWhileItsProductIsRead() throws Exception {
+  void doesNotDeadlockWithACancellationWhoseProductIsBeingRead() throws Exception {
     bench.commit(
         () -> {
           inventory.lock(List.of(sku));
           orders.lockDue(TenantScope.of(TENANT), orderId);
-          queueUp(() -> money.check(BusinessTime.today()));
-          queueUp(() -> bench.commit(() -> levels.of(List.of(sku))));
+          startConcurrently(() -> reconciliation.check(BusinessTime.today()));
+          startConcurrently(() -> bench.commit(() -> levels.of(List.of(sku))));
           return orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi());
         });
 
@@ -82,42 +82,46 @@ class MoneyCheckIT {
   }
 
   @Test
-  void afterAnUnreadablePaymentOfAnOrder() throws Exception {
-    checkAfter(() -> orders.keepUnreadable("bank", orderId, callback()));
+  void doesNotDeadlockWithAnUnreadablePaymentOfAnOrder() throws Exception {
+    assertNoDeadlockAfter(() -> orders.keepUnreadable("bank", orderId, byWebhook()));
   }
 
   @Test
-  void afterAnUnreadablePaymentOfNoOrder() throws Exception {
-    checkAfter(() -> orders.keepUnreadable("bank", null, callback()));
+  void doesNotDeadlockWithAnUnreadablePaymentWithoutAnOrder() throws Exception {
+    assertNoDeadlockAfter(() -> orders.keepUnreadable("bank", null, byWebhook()));
   }
 
   @Test
-  void afterAPaymentOfWhatIsNoOrder() throws Exception {
-    checkAfter(() -> orders.markPaid(TenantScope.ALL, payment("invoice 7"), callback()));
+  void doesNotDeadlockWithAPaymentOfAnUnknownOrder() throws Exception {
+    assertNoDeadlockAfter(
+        () -> orders.markPaid(TenantScope.ALL, payment("invoice 7"), byWebhook()));
   }
 
   @Test
-  void afterARefundOfNoOrder() throws Exception {
+  void doesNotDeadlockWithARefundWithoutAnOrder() throws Exception {
     PaymentReversalFact refund =
         new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, payment(null), sku, null);
-    checkAfter(() -> moneyBack.take(refund, callback()));
+    assertNoDeadlockAfter(() -> reversals.take(refund, byWebhook()));
   }
 
   @Test
-  void afterADecisionAboutAPaymentOfNoOrder() throws Exception {
+  void doesNotDeadlockWithTheDismissalOfAPaymentWithoutAnOrder() throws Exception {
     String provider = orderId.replace("-", "");
-    orders.keepUnreadable(provider, null, callback());
+    orders.keepUnreadable(provider, null, byWebhook());
     String paymentId = bench.id("payment", "provider", provider);
-    checkAfter(() -> resolutions.dismiss(paymentId, new Decision("ops", "no money")));
+    assertNoDeadlockAfter(() -> resolutions.dismiss(paymentId, new Decision("ops", "no money")));
   }
 
-  /** A check that holds the orders while it waits for the written money would stop its writer. */
-  private void checkAfter(Runnable writing) throws Exception {
+  /**
+   * Starts a reconciliation after the write, then locks the order in the writer's transaction. This
+   * would deadlock if the reconciliation locked orders while it waited for the uncommitted write.
+   */
+  private void assertNoDeadlockAfter(Runnable write) throws Exception {
     DueResult due =
         bench.commit(
             () -> {
-              writing.run();
-              queueUp(() -> money.check(BusinessTime.today()));
+              write.run();
+              startConcurrently(() -> reconciliation.check(BusinessTime.today()));
               return orders.lockDue(TenantScope.of(TENANT), orderId);
             });
 
@@ -129,12 +133,12 @@ class MoneyCheckIT {
     return new PaymentFact("bank", sku, claimedOrderId, 300, "EUR");
   }
 
-  private Arrival callback() {
+  private Arrival byWebhook() {
     return new Arrival(Door.CALLBACK, sku, "{}");
   }
 
-  /** Lets one more caller go as far as it can. */
-  private void queueUp(Callable<?> call) throws Exception {
+  /** Starts a concurrent call, and waits until every call has finished or is blocked on a lock. */
+  private void startConcurrently(Callable<?> call) throws Exception {
     callers.add(crowd.start(call));
     crowd.awaitEndedOrWaiting(callers, bench);
   }

@@ -11,27 +11,27 @@ import org.jboss.arquillian.core.spi.EventContext;
 import org.jboss.arquillian.test.spi.annotation.ClassScoped;
 
 /**
- * Lets all test classes use the deployment of the first: {@link TestedArchive} is the same for
- * them, and deploying it lasts many times as long as their tests.
+ * An Arquillian observer that makes all test classes share one deployment. They all use {@link
+ * TestedArchive}, and deploying it takes much longer than their tests.
  */
 public class OneDeployment {
 
-  @Inject @ClassScoped private InstanceProducer<DeploymentScenario> ofTheClass;
+  @Inject @ClassScoped private InstanceProducer<DeploymentScenario> classScenario;
 
-  private DeploymentScenario first;
+  private DeploymentScenario sharedScenario;
   private boolean isDeployed;
 
-  /** Only the first class has its archive made. */
+  /** Builds the archive for the first test class, and reuses it for the others. */
   public void generate(@Observes EventContext<GenerateDeployment> generation) {
-    if (first == null) {
+    if (sharedScenario == null) {
       generation.proceed();
-      first = ofTheClass.get();
+      sharedScenario = classScenario.get();
     } else {
-      ofTheClass.set(first);
+      classScenario.set(sharedScenario);
     }
   }
 
-  /** Until it has succeeded once. */
+  /** Deploys the archive unless an earlier deployment has succeeded. */
   public void deploy(@Observes EventContext<DeployManagedDeployments> deployment) {
     if (!isDeployed) {
       deployment.proceed();
@@ -39,6 +39,6 @@ public class OneDeployment {
     }
   }
 
-  /** Does not let it proceed: the application ends with its server. */
-  public void keep(@Observes EventContext<UnDeployManagedDeployments> undeployment) {}
+  /** Suppresses the undeployment, so that the application runs until the server stops. */
+  public void skipUndeployment(@Observes EventContext<UnDeployManagedDeployments> undeployment) {}
 }

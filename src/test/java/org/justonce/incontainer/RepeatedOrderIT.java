@@ -26,7 +26,8 @@ import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.CommonProblem;
 
 /**
- * An order is placed again under its reference while others put its pieces back: nobody deadlocks.
+ * Tests that repeating an order with the same reference does not deadlock with concurrent calls
+ * that return the order's units to stock.
  */
 @InContainer
 class RepeatedOrderIT {
@@ -49,24 +50,24 @@ class RepeatedOrderIT {
   }
 
   @BeforeEach
-  void place() throws Exception {
+  void placeOrder() throws Exception {
     crowd = new Crowd();
     sku = bench.product(10);
-    OrderDetails numbered =
+    OrderDetails details =
         new OrderDetails(sku, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false, null, false);
-    order = new PlaceOrder("EUR", List.of(new PlaceOrder.Line(sku, 3)), numbered);
+    order = new PlaceOrder("EUR", List.of(new PlaceOrder.Line(sku, 3)), details);
     orderId = ((PlaceResult.Placed) orders.place(TENANT, order)).order().id();
   }
 
   @AfterEach
-  void sendHome() {
+  void stopCallers() {
     crowd.close();
   }
 
   @Test
-  void besideTwoCancellations() throws Exception {
+  void doesNotDeadlockWithTwoCancellations() throws Exception {
     PlaceResult repeat =
-        repeatBesideTwo(
+        repeatDuringTwoCalls(
             () -> null, () -> orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi()));
 
     assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
@@ -75,9 +76,10 @@ class RepeatedOrderIT {
   }
 
   @Test
-  void besideTwoExpiries() throws Exception {
+  void doesNotDeadlockWithTwoExpiries() throws Exception {
     PlaceResult repeat =
-        repeatBesideTwo(() -> bench.commit(this::endItsTime), () -> orders.expire(orderId));
+        repeatDuringTwoCalls(
+            () -> bench.commit(this::makeOrderOverdue), () -> orders.expire(orderId));
 
     assertThat(((PlaceResult.Refused) repeat).refusal().problem()).isEqualTo(CommonProblem.BUSY);
     assertThat(bench.events(orderId, "order.expired")).isOne();
@@ -85,20 +87,20 @@ class RepeatedOrderIT {
   }
 
   @Test
-  void besideTwoRefundsOfReturnedPieces() throws Exception {
-    PaymentFact paid = new PaymentFact("bank", sku, orderId, 300, "EUR");
-    AskRefund onePiece = new AskRefund(100, null, null, List.of(new PlaceOrder.Line(sku, 1)));
+  void doesNotDeadlockWithTwoRefundsOfReturnedUnits() throws Exception {
+    PaymentFact payment = new PaymentFact("bank", sku, orderId, 300, "EUR");
+    AskRefund oneUnit = new AskRefund(100, null, null, List.of(new PlaceOrder.Line(sku, 1)));
 
     PlaceResult repeat =
-        repeatBesideTwo(
-            () -> orders.markPaid(TenantScope.of(TENANT), paid, Arrival.byApi()),
-            () -> refunds.ask(TenantScope.of(TENANT), orderId, onePiece, Arrival.byApi()));
+        repeatDuringTwoCalls(
+            () -> orders.markPaid(TenantScope.of(TENANT), payment, Arrival.byApi()),
+            () -> refunds.ask(TenantScope.of(TENANT), orderId, oneUnit, Arrival.byApi()));
 
     assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
     assertThat(bench.available(sku)).isEqualTo(9);
   }
 
-  private int endItsTime() {
+  private int makeOrderOverdue() {
     return bench
         .entityManager()
         .createNativeQuery("UPDATE customer_order SET expires_at = created_at WHERE id = ?")
@@ -106,22 +108,25 @@ class RepeatedOrderIT {
         .executeUpdate();
   }
 
-  /** The repeat has the product first, and reads the order only when both rivals wait. */
-  private PlaceResult repeatBesideTwo(Callable<?> beforeRivals, Callable<?> rival)
+  /**
+   * Locks the product, runs the preparation, and starts the concurrent call twice. Repeats the
+   * order once both calls are blocked on a lock.
+   */
+  private PlaceResult repeatDuringTwoCalls(Callable<?> preparation, Callable<?> concurrentCall)
       throws Exception {
-    List<Future<?>> rivals = new ArrayList<>();
+    List<Future<?>> calls = new ArrayList<>();
     PlaceResult repeat =
         bench.commit(
             () -> {
               inventory.lock(List.of(sku));
-              Crowd.result(crowd.start(beforeRivals));
-              rivals.add(crowd.start(rival));
-              rivals.add(crowd.start(rival));
+              Crowd.result(crowd.start(preparation));
+              calls.add(crowd.start(concurrentCall));
+              calls.add(crowd.start(concurrentCall));
               crowd.awaitWaiting(2, bench);
               return orders.place(TENANT, order);
             });
-    for (Future<?> one : rivals) {
-      Crowd.result(one);
+    for (Future<?> call : calls) {
+      Crowd.result(call);
     }
     return repeat;
   }

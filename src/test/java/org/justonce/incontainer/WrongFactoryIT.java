@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.justonce.messaging.EventTopic;
 import org.justonce.messaging.WriteBarrier;
 
-/** A wrong factory holds up all events, so the failure must say which setting to correct. */
+/**
+ * Tests the error for a misconfigured JMS connection factory. The mistake blocks all outbox events,
+ * so the error must name the setting to correct.
+ */
 @InContainer
 @SuppressWarnings("deprecation") // the released way to name a factory
 class WrongFactoryIT {
@@ -23,14 +26,14 @@ class WrongFactoryIT {
   }
 
   @Test
-  void aNameOfNothingOrOfSomethingElse() {
+  void aJndiNameThatIsNotAFactoryIsReportedWithTheSetting() {
     for (String name : List.of("jms/nothing", "jdbc/justonce")) {
       assertThatThrownBy(() -> WriteBarrier.on(name, TOPIC)).hasMessageContainingAll(SETTING, name);
     }
   }
 
   @Test
-  void aFactoryWithoutLocalTransactions() {
+  void aFactoryWithoutLocalTransactionsIsReportedWithTheSetting() {
     assertThatThrownBy(WriteBarrier.on("jms/justonce", TOPIC)::await)
         .hasMessageContainingAll(SETTING, "local transactions");
   }

@@ -7,7 +7,10 @@ import java.util.Set;
 import org.example.notes.NoteResource;
 import org.justonce.idempotency.AnswerRecorder;
 
-/** Lists a protected resource, only one of the library's providers, and loads no services. */
+/**
+ * A misconfigured application: it lists an idempotent resource but only one of the library's
+ * providers, and turns off provider discovery.
+ */
 @ApplicationPath("listed")
 public class ForgetfulApplication extends Application {
 

@@ -1,2 +1,4 @@
-/** An application that lists its classes and has forgotten those of the library. */
+/**
+ * An application that lists its JAX-RS classes explicitly and leaves out providers of the library.
+ */
 package org.example.notes.listing;

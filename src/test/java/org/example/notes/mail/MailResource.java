@@ -18,7 +18,7 @@ import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.OutboxEvents;
 
-/** Takes each letter once, and tells of it by an event. */
+/** Processes each letter once through the inbox, and appends an outbox event for it. */
 @Path("mail/{id}")
 @RequestScoped
 @Transactional

@@ -23,7 +23,7 @@ import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.Inbox;
 
-/** Keeps a note and sends it by JMS, in one transaction. */
+/** Stores a note and sends it by JMS, in one transaction. */
 @Path("post")
 @RequestScoped
 public class PostResource {
@@ -72,7 +72,7 @@ public class PostResource {
         .executeUpdate();
   }
 
-  /** How many messages with this text wait. */
+  /** Returns the number of queued messages with this text. */
   @GET
   @Path("{text}")
   public String waiting(@PathParam("text") String text) throws JMSException {
@@ -83,7 +83,10 @@ public class PostResource {
     }
   }
 
-  /** Takes the next one: first as if it were a text with an id, then by what it has. */
+  /**
+   * Receives the next message with this text. The default reading must fail, because the message is
+   * an object message without an id; the second call supplies its own id and body readers.
+   */
   @POST
   @Path("take")
   public void take(String text) {

@@ -1,2 +1,2 @@
-/** What makes the application of notes a user of the message layer. */
+/** The resources with which the notes example uses the inbox, the outbox and JMS. */
 package org.example.notes.mail;

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Has the container's transaction, as a listener has by default. */
+/** Passes each delivery message to {@link Mail}, in the default container-managed transaction. */
 @MessageDriven(
     activationConfig = {
       @ActivationConfigProperty(

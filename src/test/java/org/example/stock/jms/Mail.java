@@ -27,24 +27,27 @@ import org.justonce.messaging.DeliveryFailedException;
 import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.Outbox;
 
-/** Takes deliveries. It also sends them as another system would, and reads the relay's events. */
+/**
+ * Processes delivery messages. For the tests, it also sends such messages and reads the events that
+ * the outbox relay publishes.
+ */
 @ApplicationScoped
 public class Mail {
 
   private final AtomicInteger received = new AtomicInteger();
 
-  /** What the listener does with the next message, in place of stocking it. */
+  /** If set, handles the next message in place of the normal processing. */
   private final AtomicReference<Consumer<Message>> next = new AtomicReference<>();
 
   @Inject private IdempotentReceiver receiver;
   @Inject private Items items;
   @Inject private Outbox outbox;
 
-  /** Stocks each delivery once, and tells of it by an event. */
+  /** Adds one item for each distinct message, and appends an outbox event for the item. */
   public void take(Message message) {
-    Consumer<Message> instead = next.getAndSet(null);
-    if (instead != null) {
-      instead.accept(message);
+    Consumer<Message> handler = next.getAndSet(null);
+    if (handler != null) {
+      handler.accept(message);
       return;
     }
     receiver.receive("deliveries", message, delivery -> stock(delivery.body()));
@@ -72,7 +75,10 @@ public class Mail {
     }
   }
 
-  /** Sends a message with this effect. Returns whether the receiver lets it be acknowledged. */
+  /**
+   * Sends a message whose processing runs {@code effect}. Returns whether the receiver returned
+   * normally, which acknowledges the message.
+   */
   public boolean deliverOnce(String id, Runnable effect) throws NamingException {
     CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();
     next.set(
@@ -92,7 +98,7 @@ public class Mail {
     return acknowledged.orTimeout(1, TimeUnit.MINUTES).join();
   }
 
-  /** How many messages the listener has taken or dropped. */
+  /** Returns the number of messages that were processed or dropped as duplicates. */
   public int received() {
     return received.get();
   }

@@ -1,2 +1,2 @@
-/** The listeners of the application {@code stock}. In an EAR, part of its EJB jar. */
+/** The JMS listeners of the stock example. In an EAR, they belong to the EJB jar. */
 package org.example.stock.jms;

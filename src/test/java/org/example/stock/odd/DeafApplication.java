@@ -8,7 +8,10 @@ import org.example.stock.web.EjbResource;
 import org.example.stock.web.FrontResource;
 import org.example.stock.web.ItemResource;
 
-/** Lists its own classes, and keeps the server from adding any. */
+/**
+ * An application that lists only its own classes and turns off provider discovery, so the server
+ * does not add the library's filters.
+ */
 @ApplicationPath("api")
 public class DeafApplication extends Application {
 

@@ -5,7 +5,10 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import org.example.stock.jms.Mail;
 
-/** A listener by its descriptor alone. Open Liberty injects nothing into it. */
+/**
+ * A message-driven bean that is declared only in a deployment descriptor. It looks up {@link Mail},
+ * because Open Liberty injects nothing into such a bean.
+ */
 public class DeclaredListener implements MessageListener {
 
   @Override

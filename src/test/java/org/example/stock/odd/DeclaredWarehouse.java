@@ -4,7 +4,10 @@ import jakarta.enterprise.inject.spi.CDI;
 import org.example.stock.Items;
 import org.example.stock.Warehouse;
 
-/** An enterprise bean by its descriptor alone. Open Liberty injects nothing into it. */
+/**
+ * An EJB that is declared only in a deployment descriptor. It looks up {@link Items}, because Open
+ * Liberty injects nothing into such a bean.
+ */
 public class DeclaredWarehouse extends Warehouse {
 
   @Override

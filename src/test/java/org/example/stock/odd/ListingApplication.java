@@ -9,7 +9,7 @@ import org.example.stock.web.ItemResource;
 import org.example.stock.web.MailResource;
 import org.example.stock.web.Mappers;
 
-/** Lists its own classes, and none of the library's. */
+/** An application that lists its own JAX-RS classes and none of the library's providers. */
 @ApplicationPath("api")
 public class ListingApplication extends Application {
 

@@ -6,7 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.justonce.idempotency.Idempotent;
 
-/** Has the annotation where nothing reads it. */
+/** A servlet that misuses {@code @Idempotent}, which works only on JAX-RS resources. */
 @WebServlet("/orders")
 public class OrderServlet extends HttpServlet {
 

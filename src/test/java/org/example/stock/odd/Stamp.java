@@ -5,7 +5,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import org.example.stock.Journal;
 
-/** Changes an item just before its transaction commits. */
+/** A CDI observer that changes a new item just before the transaction commits. */
 @ApplicationScoped
 public class Stamp {
 

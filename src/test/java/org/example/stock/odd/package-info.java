@@ -1,2 +1,5 @@
-/** Ways to lose the protection, each for an archive of its own. */
+/**
+ * Unusual setups that could defeat the idempotency protection. Tests add each to a separate
+ * archive.
+ */
 package org.example.stock.odd;

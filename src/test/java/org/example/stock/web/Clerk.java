@@ -19,7 +19,7 @@ import org.example.stock.Warehouse;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
-/** The body of an operation: follows a script, with no transaction of its own. */
+/** Runs a {@link Script} on behalf of a REST operation. It starts no transaction of its own. */
 @ApplicationScoped
 public class Clerk {
 
@@ -29,23 +29,29 @@ public class Clerk {
   @Inject private Finder finder;
   @Inject private Event<Journal.Seen> seen;
 
-  /** The shelf has the items {@code taken} and {@code first}, whose id is given. */
-  public Response follow(String text, String shelf, long first) throws ComplaintException {
-    return follow(text, shelf, first, () -> {});
+  /**
+   * Runs the script on a shelf that already holds two items, named "taken" and "first".
+   *
+   * @param firstItemId the id of the item named "first"
+   */
+  public Response follow(String scriptText, String shelf, long firstItemId)
+      throws ComplaintException {
+    return follow(scriptText, shelf, firstItemId, () -> {});
   }
 
   /**
-   * The same for a caller with a transaction, in which a new item has its id only after a flush.
+   * Runs the script inside the caller's transaction, where a new item gets its id only after a
+   * flush.
    */
-  public Response followInATransaction(String text, String shelf, long first)
+  public Response followInATransaction(String scriptText, String shelf, long firstItemId)
       throws ComplaintException {
-    return follow(text, shelf, first, finder::flush);
+    return follow(scriptText, shelf, firstItemId, finder::flush);
   }
 
-  private Response follow(String text, String shelf, long first, Runnable assignIds)
+  private Response follow(String scriptText, String shelf, long firstItemId, Runnable assignIds)
       throws ComplaintException {
-    Script script = Script.valueOf(text);
-    Item item = Item.copyOf(first, shelf, "first");
+    Script script = Script.valueOf(scriptText);
+    Item item = Item.copyOf(firstItemId, shelf, "first");
     StringBuilder notes = new StringBuilder("notes");
     for (int i = 0; i < script.steps().size(); i++) {
       String name = "item-" + i;
@@ -58,8 +64,8 @@ public class Clerk {
           assignIds.run();
           item = items.rename(item.getId(), name);
         }
-        case READ -> item = items.read(first);
-        case FIND_WITHOUT_TRANSACTION -> item = finder.find(first);
+        case READ -> item = items.read(firstItemId);
+        case FIND_WITHOUT_TRANSACTION -> item = finder.find(firstItemId);
         case COUNT_WITHOUT_TRANSACTION -> notes.append(' ').append(finder.count(shelf));
         case HIDE_SECRET -> item.setSecret(null);
         case SAVE -> item = items.save(item);

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.example.stock.Items;
 import org.justonce.idempotency.Idempotent;
 
-/** An operation of an enterprise bean. */
+/** An idempotent REST resource that is also a stateless EJB. */
 @Path("ejb/{shelf}")
 @Stateless
 public class EjbResource {

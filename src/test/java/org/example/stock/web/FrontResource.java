@@ -9,7 +9,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** What is not protected. */
+/** The operations of the stock example that have no {@code @Idempotent} annotation. */
 @Path("front")
 @RequestScoped
 public class FrontResource {
@@ -17,13 +17,13 @@ public class FrontResource {
   @Inject private ItemResource resource;
   @Inject private Instance<EjbResource> ejb;
 
-  /** The name that the test has given to this archive. */
+  /** Returns the name that the test gave to this archive's layout. */
   @GET
   public String layout() {
     return ConfigProvider.getConfig().getValue("stock.layout", String.class);
   }
 
-  /** Calls protected operations as plain methods. */
+  /** Calls two idempotent operations as plain Java methods, which bypasses the JAX-RS filters. */
   @POST
   @Path("{shelf}")
   public void addTwice(@PathParam("shelf") String shelf) {

@@ -15,7 +15,7 @@ import org.example.stock.Item;
 import org.example.stock.Items;
 import org.justonce.idempotency.Idempotent;
 
-/** Operations with no transaction of their own, which call services. */
+/** Idempotent operations that call transactional services and start no transaction themselves. */
 @Path("items/{shelf}")
 @RequestScoped
 public class ItemResource {
@@ -64,7 +64,10 @@ public class ItemResource {
     return items.outsideAnyTransaction();
   }
 
-  /** Counts on the transaction of the key. */
+  /**
+   * Inserts outside a transactional bean, relying on the transaction that the idempotency filter
+   * starts.
+   */
   @POST
   @Path("direct-insert")
   @Idempotent
@@ -74,7 +77,10 @@ public class ItemResource {
     finder.persist(new Item(shelf, "after"));
   }
 
-  /** Counts on the transaction of the key, after a bean's entities were detached. */
+  /**
+   * Inserts in the idempotency filter's transaction, after the entities of a bean call were
+   * detached.
+   */
   @POST
   @Path("late-insert")
   @Idempotent
@@ -83,7 +89,10 @@ public class ItemResource {
     finder.persist(new Item(shelf, "after"));
   }
 
-  /** Counts on the transaction of the key. */
+  /**
+   * Updates outside a transactional bean, relying on the transaction that the idempotency filter
+   * starts.
+   */
   @POST
   @Path("direct-update")
   @Idempotent(keyRequired = true)

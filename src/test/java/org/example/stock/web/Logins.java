@@ -8,12 +8,15 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 import org.example.notes.WriterFilter;
 
-/** Filters that take a caller's word for its name, of which the server learns nothing. */
+/**
+ * Login filters of different priorities. Each takes the caller's name from a header, unchecked, and
+ * rejects the name {@code nobody}. Only JAX-RS sees the login; the server's own security does not.
+ */
 public final class Logins {
 
   private Logins() {}
 
-  /** Has no priority, as most have none. The name {@code nobody} is rejected. */
+  /** Runs at the default priority, as most filters do. */
   @Provider
   public static class Usual implements ContainerRequestFilter {
     @Override
@@ -22,7 +25,7 @@ public final class Logins {
     }
   }
 
-  /** Runs behind those that have no priority. */
+  /** Runs after the filters with the default priority. */
   @Provider
   @Priority(Priorities.USER + 1000)
   public static class Late implements ContainerRequestFilter {
@@ -32,7 +35,7 @@ public final class Logins {
     }
   }
 
-  /** No filter can run behind it. */
+  /** Runs at the last possible priority. */
   @Provider
   @Priority(Integer.MAX_VALUE)
   public static class Last implements ContainerRequestFilter {

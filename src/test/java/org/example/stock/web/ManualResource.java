@@ -41,16 +41,16 @@ public class ManualResource {
     transaction.commit();
   }
 
-  /** Commits only what it has begun. */
+  /** Joins an active transaction, and commits only a transaction that it began itself. */
   @POST
   @Path("joined-transaction")
   public void changeInAnyTransaction(@PathParam("shelf") String shelf) throws Exception {
-    boolean own = transaction.getStatus() == Status.STATUS_NO_TRANSACTION;
-    if (own) {
+    boolean ownsTransaction = transaction.getStatus() == Status.STATUS_NO_TRANSACTION;
+    if (ownsTransaction) {
       transaction.begin();
     }
     items.add(shelf, "joined").setSecret("changed");
-    if (own) {
+    if (ownsTransaction) {
       transaction.commit();
     }
   }

@@ -6,15 +6,15 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import org.example.stock.Items;
 
-/** The application's own error responses. */
+/** The exception mappers that produce the application's own error responses. */
 public final class Mappers {
 
   private Mappers() {}
 
-  /** Is 410. */
+  /** Signals that an item is sold out. */
   public static class SoldOutException extends RuntimeException {}
 
-  /** Of an unchecked exception. */
+  /** Maps an unchecked exception to 410. */
   @Provider
   public static class SoldOut implements ExceptionMapper<SoldOutException> {
     @Override
@@ -23,7 +23,7 @@ public final class Mappers {
     }
   }
 
-  /** Of a checked one. */
+  /** Maps a checked exception to 422. */
   @Provider
   public static class Complaint implements ExceptionMapper<Items.ComplaintException> {
     @Override

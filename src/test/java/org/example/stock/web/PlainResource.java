@@ -10,7 +10,9 @@ import jakarta.ws.rs.core.Response;
 import org.example.stock.Items;
 import org.justonce.idempotency.Idempotent;
 
-/** The same operations on an object that is no bean, so that no interceptor reaches them. */
+/**
+ * Runs a {@link Script} in a sub-resource that is not a CDI bean, so that no interceptor applies.
+ */
 @Path("plain/{shelf}")
 @RequestScoped
 public class PlainResource {

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What an operation does, put together from what ordinary code does.
+ * A sequence of typical application actions, which a test sends to a REST operation to run.
  *
- * @param steps in their order
+ * @param steps the actions, in order
  * @param ending how the operation ends
  */
 public record Script(List<Step> steps, Ending ending) {
 
-  /** Most steps replace the item that the operation holds. */
+  /** One action. The result of most steps becomes the current item, on which later steps work. */
   public enum Step {
     ADD,
     ADD_BY_EJB,
@@ -26,13 +26,16 @@ public record Script(List<Step> steps, Ending ending) {
     ANNOUNCE,
     CATCH_CHECKED,
     CATCH_UNCHECKED,
-    /** Ends the operation with 409. */
+    /** Inserts a duplicate name, catches the failure and returns 409. */
     CATCH_DUPLICATE,
-    /** Ends the operation with a problem, for a bean's exception that is not its cause. */
+    /**
+     * Catches a bean's exception, and throws a problem that does not have that exception as its
+     * cause.
+     */
     TRANSLATE_UNCHECKED
   }
 
-  /** Each has a status of its own. */
+  /** The final response or exception. Each ending results in a different HTTP status. */
   public enum Ending {
     CREATED,
     RETURN_402,
@@ -42,7 +45,7 @@ public record Script(List<Step> steps, Ending ending) {
     THROW_CHECKED
   }
 
-  /** Reads what {@link #toString} has written. */
+  /** Parses the format of {@link #toString}. */
   public static Script valueOf(String text) {
     List<String> words = List.of(text.split(" ", -1));
     int last = words.size() - 1;

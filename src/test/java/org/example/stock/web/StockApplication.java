@@ -3,6 +3,8 @@ package org.example.stock.web;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 
-/** Lists nothing. */
+/**
+ * The JAX-RS application of the stock example. The server discovers its resources and providers.
+ */
 @ApplicationPath("api")
 public class StockApplication extends Application {}

@@ -1,2 +1,2 @@
-/** The operations of the application {@code stock}. In an EAR, its WAR. */
+/** The REST resources of the stock example. In an EAR, they form the WAR. */
 package org.example.stock.web;

@@ -23,7 +23,6 @@ public class BeanManagedTill {
   @PersistenceContext(unitName = "tickets")
   private EntityManager entityManager;
 
-  /** Sells, and commits. */
   public void sell(String holder)
       throws NotSupportedException,
           SystemException,

@@ -6,14 +6,13 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
-/** Sells tickets in a transaction of its container. */
+/** An EJB that sells each ticket in a new container-managed transaction. */
 @Stateless
 public class EjbTill {
 
   @PersistenceContext(unitName = "tickets")
   private EntityManager entityManager;
 
-  /** Sells in a new one. */
   @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
   public void sell(String holder) {
     Tills.sell(entityManager, holder);

@@ -11,7 +11,9 @@ import jakarta.ws.rs.core.Response;
 import java.sql.SQLException;
 import org.justonce.idempotency.Idempotent;
 
-/** Sells a ticket at the till that the caller chooses, and fails as the caller wishes. */
+/**
+ * Sells a ticket and then fails. The path selects the sale's transaction and the kind of failure.
+ */
 @Path("/failing/{till}/{failure}")
 @RequestScoped
 public class FailingTicketResource {
@@ -22,7 +24,10 @@ public class FailingTicketResource {
   @Inject private EjbTill ejb;
   @Inject private BeanManagedTill beanManaged;
 
-  /** Where a ticket is sold. */
+  /**
+   * The transaction of the sale: the caller's ({@code JOINED}), a new one started by CDI ({@code
+   * APART}) or by an EJB, or auto-commit ({@code AT_ONCE}).
+   */
   public enum Till {
     JOINED,
     APART,
@@ -31,7 +36,7 @@ public class FailingTicketResource {
     AT_ONCE
   }
 
-  /** What goes wrong then. */
+  /** The failure that follows the sale. {@code ANSWER} is a response that cannot be serialized. */
   public enum Failure {
     DEFECT,
     STATUS,
@@ -40,7 +45,6 @@ public class FailingTicketResource {
     ANSWER
   }
 
-  /** Never succeeds. */
   @POST
   @Idempotent
   public Response sell(

@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.util.UUID;
 import javax.sql.DataSource;
 
-/** Sell tickets in the caller's transaction, in one of their own, and in none. */
+/** A CDI bean that sells tickets under different transaction attributes. */
 @ApplicationScoped
 public class Tills {
 
@@ -23,19 +23,19 @@ public class Tills {
   @Resource(lookup = "jdbc/justonce")
   private DataSource dataSource;
 
-  /** Sells in the transaction that there is. */
+  /** Sells in the caller's transaction, if there is one. */
   @Transactional
   public void sell(String holder) {
     sell(entityManager, holder);
   }
 
-  /** Sells in a transaction of its own. */
+  /** Sells in a new transaction. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void sellApart(String holder) {
     sell(entityManager, holder);
   }
 
-  /** Sells in no transaction: the statement commits itself. */
+  /** Sells outside any transaction, in auto-commit mode. */
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void sellAtOnce(String holder) throws SQLException {
     try (Connection connection = dataSource.getConnection();

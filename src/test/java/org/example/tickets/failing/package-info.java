@@ -1,2 +1,2 @@
-/** Operations that commit something by themselves and then fail. */
+/** Operations that commit a sale outside the idempotency filter's transaction and then fail. */
 package org.example.tickets.failing;

@@ -24,13 +24,16 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** A client, a probe or a dashboard that was made for the released server works with this one. */
+/**
+ * Tests that API clients, health probes and dashboards made for an earlier release work with this
+ * build.
+ */
 @ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class ApiPromiseIT {
 
-  private static final String API = "api.txt";
-  private static final String METRICS = "metrics.txt";
+  private static final String API_FILE = "api.txt";
+  private static final String METRICS_FILE = "metrics.txt";
 
   private final Site site;
 
@@ -40,12 +43,12 @@ class ApiPromiseIT {
 
   @ParameterizedTest
   @MethodSource(Promises.RELEASES)
-  void nothingThatTheReleasedDocumentPromisesIsTakenAway(String release) {
+  void theOpenApiDocumentIsBackwardCompatible(String release) {
     PublishedApi published =
         PublishedApi.of(site.as(null).get("/openapi?format=JSON").send().json());
-    Promises.write(API, published.lines());
-    PublishedApi released = PublishedApi.parse(Promises.releasedLines(release, API));
-    assertThat(released.brokenBy(published)).isEmpty();
+    Promises.write(API_FILE, published.lines());
+    PublishedApi released = PublishedApi.parse(Promises.releasedLines(release, API_FILE));
+    assertThat(released.breakingChangesIn(published)).isEmpty();
   }
 
   @ParameterizedTest
@@ -55,38 +58,41 @@ class ApiPromiseIT {
     "/health/ready, database broker schema",
     "/health/live, ''"
   })
-  void aProbeFindsTheChecksThatItKnows(String path, String checks) {
-    Answer answer = site.as(null).get(path).send();
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.json().getString("status")).isEqualTo("UP");
-    assertThat(answer.json().getJsonArray("checks").getValuesAs(JsonObject.class))
+  void eachHealthEndpointStillHasItsReleasedChecks(String path, String checks) {
+    Answer response = site.as(null).get(path).send();
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.json().getString("status")).isEqualTo("UP");
+    assertThat(response.json().getJsonArray("checks").getValuesAs(JsonObject.class))
         .extracting(check -> check.getString("name"))
         .filteredOn(name -> !name.equals("empty-liveness-checks"))
         .contains(checks.isEmpty() ? new String[0] : checks.split(" "));
   }
 
-  /** Some are shown once there is something to count. */
+  /** Generates traffic first, because some metrics appear only after their first event. */
   @ParameterizedTest
   @MethodSource(Promises.RELEASES)
   void everyReleasedMetricIsShownWithItsLabels(String release) {
-    giveEachMetricSomethingToCount();
+    generateTraffic();
     await()
         .untilAsserted(
             () ->
-                assertThat(Promises.gone(release, METRICS, metrics()))
-                    .filteredOn(ApiPromiseIT::wasShownByThisServer)
+                assertThat(Promises.missingLines(release, METRICS_FILE, metrics()))
+                    .filteredOn(ApiPromiseIT::isExpectedOnThisServer)
                     .as("released metrics, or labels of them, that are not shown")
                     .isEmpty());
-    Promises.write(METRICS, metrics());
+    Promises.write(METRICS_FILE, metrics());
   }
 
-  /** The lists are those of Open Liberty. No release has quantiles on another server. */
-  private static boolean wasShownByThisServer(String metric) {
+  /**
+   * The released metric lists were recorded on Open Liberty. No release exports quantiles on
+   * another server.
+   */
+  private static boolean isExpectedOnThisServer(String metric) {
     return ServerKind.ofThisRun() == ServerKind.LIBERTY
         || !metric.matches("justonce_gateway_service_seconds( .*)?");
   }
 
-  private void giveEachMetricSomethingToCount() {
+  private void generateTraffic() {
     String key = UUID.randomUUID().toString();
     site.as(GatewayGrounds.ACME).post("/gateway/shop/" + key, "{}").key(key).send();
     try (Receiver receiver = new Receiver();
@@ -99,7 +105,10 @@ class ApiPromiseIT {
     }
   }
 
-  /** One for each label of each metric, as {@code justonce_purged_rows_total table}. */
+  /**
+   * Returns each metric name, and each pair of name and label, such as {@code
+   * justonce_purged_rows_total table}.
+   */
   private Set<String> metrics() {
     Set<String> metrics = new TreeSet<>();
     for (String series : Metrics.of(site).values().keySet()) {

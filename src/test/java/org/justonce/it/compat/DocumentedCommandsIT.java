@@ -27,8 +27,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * The commands of the documents do what stands below them. Blocks marked {@code bash} are run as a
- * reader would: page by page, each in one shell, against a server with development data.
+ * Tests that the commands in the manual print the output shown below them. The {@code bash} blocks
+ * of each page run in one shell, against a server with development data.
  */
 @Tag("proof")
 @Tag("not-per-server")
@@ -37,18 +37,18 @@ import org.justonce.it.rig.TestBedExtension;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentedCommandsIT {
 
-  /** A block, its language, and its text. */
+  /** Matches a fenced code block. Group 1 is the language, and group 2 the content. */
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
 
   /** The languages of blocks that show what a command prints. */
-  private static final Set<String> OUTPUT = Set.of("", "json");
+  private static final Set<String> OUTPUT_LANGUAGES = Set.of("", "json");
 
-  /** A status line, or a member whose value does not differ from run to run. */
-  private static final Pattern FACT =
+  /** Matches an HTTP status line, or a JSON field whose value is the same in every run. */
+  private static final Pattern STABLE_OUTPUT =
       Pattern.compile("HTTP/1\\.1 \\d{3}|\"\\w+\":(?:true|false|\"[A-Za-z][A-Za-z_-]*\")");
 
-  private static final String NEXT = "=== next block ===";
-  private static final int MINUTES = 5;
+  private static final String BLOCK_SEPARATOR = "=== next block ===";
+  private static final int TIMEOUT_MINUTES = 5;
 
   private final AppServer server;
 
@@ -74,46 +74,45 @@ class DocumentedCommandsIT {
         "src/docs/providers.md",
         "src/docs/webhooks.md"
       })
-  void eachCommandDoesWhatStandsBelowIt(String page) throws Exception {
+  void eachCommandPrintsItsDocumentedOutput(String page) throws Exception {
     String text = Files.readString(Path.of(page));
     List<String> commands = new ArrayList<>();
-    List<List<String>> promised = new ArrayList<>();
+    List<List<String>> expectedOutputs = new ArrayList<>();
     int end = 0;
     for (MatchResult block : BLOCK.matcher(text).results().toList()) {
       if (block.group(1).equals("bash")) {
         commands.add(block.group(2));
-        promised.add(new ArrayList<>());
-      } else if (!promised.isEmpty()
-          && OUTPUT.contains(block.group(1))
-          && follows(text, end, block.start())) {
-        promised.get(promised.size() - 1).addAll(facts(block.group(2)));
+        expectedOutputs.add(new ArrayList<>());
+      } else if (!expectedOutputs.isEmpty()
+          && OUTPUT_LANGUAGES.contains(block.group(1))
+          && isBlankBetween(text, end, block.start())) {
+        expectedOutputs.get(expectedOutputs.size() - 1).addAll(stableParts(block.group(2)));
       }
       end = block.end();
     }
     assertThat(commands).as("commands of " + page).isNotEmpty();
 
-    String[] printed = run(page, commands).split(NEXT, -1);
-    assertThat(printed).hasSize(commands.size());
-    for (int i = 0; i < printed.length; i++) {
-      String output = printed[i];
-      assertThat(promised.get(i)).as(commands.get(i)).allMatch(output::contains);
+    String[] outputs = run(page, commands).split(BLOCK_SEPARATOR, -1);
+    assertThat(outputs).hasSize(commands.size());
+    for (int i = 0; i < outputs.length; i++) {
+      String output = outputs[i];
+      assertThat(expectedOutputs.get(i)).as(commands.get(i)).allMatch(output::contains);
     }
   }
 
-  /** Whether nothing stands between a block and the one before it. */
-  private static boolean follows(String text, int end, int begin) {
+  private static boolean isBlankBetween(String text, int end, int begin) {
     return text.substring(end, begin).isBlank();
   }
 
-  private static List<String> facts(String output) {
-    return FACT.matcher(output).results().map(MatchResult::group).toList();
+  private static List<String> stableParts(String output) {
+    return STABLE_OUTPUT.matcher(output).results().map(MatchResult::group).toList();
   }
 
   private String run(String page, List<String> commands) throws IOException, InterruptedException {
     Path output = ServerFolder.ofTests().resolve(page.replace('/', '-') + ".log");
     String script =
         "set -eo pipefail\n"
-            + String.join("\necho '" + NEXT + "'\n", commands)
+            + String.join("\necho '" + BLOCK_SEPARATOR + "'\n", commands)
                 .replaceAll(
                     "(?<=usr/servers/)justonce(?=/)", Matcher.quoteReplacement("justonce-test"));
     ProcessBuilder shell = new ProcessBuilder("bash", "-c", script);
@@ -126,7 +125,7 @@ class DocumentedCommandsIT {
     environment.put("JUSTONCE_BROKER_PASSWORD", ServerSetup.BROKER_PASSWORD);
     Process process = shell.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {
-      boolean ended = process.waitFor(MINUTES, TimeUnit.MINUTES);
+      boolean ended = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
       String text = Files.readString(output);
       assertThat(ended).as("ended: " + text).isTrue();
       assertThat(process.exitValue()).as(text).isZero();

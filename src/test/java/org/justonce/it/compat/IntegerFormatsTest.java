@@ -15,13 +15,19 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** A generated client keeps an integer in 32 bits, unless the document says {@code int64}. */
+/**
+ * Tests that the API documents declare large integers as {@code int64}. Without that format,
+ * generated clients use 32 bits.
+ */
 class IntegerFormatsTest {
 
   private static final Pattern AMOUNT_OR_STOCK =
       Pattern.compile(".*/properties/(\\w+Minor|available|reserved|sold)");
 
-  /** The places of integers that never need more. The quantity of a line is at most a million. */
+  /**
+   * Matches the paths of integers that always fit in 32 bits. A line's quantity is at most a
+   * million.
+   */
   private static final Pattern SMALL =
       Pattern.compile(
           """
@@ -31,8 +37,8 @@ class IntegerFormatsTest {
             |row|headerRow|rowsRead|rowsApplied|made|changed|unchanged|wrong|skipped)""",
           Pattern.COMMENTS);
 
-  /** An object of the document, with what it refers to in place of a reference. */
-  private record Node(String place, Map<?, ?> keywords) {
+  /** An object in the API document, with its {@code $ref} resolved. */
+  private record Node(String path, Map<?, ?> keywords) {
 
     boolean isInteger() {
       Object type = keywords.get("type");
@@ -41,8 +47,8 @@ class IntegerFormatsTest {
 
     boolean isSmall() {
       boolean isBoundedParameter =
-          place.contains("/parameters/") && keywords.get("maximum") instanceof Integer;
-      return isBoundedParameter || SMALL.matcher(place).matches();
+          path.contains("/parameters/") && keywords.get("maximum") instanceof Integer;
+      return isBoundedParameter || SMALL.matcher(path).matches();
     }
 
     boolean isInt64() {
@@ -54,20 +60,20 @@ class IntegerFormatsTest {
   @ValueSource(strings = {"openapi.yaml", "asyncapi.yaml"})
   void everyAmountAndStockCountIsInt64(String document) throws IOException {
     assertThat(nodes(document))
-        .filteredOn(node -> AMOUNT_OR_STOCK.matcher(node.place()).matches())
+        .filteredOn(node -> AMOUNT_OR_STOCK.matcher(node.path()).matches())
         .hasSizeGreaterThan(10)
         .filteredOn(node -> !node.isInt64())
-        .extracting(Node::place)
+        .extracting(Node::path)
         .isEmpty();
   }
 
-  /** So an amount or a count under a new name is found too. */
+  /** Catches an amount or count whose name {@link #AMOUNT_OR_STOCK} does not match. */
   @ParameterizedTest
   @ValueSource(strings = {"openapi.yaml", "asyncapi.yaml"})
   void everyOtherIntegerIsInt64OrKnownToBeSmall(String document) throws IOException {
     assertThat(nodes(document))
         .filteredOn(node -> node.isInteger() && !node.isInt64() && !node.isSmall())
-        .extracting(Node::place)
+        .extracting(Node::path)
         .isEmpty();
   }
 
@@ -80,22 +86,22 @@ class IntegerFormatsTest {
     return nodes;
   }
 
-  private static void collect(Map<?, ?> document, String place, Object value, List<Node> nodes) {
+  private static void collect(Map<?, ?> document, String path, Object value, List<Node> nodes) {
     if (value instanceof Map<?, ?> object) {
-      nodes.add(new Node(place, resolved(document, object)));
-      object.forEach((name, field) -> collect(document, place + "/" + name, field, nodes));
+      nodes.add(new Node(path, resolve(document, object)));
+      object.forEach((name, field) -> collect(document, path + "/" + name, field, nodes));
     } else if (value instanceof List<?> list) {
       for (int i = 0; i < list.size(); i++) {
-        collect(document, place + "/" + i, list.get(i), nodes);
+        collect(document, path + "/" + i, list.get(i), nodes);
       }
     }
   }
 
-  /** Of a nullable schema, the part that is not null. */
-  private static Map<?, ?> resolved(Map<?, ?> document, Map<?, ?> object) {
+  /** Follows a {@code $ref}, and reduces a nullable schema to its non-null alternative. */
+  private static Map<?, ?> resolve(Map<?, ?> document, Map<?, ?> object) {
     if (object.get("oneOf") instanceof List<?> choices) {
       return choices.stream()
-          .map(choice -> resolved(document, (Map<?, ?>) choice))
+          .map(choice -> resolve(document, (Map<?, ?>) choice))
           .filter(choice -> !"null".equals(choice.get("type")))
           .findFirst()
           .orElseThrow();

@@ -18,65 +18,66 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which values a schema describes, however its author has put it: references, combinations and
- * names of schemas leave no trace.
+ * The normal form of a JSON schema, with references and combinators resolved, so that equivalent
+ * schemas are equal.
  *
- * <p>Of alternatives it knows the union: each member that one of them has, and as required what all
- * require. Sources: OpenAPI 3.1, section 4.8.24 "Schema Object", and for {@code nullable} 3.0.
+ * <p>Alternatives are merged: a field exists if any alternative has it, and is required if all
+ * require it. Sources: OpenAPI 3.1, section 4.8.24 "Schema Object", and OpenAPI 3.0 for {@code
+ * nullable}.
  *
- * @param types JSON types with their formats, as {@code string(uuid)}; {@code any} for all
- * @param values the only ones; empty when there are others
- * @param members by name; the items of an array as {@code []}, other members of an object as {@code
- *     *}
- * @param required names of members
+ * @param types the JSON types with their formats, such as {@code string(uuid)}, or {@code any}
+ * @param values the allowed values; empty if they are not restricted
+ * @param fields the fields by name; {@code []} stands for array items, {@code *} for additional
+ *     properties
+ * @param required the names of the required fields
  */
 record JsonShape(
-    Set<String> types, Set<String> values, Map<String, JsonShape> members, Set<String> required) {
+    Set<String> types, Set<String> values, Map<String, JsonShape> fields, Set<String> required) {
 
   static final String ANY_TYPE = "any";
   static final String ITEMS = "[]";
-  static final String OTHERS = "*";
+  static final String ADDITIONAL_FIELDS = "*";
 
   private static final String NULL_TYPE = "null";
   private static final JsonShape ANY = ofType(ANY_TYPE, Set.of());
   private static final JsonShape NULL = ofType(NULL_TYPE, Set.of(NULL_TYPE));
 
-  /** Members within members. Only a recursive schema has more, and they are like those above. */
-  private static final int DEPTH = 8;
+  /** The limit on nesting. Only a recursive schema is deeper, and its deeper levels only repeat. */
+  private static final int MAX_DEPTH = 8;
 
   private static JsonShape ofType(String type, Set<String> values) {
     return new JsonShape(Set.of(type), values, Map.of(), Set.of());
   }
 
   /**
-   * Reads a schema.
+   * Normalizes a schema.
    *
-   * @param references finds what a {@code $ref} names
+   * @param references resolves a {@code $ref} to its target
    */
   static JsonShape of(JsonValue schema, UnaryOperator<JsonObject> references) {
-    return of(schema, references, DEPTH);
+    return of(schema, references, MAX_DEPTH);
   }
 
   private static JsonShape of(JsonValue schema, UnaryOperator<JsonObject> references, int depth) {
-    if (!(schema instanceof JsonObject stated) || stated.isEmpty()) {
+    if (!(schema instanceof JsonObject declared) || declared.isEmpty()) {
       return ANY;
     }
-    JsonShape shape = ofKeywords(stated, references, depth);
-    if (stated.containsKey("$ref")) {
-      shape = shape.and(of(references.apply(stated), references, depth));
+    JsonShape shape = ofKeywords(declared, references, depth);
+    if (declared.containsKey("$ref")) {
+      shape = shape.and(of(references.apply(declared), references, depth));
     }
-    for (JsonValue part : list(stated, "allOf")) {
+    for (JsonValue part : list(declared, "allOf")) {
       shape = shape.and(of(part, references, depth));
     }
     for (String choice : List.of("oneOf", "anyOf")) {
       shape =
-          list(stated, choice).stream()
-              .map(one -> of(one, references, depth))
+          list(declared, choice).stream()
+              .map(alternative -> of(alternative, references, depth))
               .reduce(JsonShape::or)
               .map(shape::and)
               .orElse(shape);
     }
-    return stated.getBoolean("nullable", false) ? shape.or(NULL) : shape;
+    return declared.getBoolean("nullable", false) ? shape.or(NULL) : shape;
   }
 
   private static JsonShape ofKeywords(
@@ -85,28 +86,29 @@ record JsonShape(
     if (types.equals(NULL.types)) {
       return NULL;
     }
-    Map<String, JsonShape> members = new TreeMap<>();
+    Map<String, JsonShape> fields = new TreeMap<>();
     if (depth > 0) {
-      Map<String, JsonValue> stated = new TreeMap<>();
+      Map<String, JsonValue> declared = new TreeMap<>();
       if (schema.containsKey("properties")) {
-        stated.putAll(schema.getJsonObject("properties"));
+        declared.putAll(schema.getJsonObject("properties"));
       }
       if (schema.containsKey("items")) {
-        stated.put(ITEMS, schema.get("items"));
+        declared.put(ITEMS, schema.get("items"));
       }
       JsonValue others = schema.getOrDefault("additionalProperties", JsonValue.TRUE);
       if (types.contains("object") && !others.equals(JsonValue.FALSE)) {
-        stated.put(OTHERS, others);
+        declared.put(ADDITIONAL_FIELDS, others);
       }
-      stated.forEach((name, member) -> members.put(name, of(member, references, depth - 1)));
+      declared.forEach((name, field) -> fields.put(name, of(field, references, depth - 1)));
     }
-    return new JsonShape(types, texts(stated(schema)), members, texts(list(schema, "required")));
+    return new JsonShape(
+        types, strings(allowedValues(schema)), fields, strings(list(schema, "required")));
   }
 
   private static Set<String> types(JsonObject schema) {
     Set<String> types = new TreeSet<>();
-    if (schema.get("type") instanceof JsonArray several) {
-      types.addAll(texts(several));
+    if (schema.get("type") instanceof JsonArray typeNames) {
+      types.addAll(strings(typeNames));
     } else if (schema.containsKey("type")) {
       types.add(schema.getString("type"));
     } else if (schema.containsKey("properties") || schema.containsKey("additionalProperties")) {
@@ -114,7 +116,7 @@ record JsonShape(
     } else if (schema.containsKey("items")) {
       types.add("array");
     } else {
-      stated(schema).forEach(value -> types.add(typeOf(value)));
+      allowedValues(schema).forEach(value -> types.add(typeOf(value)));
     }
     if (types.isEmpty()) {
       types.add(ANY_TYPE);
@@ -133,8 +135,7 @@ record JsonShape(
     };
   }
 
-  /** The only values, where they are stated. */
-  private static List<JsonValue> stated(JsonObject schema) {
+  private static List<JsonValue> allowedValues(JsonObject schema) {
     return schema.containsKey("const") ? List.of(schema.get("const")) : list(schema, "enum");
   }
 
@@ -142,46 +143,46 @@ record JsonShape(
     return schema.get(keyword) instanceof JsonArray array ? array : List.of();
   }
 
-  private static Set<String> texts(List<JsonValue> values) {
-    return values.stream().map(JsonShape::text).collect(Collectors.toCollection(TreeSet::new));
+  private static Set<String> strings(List<JsonValue> values) {
+    return values.stream().map(JsonShape::string).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static String text(JsonValue value) {
+  private static String string(JsonValue value) {
     return value instanceof JsonString string ? string.getString() : value.toString();
   }
 
-  /** What both describe. */
+  /** Returns the intersection of the two shapes, for {@code allOf}. */
   private JsonShape and(JsonShape other) {
     Set<String> common = new TreeSet<>(types);
-    common.removeIf(type -> !isAmong(type, other.types));
-    other.types.stream().filter(type -> isAmong(type, types)).forEach(common::add);
+    common.removeIf(type -> !isCoveredBy(type, other.types));
+    other.types.stream().filter(type -> isCoveredBy(type, types)).forEach(common::add);
     Set<String> allowed = values.isEmpty() ? other.values : new TreeSet<>(values);
     if (!values.isEmpty() && !other.values.isEmpty()) {
       allowed.retainAll(other.values);
     }
     return new JsonShape(
-        common, allowed, merged(other, JsonShape::and), union(required, other.required));
+        common, allowed, mergeFields(other, JsonShape::and), union(required, other.required));
   }
 
-  /** What one of them describes. */
+  /** Returns the union of the two shapes, for {@code oneOf} and {@code anyOf}. */
   private JsonShape or(JsonShape other) {
-    Set<String> always = new HashSet<>(required);
-    always.retainAll(other.required);
+    Set<String> alwaysRequired = new HashSet<>(required);
+    alwaysRequired.retainAll(other.required);
     if (types.equals(NULL.types)) {
-      always = other.required;
+      alwaysRequired = other.required;
     } else if (other.types.equals(NULL.types)) {
-      always = required;
+      alwaysRequired = required;
     }
     return new JsonShape(
         union(types, other.types),
         values.isEmpty() || other.values.isEmpty() ? Set.of() : union(values, other.values),
-        merged(other, JsonShape::or),
-        always);
+        mergeFields(other, JsonShape::or),
+        alwaysRequired);
   }
 
-  private Map<String, JsonShape> merged(JsonShape other, BinaryOperator<JsonShape> common) {
-    Map<String, JsonShape> all = new TreeMap<>(members);
-    other.members.forEach((name, member) -> all.merge(name, member, common));
+  private Map<String, JsonShape> mergeFields(JsonShape other, BinaryOperator<JsonShape> common) {
+    Map<String, JsonShape> all = new TreeMap<>(fields);
+    other.fields.forEach((name, field) -> all.merge(name, field, common));
     return all;
   }
 
@@ -191,13 +192,13 @@ record JsonShape(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Whether it says nothing. */
+  /** Returns whether the shape allows every JSON value. */
   boolean isAnything() {
     return equals(ANY);
   }
 
-  /** Whether each value of the type is one of these types too. */
-  static boolean isAmong(String type, Set<String> types) {
+  /** Returns whether every value of {@code type} also belongs to one of {@code types}. */
+  static boolean isCoveredBy(String type, Set<String> types) {
     return types.contains(type)
         || types.contains(ANY_TYPE)
         || types.contains(type.replaceAll("\\(.*", ""))

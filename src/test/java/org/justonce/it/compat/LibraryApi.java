@@ -41,12 +41,12 @@ import javassist.bytecode.InnerClassesAttribute;
 import javassist.bytecode.MethodInfo;
 import javassist.bytecode.SignatureAttribute;
 
-/** The public and protected part of a library's classes. */
+/** Extracts and compares the public and protected API of library jars. */
 final class LibraryApi {
 
-  private static final LocalDateTime ANY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+  private static final LocalDateTime FIXED_ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
-  private static final Set<String> OF_SIGNATURES =
+  private static final Set<String> SIGNATURE_ATTRIBUTES =
       Set.of(
           AnnotationDefaultAttribute.tag,
           AnnotationsAttribute.visibleTag,
@@ -58,11 +58,11 @@ final class LibraryApi {
   private LibraryApi() {}
 
   /**
-   * What no longer compiles or links against the later jar, each in a sentence.
+   * Returns one description for each source or binary incompatibility of the later jar.
    *
-   * @param released a library, or its signatures
+   * @param released a released jar, or the output of {@link #writeSignatures} for it
    */
-  static List<String> broken(File released, File later) {
+  static List<String> breakingChanges(File released, File later) {
     Options options = Options.newDefault();
     options.setAccessModifier(AccessModifier.PROTECTED);
     options.setIgnoreMissingClasses(true);
@@ -70,30 +70,33 @@ final class LibraryApi {
         new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
             .compare(new JApiCmpArchive(released, "released"), new JApiCmpArchive(later, "later"));
     new OutputFilter(options).filter(classes);
-    return classes.stream().flatMap(LibraryApi::broken).distinct().toList();
+    return classes.stream().flatMap(LibraryApi::breakingChanges).distinct().toList();
   }
 
-  private static Stream<String> broken(JApiClass type) {
+  private static Stream<String> breakingChanges(JApiClass type) {
     String name = type.getFullyQualifiedName();
     return Stream.of(
-            broken(name, type),
-            broken(name, type.getSuperclass()),
-            type.getInterfaces().stream().flatMap(each -> broken(name, each)),
-            type.getFields().stream().flatMap(each -> broken(name + "." + each.getName(), each)),
-            type.getConstructors().stream().flatMap(each -> broken(name + parameters(each), each)),
+            breakingChanges(name, type),
+            breakingChanges(name, type.getSuperclass()),
+            type.getInterfaces().stream().flatMap(each -> breakingChanges(name, each)),
+            type.getFields().stream()
+                .flatMap(each -> breakingChanges(name + "." + each.getName(), each)),
+            type.getConstructors().stream()
+                .flatMap(each -> breakingChanges(name + parameters(each), each)),
             type.getMethods().stream()
-                .flatMap(each -> broken(name + "." + each.getName() + parameters(each), each)))
-        .flatMap(sentences -> sentences);
+                .flatMap(
+                    each -> breakingChanges(name + "." + each.getName() + parameters(each), each)))
+        .flatMap(changes -> changes);
   }
 
-  private static Stream<String> broken(String name, JApiBehavior behavior) {
+  private static Stream<String> breakingChanges(String name, JApiBehavior behavior) {
     return Stream.concat(
-        broken(name, (JApiCompatibility) behavior),
-        behavior.getParameters().stream().flatMap(parameter -> broken(name, parameter)));
+        breakingChanges(name, (JApiCompatibility) behavior),
+        behavior.getParameters().stream().flatMap(parameter -> breakingChanges(name, parameter)));
   }
 
-  /** An annotation may get a new member if that has a default, and none may lose its default. */
-  private static Stream<String> broken(String name, JApiMethod method) {
+  /** An annotation may gain an element that has a default, and no element may lose its default. */
+  private static Stream<String> breakingChanges(String name, JApiMethod method) {
     boolean hasDefault = hasDefault(method.getNewMethod());
     if (method.getOldMethod().isEmpty() && hasDefault) {
       return Stream.empty();
@@ -101,10 +104,10 @@ final class LibraryApi {
     boolean lostDefault =
         hasDefault(method.getOldMethod()) && method.getNewMethod().isPresent() && !hasDefault;
     return Stream.of(
-            broken(name, (JApiBehavior) method),
-            broken(name, method.getReturnType()),
+            breakingChanges(name, (JApiBehavior) method),
+            breakingChanges(name, method.getReturnType()),
             lostDefault ? Stream.of(name + ": default removed") : Stream.<String>empty())
-        .flatMap(sentences -> sentences);
+        .flatMap(changes -> changes);
   }
 
   private static boolean hasDefault(Optional<CtMethod> method) {
@@ -120,21 +123,26 @@ final class LibraryApi {
         .collect(Collectors.joining(", ", "(", ")"));
   }
 
-  /** As {@code org.justonce.idempotency.Idempotent.lease(): method removed}. */
-  private static Stream<String> broken(String name, JApiCompatibility element) {
+  /**
+   * Describes each change like {@code org.justonce.idempotency.Idempotent.lease(): method removed}.
+   */
+  private static Stream<String> breakingChanges(String name, JApiCompatibility element) {
     return element.getCompatibilityChanges().stream()
         .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
         .map(change -> change.getType().name().toLowerCase(Locale.ROOT).replace('_', ' '))
         .map(change -> name + ": " + change);
   }
 
-  /** Writes the classes of a jar without their code, and without what only they themselves see. */
+  /**
+   * Copies the classes of a jar without method bodies and without private or package-private
+   * members.
+   */
   static void writeSignatures(File library, Path target) throws IOException {
     try (JarFile jar = new JarFile(library);
         JarOutputStream signatures = new JarOutputStream(Files.newOutputStream(target))) {
       for (String name : classes(jar)) {
         JarEntry entry = new JarEntry(name);
-        entry.setTimeLocal(ANY_TIME);
+        entry.setTimeLocal(FIXED_ENTRY_TIME);
         signatures.putNextEntry(entry);
         signatureOf(read(jar, name)).write(new DataOutputStream(signatures));
       }
@@ -164,7 +172,8 @@ final class LibraryApi {
             type.getFields().stream().map(FieldInfo::getAttributes))
         .flatMap(attributes -> attributes)
         .forEach(
-            attributes -> attributes.removeIf(each -> !OF_SIGNATURES.contains(each.getName())));
+            attributes ->
+                attributes.removeIf(each -> !SIGNATURE_ATTRIBUTES.contains(each.getName())));
     type.compact();
     return type;
   }

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What breaks a user of a library is told from what does not, by the signatures alone. */
+/**
+ * Tests that {@link LibraryApi} tells breaking changes from compatible ones by signatures alone.
+ */
 class LibraryApiTest {
 
   private static final String RELEASED =
@@ -65,8 +67,8 @@ class LibraryApiTest {
   @TempDir private Path folder;
 
   @Test
-  void whatBreaksUsersIsNamedAndNothingElse() throws IOException {
-    assertThat(LibraryApi.broken(signatures(), jar("later", LATER)))
+  void onlyBreakingChangesAreReported() throws IOException {
+    assertThat(LibraryApi.breakingChanges(signatures(), jar("later", LATER)))
         .containsExactlyInAnyOrder(
             "library.Shop.MOST: field type changed",
             "library.Shop.close(): method now throws checked exception",
@@ -87,17 +89,17 @@ class LibraryApiTest {
         "(int units, int price, int tax) { public Line(int units, int price) { this(units, price, 0); } }",
         "(int price, int units) {}"
       })
-  void changedRecordComponentsAreSeenThoughAllSignaturesStay(String changed)
+  void changedRecordComponentsAreDetectedEvenIfAllSignaturesRemain(String changed)
       throws IOException, ClassNotFoundException {
     String source =
         "package library; public class Shop { public record Line%s record Hidden(int x) {} }";
     File released = jar("released", source.formatted("(int units, int price) {}"));
     File later = jar("later", source.formatted(changed));
-    String promise = "library.Shop$Line(int units, int price)";
+    String releasedRecord = "library.Shop$Line(int units, int price)";
 
-    assertThat(LibraryApi.broken(released, later)).isEmpty();
-    assertThat(RecordComponents.of(released)).containsExactly(promise);
-    assertThat(RecordComponents.of(later)).hasSize(1).doesNotContain(promise);
+    assertThat(LibraryApi.breakingChanges(released, later)).isEmpty();
+    assertThat(RecordComponents.of(released)).containsExactly(releasedRecord);
+    assertThat(RecordComponents.of(later)).hasSize(1).doesNotContain(releasedRecord);
   }
 
   private File signatures() throws IOException {

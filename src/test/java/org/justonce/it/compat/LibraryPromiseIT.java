@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.BuildOutput;
 
-/** An application that was built with a released library is built and runs with this one. */
+/** Tests that the library jars are source and binary compatible with every release. */
 class LibraryPromiseIT {
 
   /**
-   * The records to which a later release has added components, so that no build can serve both. The
-   * later form is the promise.
+   * For each release, the records to which a later release added components. No build can match
+   * both forms, so the later form is the one that must be kept.
    */
   private static final Map<String, List<String>> EXTENDED_SINCE =
       Map.of(
@@ -37,7 +37,7 @@ class LibraryPromiseIT {
     }
     Promises.write("records.txt", records);
 
-    assertThat(Promises.gone(release, "records.txt", records))
+    assertThat(Promises.missingLines(release, "records.txt", records))
         .as("released records whose components have changed")
         .map(line -> line.substring(0, line.indexOf('(')))
         .containsExactlyElementsOf(EXTENDED_SINCE.getOrDefault(release, List.of()));
@@ -56,11 +56,10 @@ class LibraryPromiseIT {
     "schema-55, layers.jar",
     "schema-55, client.jar"
   })
-  void everyPublicOrProtectedPartOfTheReleasedClassesIsAsItWas(String release, String jar)
-      throws IOException {
+  void thePublicAndProtectedApiHasNoBreakingChanges(String release, String jar) throws IOException {
     File built = BuildOutput.ofLibraries("justonce-" + jar).toFile();
-    LibraryApi.writeSignatures(built, Promises.tested(jar));
+    LibraryApi.writeSignatures(built, Promises.outputFile(jar));
 
-    assertThat(LibraryApi.broken(Promises.released(release, jar), built)).isEmpty();
+    assertThat(LibraryApi.breakingChanges(Promises.released(release, jar), built)).isEmpty();
   }
 }

@@ -18,34 +18,39 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.ProductSources;
 
 /**
- * Settings keep their names, and so do the queue, the topic and the resources that a server, a
- * broker or an application defines for this one.
+ * Tests that the released names of settings, queues, topics and JNDI resources still occur in the
+ * sources.
  *
- * <p>A name with a part that operators choose has {@code *} for it.
+ * <p>In a name, {@code *} stands for a part that the operator chooses.
  */
 class NamesPromiseTest {
 
   private static final String FILE = "names.txt";
 
-  /** A whole text of a Java file, an attribute or a variable of the server, or a property. */
+  /**
+   * Matches a complete name in a Java string, an XML attribute, a server variable or a property
+   * key.
+   */
   private static final Pattern NAME =
       Pattern.compile(
           "(?m)(?:\"|\\$\\{|^)"
               + "(justonce\\.(?:[a-z0-9-]+\\.)*[a-z0-9-]+|justonce/[\\w-]+|(?:jdbc|jms)/justonce)"
               + "(?:\"|}|=)");
 
-  private static final Pattern BEGINNING = Pattern.compile("\"(justonce\\.(?:[a-z0-9-]+\\.)+)\"");
-  private static final Pattern END = Pattern.compile("\"(\\.[a-z0-9-]+)\"");
+  private static final Pattern NAME_PREFIX = Pattern.compile("\"(justonce\\.(?:[a-z0-9-]+\\.)+)\"");
+  private static final Pattern NAME_SUFFIX = Pattern.compile("\"(\\.[a-z0-9-]+)\"");
 
-  /** Where the settings of the gateway and of endpoints stand behind a prefix. */
+  /** Matches the gateway and endpoint settings, which the code appends to a prefix. */
   private static final Pattern AFTER_PREFIX =
       Pattern.compile("(?:name = PREFIX \\+ |\\b(?:text|number|isSecond|apply)\\()\"([a-z.-]+)\"");
 
-  private static final Pattern OF_LAUNCHER = Pattern.compile("\\bget\\(\"(http\\.[a-z.]+)\"");
+  private static final Pattern LAUNCHER_SETTING = Pattern.compile("\\bget\\(\"(http\\.[a-z.]+)\"");
 
-  private static final Pattern OF_ROUTE = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
+  private static final Pattern ROUTE_SETTING = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
 
-  /** Still accepted. They tuned ways of sending that are gone. */
+  /**
+   * Settings that are still accepted, although the sending modes that they tuned no longer exist.
+   */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("justonce.outbox.async-factory", "justonce.outbox.senders");
 
@@ -55,12 +60,12 @@ class NamesPromiseTest {
     Set<String> names = namesInSources();
     names.addAll(WITHOUT_EFFECT);
     Promises.write(FILE, names);
-    assertThat(Promises.gone(release, FILE, names))
+    assertThat(Promises.missingLines(release, FILE, names))
         .as("released names that nothing reads")
         .isEmpty();
   }
 
-  /** A setting that the patterns miss would be promised by no release. */
+  /** Guards the patterns above: a setting that they miss would not be recorded for any release. */
   @Test
   void everyDocumentedSettingIsFound() throws IOException {
     String manual =
@@ -68,7 +73,7 @@ class NamesPromiseTest {
             .replaceAll("<[a-z]+>", "*")
             .replace(".demo.", ".*.");
 
-    assertThat(found(Pattern.compile("(?m)^\\| `(justonce\\.[a-z0-9.*-]+)`"), manual))
+    assertThat(findAll(Pattern.compile("(?m)^\\| `(justonce\\.[a-z0-9.*-]+)`"), manual))
         .isNotEmpty()
         .isSubsetOf(namesInSources());
   }
@@ -94,22 +99,22 @@ class NamesPromiseTest {
   }
 
   private static Set<String> names(String text) {
-    Set<String> names = new TreeSet<>(found(NAME, text));
-    found(OF_LAUNCHER, text).forEach(name -> names.add("justonce." + name));
-    for (String beginning : found(BEGINNING, text)) {
-      found(END, text).forEach(end -> names.add(beginning + "*" + end));
-      found(AFTER_PREFIX, text).forEach(end -> names.add(beginning + end));
-      found(OF_ROUTE, text).forEach(end -> names.add(beginning + "routes.*." + end));
+    Set<String> names = new TreeSet<>(findAll(NAME, text));
+    findAll(LAUNCHER_SETTING, text).forEach(name -> names.add("justonce." + name));
+    for (String prefix : findAll(NAME_PREFIX, text)) {
+      findAll(NAME_SUFFIX, text).forEach(suffix -> names.add(prefix + "*" + suffix));
+      findAll(AFTER_PREFIX, text).forEach(suffix -> names.add(prefix + suffix));
+      findAll(ROUTE_SETTING, text).forEach(suffix -> names.add(prefix + "routes.*." + suffix));
     }
     return names;
   }
 
-  private static List<String> found(Pattern pattern, String text) {
+  private static List<String> findAll(Pattern pattern, String text) {
     return pattern.matcher(text).results().map(result -> result.group(1)).toList();
   }
 
   @Test
-  void aNameIsKnownWhereItIsReadAndNotWhereATextTellsOfIt() {
+  void aNameCountsWhereItIsReadButNotWhereAMessageMentionsIt() {
     assertThat(
             names(
                 """

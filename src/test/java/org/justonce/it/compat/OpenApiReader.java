@@ -10,10 +10,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.justonce.it.compat.PublishedApi.Promise;
 
-/** Finds the promises in an OpenAPI document, for {@link PublishedApi}. */
+/**
+ * Flattens an OpenAPI document into the entries of a {@link PublishedApi}, one for each operation,
+ * parameter, header and field.
+ */
 final class OpenApiReader {
 
-  private static final Set<String> VERBS =
+  private static final Set<String> HTTP_METHODS =
       Set.of("get", "post", "put", "delete", "patch", "head", "options", "trace");
 
   private final JsonObject document;
@@ -28,35 +31,35 @@ final class OpenApiReader {
         .forEach(
             (path, item) ->
                 item.keySet().stream()
-                    .filter(VERBS::contains)
+                    .filter(HTTP_METHODS::contains)
                     .forEach(verb -> readOperation(verb, path, item)));
     return promises;
   }
 
   private void readOperation(String verb, String path, JsonObject item) {
     JsonObject operation = item.getJsonObject(verb);
-    String place = verb.toUpperCase(Locale.ROOT) + " " + path.replaceAll("\\{[^}]*}", "{}");
-    put(place, false);
-    put(place + " login", needsLogin(operation));
+    String location = verb.toUpperCase(Locale.ROOT) + " " + path.replaceAll("\\{[^}]*}", "{}");
+    put(location, false);
+    put(location + " login", needsLogin(operation));
     Stream.of(item, operation)
         .flatMap(owner -> array(owner, "parameters").stream())
-        .map(this::resolved)
+        .map(this::resolve)
         .forEach(
             parameter ->
                 put(
-                    place + " " + parameter.getString("in") + ":" + name(parameter, path),
+                    location + " " + parameter.getString("in") + ":" + name(parameter, path),
                     parameter.getBoolean("required", false),
                     shape(parameter)));
     if (operation.containsKey("requestBody")) {
-      JsonObject body = resolved(operation.get("requestBody"));
-      put(place + " request", body.getBoolean("required", false));
-      readContent(place + " request", body);
+      JsonObject body = resolve(operation.get("requestBody"));
+      put(location + " request", body.getBoolean("required", false));
+      readContent(location + " request", body);
     }
     objects(operation, "responses")
         .forEach(
             (status, response) -> {
               if (status.startsWith("2") || status.startsWith("3")) {
-                readAnswer(place + PublishedApi.ANSWER + status, response);
+                readResponse(location + PublishedApi.RESPONSE + status, response);
               } else {
                 readProblems(status, response);
               }
@@ -64,11 +67,12 @@ final class OpenApiReader {
   }
 
   private boolean needsLogin(JsonObject operation) {
-    JsonArray ways = array(operation.containsKey("security") ? operation : document, "security");
-    return !ways.isEmpty() && !ways.contains(JsonValue.EMPTY_JSON_OBJECT);
+    JsonArray requirements =
+        array(operation.containsKey("security") ? operation : document, "security");
+    return !requirements.isEmpty() && !requirements.contains(JsonValue.EMPTY_JSON_OBJECT);
   }
 
-  /** Clients do not see what a part of the path is called, only which part it is. */
+  /** Identifies a path parameter by its position, because clients never send its name. */
   private static String name(JsonObject parameter, String path) {
     String name = parameter.getString("name");
     if (!parameter.getString("in").equals("path")) {
@@ -78,23 +82,23 @@ final class OpenApiReader {
     return String.valueOf(before.chars().filter(character -> character == '{').count());
   }
 
-  private void readAnswer(String place, JsonObject response) {
-    put(place, false);
+  private void readResponse(String location, JsonObject response) {
+    put(location, false);
     objects(response, "headers")
-        .forEach((name, header) -> put(place + " header:" + name, false, shape(header)));
-    readContent(place, response);
+        .forEach((name, header) -> put(location + " header:" + name, false, shape(header)));
+    readContent(location, response);
   }
 
   private void readProblems(String status, JsonObject response) {
-    readAnswer(PublishedApi.PROBLEM, response);
+    readResponse(PublishedApi.PROBLEM, response);
     objects(response, "content").values().stream()
         .flatMap(media -> objects(media, "examples").keySet().stream())
         .forEach(code -> put(PublishedApi.PROBLEM + " " + status + " " + code, false));
   }
 
-  private void readContent(String place, JsonObject owner) {
+  private void readContent(String location, JsonObject owner) {
     objects(owner, "content")
-        .forEach((type, media) -> put(place + " " + type, false, shape(media)));
+        .forEach((type, media) -> put(location + " " + type, false, shape(media)));
   }
 
   private static JsonArray array(JsonObject owner, String name) {
@@ -106,13 +110,13 @@ final class OpenApiReader {
     owner
         .getOrDefault(name, JsonValue.EMPTY_JSON_OBJECT)
         .asJsonObject()
-        .forEach((key, value) -> objects.put(key, resolved(value)));
+        .forEach((key, value) -> objects.put(key, resolve(value)));
     return objects;
   }
 
-  private JsonObject resolved(JsonValue value) {
+  private JsonObject resolve(JsonValue value) {
     JsonObject object = value.asJsonObject();
-    return object.containsKey("$ref") ? resolved(target(object)) : object;
+    return object.containsKey("$ref") ? resolve(target(object)) : object;
   }
 
   private JsonObject target(JsonObject reference) {
@@ -123,28 +127,29 @@ final class OpenApiReader {
     return JsonShape.of(owner.get("schema"), this::target);
   }
 
-  private void put(String place, boolean required) {
-    promises.put(place, new Promise(required, Set.of(), Set.of()));
+  private void put(String location, boolean required) {
+    promises.put(location, new Promise(required, Set.of(), Set.of()));
   }
 
-  private void put(String place, boolean required, JsonShape shape) {
-    put(place, " ", required, shape);
+  private void put(String location, boolean required, JsonShape shape) {
+    put(location, " ", required, shape);
   }
 
-  private void put(String place, String beforeMembers, boolean required, JsonShape shape) {
-    boolean isRead = PublishedApi.isAnswer(place);
-    promises.put(place, new Promise(required, shape.types(), isRead ? Set.of() : shape.values()));
+  private void put(String location, String separator, boolean required, JsonShape shape) {
+    boolean isResponse = PublishedApi.isResponse(location);
+    promises.put(
+        location, new Promise(required, shape.types(), isResponse ? Set.of() : shape.values()));
     shape
-        .members()
+        .fields()
         .forEach(
-            (name, member) -> {
-              boolean isItemOfMember = name.equals(JsonShape.ITEMS) && beforeMembers.equals(".");
-              if (!isRead || !name.equals(JsonShape.OTHERS) || !member.isAnything()) {
+            (name, field) -> {
+              boolean isItemOfField = name.equals(JsonShape.ITEMS) && separator.equals(".");
+              if (!isResponse || !name.equals(JsonShape.ADDITIONAL_FIELDS) || !field.isAnything()) {
                 put(
-                    place + (isItemOfMember ? "" : beforeMembers) + name,
+                    location + (isItemOfField ? "" : separator) + name,
                     ".",
                     shape.required().contains(name),
-                    member);
+                    field);
               }
             });
   }

@@ -8,7 +8,7 @@ import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.importer.ExplodedImporter;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 
-/** A folder with all that is in it, kept as one small file. */
+/** A folder that is stored as a ZIP file. */
 record PackedFolder(Path zip) {
 
   void pack(Path folder) {
@@ -18,7 +18,7 @@ record PackedFolder(Path zip) {
         .exportTo(zip.toFile(), true);
   }
 
-  /** Into a folder that does not exist yet, in one that does. */
+  /** Extracts the files into a new folder, whose parent must exist. */
   void unpack(Path folder) {
     ShrinkWrap.create(ZipImporter.class)
         .importFrom(zip.toFile())

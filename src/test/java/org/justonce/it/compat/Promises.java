@@ -9,20 +9,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the releases promised to the programs that use them. Each run also writes down what the
- * state promises that it tests, to be kept when that is released.
+ * The files that record each release's public interface: API, names, metrics and library
+ * signatures. Each test run writes the same files for the current build, to be checked in when it
+ * is released.
  */
 final class Promises {
 
   private static final Path RELEASED = Path.of("src/test/resources/released");
-  private static final Path TESTED = Path.of("target/promises");
+  private static final Path CURRENT_BUILD = Path.of("target/promises");
 
-  /** For {@code @MethodSource}. */
+  /** The {@code @MethodSource} that runs a test once for each release. */
   static final String RELEASES = "org.justonce.it.compat.Promises#releases";
 
   private Promises() {}
 
-  /** The names of their folders. */
+  /** Returns the folder name of each release. */
   static List<String> releases() {
     return List.of("schema-15", "schema-30", "schema-39", "schema-55");
   }
@@ -31,7 +32,6 @@ final class Promises {
     return RELEASED.resolve(release).resolve(name).toFile();
   }
 
-  /** The lines of a file of a release. */
   static List<String> releasedLines(String release, String name) {
     try {
       return Files.readAllLines(released(release, name).toPath());
@@ -40,15 +40,17 @@ final class Promises {
     }
   }
 
-  /** The lines of that file that are not among those of the tested state. */
-  static List<String> gone(String release, String name, Set<String> tested) {
-    return releasedLines(release, name).stream().filter(line -> !tested.contains(line)).toList();
+  /** Returns the lines of a release's file that the current build no longer has. */
+  static List<String> missingLines(String release, String name, Set<String> currentLines) {
+    return releasedLines(release, name).stream()
+        .filter(line -> !currentLines.contains(line))
+        .toList();
   }
 
-  /** Where a file of the tested state is written. */
-  static Path tested(String name) {
+  /** Returns the path at which the current build's version of a file is written. */
+  static Path outputFile(String name) {
     try {
-      return Files.createDirectories(TESTED).resolve(name);
+      return Files.createDirectories(CURRENT_BUILD).resolve(name);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -56,7 +58,7 @@ final class Promises {
 
   static void write(String name, Iterable<String> lines) {
     try {
-      Files.write(tested(name), lines);
+      Files.write(outputFile(name), lines);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

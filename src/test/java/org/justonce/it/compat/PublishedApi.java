@@ -14,145 +14,148 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an OpenAPI document promises to clients, whatever its wording, and whether a later document
- * keeps it: a client may go on sending what it sent, and goes on finding what it read.
+ * The guarantees of an OpenAPI document, in a form that can be checked for backward compatibility.
+ * A later document must accept the same requests and return at least the same response fields.
  *
- * <p>Of problems the codes with their statuses and the members are promised, not which operation
- * answers with them.
+ * <p>For errors, the problem codes, their statuses and the problem fields are guaranteed, but not
+ * which operation returns them.
  *
- * @param promises by their place, as {@code POST /api/v1/orders request application/json
- *     lines[].sku}
+ * @param promises the guarantees by location, such as {@code POST /api/v1/orders request
+ *     application/json lines[].sku}
  */
 record PublishedApi(Map<String, Promise> promises) {
 
-  static final String ANSWER = " answer:";
+  static final String RESPONSE = " answer:";
   static final String PROBLEM = "problem";
 
-  private static final String FACTS = ": ";
+  private static final String SEPARATOR = ": ";
   private static final String REQUIRED = "required";
-  private static final String VALUE = " =";
+  private static final String VALUE_PREFIX = " =";
 
   /**
-   * What is promised of one place.
+   * The guarantee for one element of the API, such as a parameter or a field.
    *
-   * @param required whether a request must have it, or an answer always has it
-   * @param types as {@link JsonShape} has them; none for what has no value of its own
-   * @param values the only ones that a request may have; empty when there are others
+   * @param required whether a request must have the element, or a response always has it
+   * @param types the types in the notation of {@link JsonShape}; empty if the element has no value
+   * @param values the values that a request may use; empty if they are not restricted
    */
   record Promise(boolean required, Set<String> types, Set<String> values) {
 
-    private static Promise parse(String facts) {
-      List<String> parts = Arrays.asList(facts.split(VALUE));
+    private static Promise parse(String description) {
+      List<String> parts = Arrays.asList(description.split(VALUE_PREFIX));
       Set<String> types = new TreeSet<>(Arrays.asList(parts.get(0).split(" ")));
       types.remove("");
       boolean required = types.remove(REQUIRED);
       return new Promise(required, types, new TreeSet<>(parts.subList(1, parts.size())));
     }
 
-    private String facts() {
+    private String describe() {
       String words =
           Stream.concat(required ? Stream.of(REQUIRED) : Stream.empty(), types.stream())
               .collect(Collectors.joining(" "));
-      return words + values.stream().map(VALUE::concat).collect(Collectors.joining());
+      return words + values.stream().map(VALUE_PREFIX::concat).collect(Collectors.joining());
     }
   }
 
-  /** Reads the document of a server. */
   static PublishedApi of(JsonObject document) {
     return new PublishedApi(new OpenApiReader(document).read());
   }
 
-  /** Reads what {@link #lines} has written. */
+  /** Parses the format of {@link #lines}. */
   static PublishedApi parse(List<String> lines) {
     Map<String, Promise> promises = new TreeMap<>();
     for (String line : lines) {
-      String[] parts = line.split(FACTS, 2);
+      String[] parts = line.split(SEPARATOR, 2);
       promises.put(parts[0], Promise.parse(parts.length == 1 ? "" : parts[1]));
     }
     return new PublishedApi(promises);
   }
 
-  /** One for each promise, sorted. */
+  /** Returns one line for each guarantee, sorted by location. */
   List<String> lines() {
     return promises.entrySet().stream()
         .map(
             promise -> {
-              String facts = promise.getValue().facts();
-              return promise.getKey() + (facts.isEmpty() ? "" : FACTS + facts);
+              String description = promise.getValue().describe();
+              return promise.getKey() + (description.isEmpty() ? "" : SEPARATOR + description);
             })
         .toList();
   }
 
-  static boolean isAnswer(String place) {
-    return place.contains(ANSWER) || place.startsWith(PROBLEM);
+  static boolean isResponse(String location) {
+    return location.contains(RESPONSE) || location.startsWith(PROBLEM);
   }
 
-  /** What this promises and the later one does not keep, each in a sentence. */
-  List<String> brokenBy(PublishedApi later) {
-    List<String> broken = new ArrayList<>();
-    Set<String> gone = new TreeSet<>(promises.keySet());
-    gone.removeAll(later.promises.keySet());
-    gone.stream()
-        .filter(place -> container(place, gone).isEmpty())
-        .forEach(place -> broken.add(place + " is gone"));
+  /** Returns one description for each breaking change in the later API. */
+  List<String> breakingChangesIn(PublishedApi later) {
+    List<String> changes = new ArrayList<>();
+    Set<String> removed = new TreeSet<>(promises.keySet());
+    removed.removeAll(later.promises.keySet());
+    removed.stream()
+        .filter(location -> container(location, removed).isEmpty())
+        .forEach(location -> changes.add(location + " is gone"));
     later.promises.forEach(
-        (place, now) -> {
-          Promise before = promises.get(place);
+        (location, now) -> {
+          Promise before = promises.get(location);
           if (before == null) {
-            if (now.required && isNewInKnown(place, later)) {
-              broken.add(place + " is new and required");
+            if (now.required && isInExistingRequestPart(location, later)) {
+              changes.add(location + " is new and required");
             }
-          } else if (isAnswer(place)) {
-            compareRead(place, before, now, broken);
+          } else if (isResponse(location)) {
+            compareResponse(location, before, now, changes);
           } else {
-            compareSent(place, before, now, broken);
+            compareRequest(location, before, now, changes);
           }
         });
-    return broken;
+    return changes;
   }
 
-  /** Whether clients already send what the place is in. */
-  private boolean isNewInKnown(String place, PublishedApi later) {
-    return !isAnswer(place)
-        && container(place, later.promises.keySet()).filter(promises::containsKey).isPresent();
+  /** Returns whether the location is inside a part of a request that this API already has. */
+  private boolean isInExistingRequestPart(String location, PublishedApi later) {
+    return !isResponse(location)
+        && container(location, later.promises.keySet()).filter(promises::containsKey).isPresent();
   }
 
-  /** The innermost of the places that this one is in. */
-  private static Optional<String> container(String place, Set<String> places) {
-    return places.stream()
-        .filter(outer -> place.startsWith(outer) && place.length() > outer.length())
-        .filter(outer -> " .[".indexOf(place.charAt(outer.length())) >= 0)
+  /** Returns the innermost of the given locations that encloses {@code location}. */
+  private static Optional<String> container(String location, Set<String> locations) {
+    return locations.stream()
+        .filter(outer -> location.startsWith(outer) && location.length() > outer.length())
+        .filter(outer -> " .[".indexOf(location.charAt(outer.length())) >= 0)
         .max(Comparator.comparingInt(String::length));
   }
 
-  private static void compareRead(String place, Promise before, Promise now, List<String> broken) {
+  private static void compareResponse(
+      String location, Promise before, Promise now, List<String> changes) {
     if (before.required && !now.required) {
-      broken.add(place + " may be missing now");
+      changes.add(location + " may be missing now");
     }
     now.types.stream()
-        .filter(type -> !JsonShape.isAmong(type, before.types))
+        .filter(type -> !JsonShape.isCoveredBy(type, before.types))
         .forEach(
             type ->
-                broken.add("%s may be %s now, not only %s".formatted(place, type, before.types)));
+                changes.add(
+                    "%s may be %s now, not only %s".formatted(location, type, before.types)));
   }
 
-  private static void compareSent(String place, Promise before, Promise now, List<String> broken) {
+  private static void compareRequest(
+      String location, Promise before, Promise now, List<String> changes) {
     if (now.required && !before.required) {
-      broken.add(place + " is required now");
+      changes.add(location + " is required now");
     }
     before.types.stream()
-        .filter(type -> !JsonShape.isAmong(type, now.types))
-        // the server has never read a wider integer
+        .filter(type -> !JsonShape.isCoveredBy(type, now.types))
+        // narrowing to int64 is safe, because the server has never accepted a wider integer
         .filter(type -> !(type.equals("integer") && now.types.contains("integer(int64)")))
         .forEach(
             type ->
-                broken.add("%s may not be %s any more, only %s".formatted(place, type, now.types)));
+                changes.add(
+                    "%s may not be %s any more, only %s".formatted(location, type, now.types)));
     if (before.values.isEmpty() && !now.values.isEmpty()) {
-      broken.add("%s may only be one of %s now".formatted(place, now.values));
+      changes.add("%s may only be one of %s now".formatted(location, now.values));
     } else if (!now.values.isEmpty()) {
       before.values.stream()
           .filter(value -> !now.values.contains(value))
-          .forEach(value -> broken.add("%s may not be %s any more".formatted(place, value)));
+          .forEach(value -> changes.add("%s may not be %s any more".formatted(location, value)));
     }
   }
 }

@@ -11,11 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What takes something away from clients is told from what does not. */
+/** Tests that {@link PublishedApi} tells breaking API changes from compatible ones. */
 class PublishedApiTest {
 
   private static final String REQUEST = "POST /orders/{} request application/json";
-  private static final String ANSWER = "POST /orders/{} answer:200 application/json";
+  private static final String RESPONSE = "POST /orders/{} answer:200 application/json";
 
   private static final String OPERATION =
       """
@@ -45,24 +45,24 @@ class PublishedApiTest {
     }
   }
 
-  /** What clients lose when a text of the document gives way to another. */
-  private static List<String> broken(String before, String after) {
+  /** Returns the breaking changes caused by replacing a string in the sample document. */
+  private static List<String> breakingChanges(String before, String after) {
     assertThat(OPERATION).contains(before);
-    return api(OPERATION).brokenBy(api(OPERATION.replace(before, after)));
+    return api(OPERATION).breakingChangesIn(api(OPERATION.replace(before, after)));
   }
 
   @Test
-  void thePromisesAreWrittenOneOnALineAndReadAgain() {
+  void theApiIsWrittenAsLinesAndParsedBack() {
     PublishedApi api = api(OPERATION);
     assertThat(api.lines())
         .containsExactly(
             "POST /orders/{}",
-            ANSWER.replace(" application/json", ""),
-            ANSWER + ": object",
-            ANSWER + " id: required string(uuid)",
-            ANSWER + " lines: array",
-            ANSWER + " lines[]: object",
-            ANSWER + " lines[].price: integer",
+            RESPONSE.replace(" application/json", ""),
+            RESPONSE + ": object",
+            RESPONSE + " id: required string(uuid)",
+            RESPONSE + " lines: array",
+            RESPONSE + " lines[]: object",
+            RESPONSE + " lines[].price: integer",
             "POST /orders/{} answer:200 header:ETag: string",
             "POST /orders/{} login",
             "POST /orders/{} path:1: required string",
@@ -98,14 +98,14 @@ class PublishedApiTest {
           "order-not-found"  | "not-found"         | problem 404 order-not-found is gone
           {"code"            | {"kind"             | problem application/problem+json code is gone
           """)
-  void whatIsTakenAwayIsNamedWithoutWhatWasInIt(String before, String after, String sentence) {
-    assertThat(broken(before, after == null ? "" : after)).containsExactly(sentence);
+  void aRemovedElementIsReportedWithoutItsChildren(String before, String after, String expected) {
+    assertThat(breakingChanges(before, after == null ? "" : after)).containsExactly(expected);
   }
 
   @Test
-  void aMediaTypeThatIsTakenAwayIsNamed() {
-    assertThat(broken("application/json", "text/json"))
-        .containsExactly(ANSWER + " is gone", REQUEST + " is gone");
+  void aRemovedMediaTypeIsReported() {
+    assertThat(breakingChanges("application/json", "text/json"))
+        .containsExactly(RESPONSE + " is gone", REQUEST + " is gone");
   }
 
   @ParameterizedTest
@@ -120,23 +120,23 @@ class PublishedApiTest {
           {"post": {          | {"post": {"security": [{"apiKey": []}],     | login is required now
           "parameters": [     | "parameters": [{"name": "X", "in": "header", "required": true, "schema": {}}, | header:X is new and required
           """)
-  void whatIsNewlyRequiredIsNamed(String before, String after, String sentence) {
-    assertThat(broken(before, after)).containsExactly("POST /orders/{} " + sentence);
+  void aNewlyRequiredElementIsReported(String before, String after, String expected) {
+    assertThat(breakingChanges(before, after)).containsExactly("POST /orders/{} " + expected);
   }
 
   @Test
-  void aNewMemberOfARequestMayBeRequiredOnlyWithinWhatIsNewToo() {
-    String member = "\"sku\": {\"type\": \"string\"}";
+  void aNewRequestFieldMayBeRequiredOnlyInsideANewObject() {
+    String field = "\"sku\": {\"type\": \"string\"}";
     assertThat(
-            broken(
-                member,
-                member
+            breakingChanges(
+                field,
+                field
                     + """
                     , "ship": {"type": "object", "required": ["to"], "properties": {
                       "to": {"type": "string"}}}"""))
         .isEmpty();
     assertThat(
-            broken(
+            breakingChanges(
                 "\"required\": [\"sku\"], \"properties\": {",
                 """
                 "required": ["sku", "ship"], "properties": {"ship": {"type": "object",
@@ -150,40 +150,40 @@ class PublishedApiTest {
     PublishedApi plain = api(OPERATION.replace(parameter, "{\"type\": \"integer\"}"));
     String sized = OPERATION.replace(parameter, "{\"type\": \"integer\", \"format\": \"int64\"}");
 
-    assertThat(plain.brokenBy(api(sized))).isEmpty();
-    assertThat(plain.brokenBy(api(sized.replace("int64", "int32")))).hasSize(1);
+    assertThat(plain.breakingChangesIn(api(sized))).isEmpty();
+    assertThat(plain.breakingChangesIn(api(sized.replace("int64", "int32")))).hasSize(1);
   }
 
   @Test
-  void aChangedTypeIsNamed() {
+  void aChangedTypeIsReported() {
     assertThat(
-            broken(
+            breakingChanges(
                 "\"dry\", \"in\": \"query\", \"schema\": {\"type\": \"boolean\"",
                 "\"dry\", \"in\": \"query\", \"schema\": {\"type\": \"integer\""))
         .containsExactly("POST /orders/{} query:dry may not be boolean any more, only [integer]");
-    assertThat(broken("\"format\": \"uuid\"", "\"format\": \"uri\""))
-        .containsExactly(ANSWER + " id may be string(uri) now, not only [string(uuid)]");
+    assertThat(breakingChanges("\"format\": \"uuid\"", "\"format\": \"uri\""))
+        .containsExactly(RESPONSE + " id may be string(uri) now, not only [string(uuid)]");
     assertThat(
-            broken(
+            breakingChanges(
                 "\"price\": {\"type\": \"integer\"}",
                 "\"price\": {\"type\": [\"integer\", \"null\"]}"))
-        .containsExactly(ANSWER + " lines[].price may be null now, not only [integer]");
+        .containsExactly(RESPONSE + " lines[].price may be null now, not only [integer]");
     assertThat(
-            broken(
+            breakingChanges(
                 "\"additionalProperties\": {\"type\": \"string\"}",
                 "\"additionalProperties\": {\"type\": \"integer\"}"))
         .containsExactly(REQUEST + " notes.* may not be string any more, only [integer]");
     assertThat(
-            broken(
+            breakingChanges(
                 "\"sku\": {\"type\": \"string\"",
                 "\"sku\": {\"type\": \"string\", \"enum\": [\"a\"]"))
         .containsExactly(REQUEST + " sku may only be one of [a] now");
   }
 
   @Test
-  void anAnswersMemberThatWasAlwaysThereStaysSo() {
-    assertThat(broken("\"required\": [\"id\"],", ""))
-        .containsExactly(ANSWER + " id may be missing now");
+  void aRequiredResponseFieldMustStayRequired() {
+    assertThat(breakingChanges("\"required\": [\"id\"],", ""))
+        .containsExactly(RESPONSE + " id may be missing now");
   }
 
   @ParameterizedTest
@@ -201,18 +201,17 @@ class PublishedApiTest {
           "200":               | "202": {}, "200":
           "price":             | "currency": {"type": "string"}, "price":
           """)
-  void whatIsAddedOrAllowedTakesNothingAway(String before, String after) {
-    assertThat(broken(before, after == null ? "" : after)).isEmpty();
+  void additionsAndRelaxedConstraintsAreCompatible(String before, String after) {
+    assertThat(breakingChanges(before, after == null ? "" : after)).isEmpty();
   }
 
   @Test
-  void aPartOfThePathMayBeCalledOtherwise() {
+  void aPathParameterMayBeRenamed() {
     String renamed =
         OPERATION.replace("{id}", "{order}").replace("\"id\", \"in\"", "\"order\", \"in\"");
     assertThat(api(renamed)).isEqualTo(api(OPERATION));
   }
 
-  /** One schema, put in many ways. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -223,12 +222,12 @@ class PublishedApiTest {
         "{'anyOf': [{'const': 'S', 'type': 'string'}, {'const': 'L', 'type': 'string'}, {'type': 'null'}]}",
         "{'type': 'string', 'nullable': true, 'enum': ['S', 'L']}"
       })
-  void aSchemaMeansTheSameHoweverItIsPut(String schema) {
-    assertThat(ofRequest(schema).lines())
+  void equivalentSchemasAreNormalizedAlike(String schema) {
+    assertThat(apiWithRequestSchema(schema).lines())
         .contains("POST /sizes request application/json: null string =L =S =null");
   }
 
-  private static PublishedApi ofRequest(String schema) {
+  private static PublishedApi apiWithRequestSchema(String schema) {
     return api(
         """
         {'paths': {'/sizes': {'post': {
@@ -248,9 +247,9 @@ class PublishedApiTest {
   }
 
   @Test
-  void alternativesRequireWhatEachOfThemRequires() {
+  void aFieldIsRequiredOnlyIfAllAlternativesRequireIt() {
     PublishedApi api =
-        ofRequest(
+        apiWithRequestSchema(
             """
             {'oneOf': [
               {'type': 'object', 'additionalProperties': false, 'required': ['action', 'order'],
@@ -264,10 +263,10 @@ class PublishedApiTest {
   }
 
   @Test
-  void aRecursiveSchemaMeansTheSameWhereverItsReferenceStands() {
-    PublishedApi referenced = ofRequest("{'$ref': '#/components/schemas/Tree'}");
+  void aRecursiveSchemaIsTheSameReferencedOrInlined() {
+    PublishedApi referenced = apiWithRequestSchema("{'$ref': '#/components/schemas/Tree'}");
     PublishedApi inlined =
-        ofRequest(
+        apiWithRequestSchema(
             """
             {'type': 'object', 'additionalProperties': false, 'required': ['name'],
               'properties': {'name': {'type': 'string'},

@@ -31,40 +31,42 @@ import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 
 /**
- * What a release had stored when its server was stopped, and what its users had been told: a
- * database, the folder of the embedded broker, and {@code memory.json}. {@link ReleasedDataWriter}
- * makes it.
+ * A snapshot of a stopped server of an earlier release, written by {@link ReleasedDataWriter}. It
+ * consists of the database, the embedded broker's folder and {@code memory.json}, which records the
+ * ids and responses that clients received.
  *
- * @param files where it is kept
- * @param folder where a server has it
- * @param database which a server has it in
+ * @param snapshotFolder the folder in which the snapshot is checked in
+ * @param folder the data folder of the server under test
+ * @param database the database of the server under test
  */
-record ReleasedData(Path files, Path folder, StoredDatabase database) {
+record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
 
-  /** The field of the memory with the settings that the data need; absent for none. */
+  /** The optional field of {@code memory.json} with the server settings that the snapshot needs. */
   static final String SETTINGS = "settings";
 
-  /** The year 9999 stands for "never", and is not moved. */
+  /** Matches the timestamps to shift. It excludes the year 9999, which stands for "never". */
   static final Pattern INSTANT = Pattern.compile("2\\d{3}-\\d\\d-\\d\\dT[0-9:.]+Z");
 
-  private static final Path ALL = Path.of("src/test/resources/released");
+  private static final Path RELEASES = Path.of("src/test/resources/released");
   private static final String STOPPED_AT = "stoppedAt";
 
   /**
-   * Of a server with everything embedded.
+   * Returns the snapshot of a server with embedded Derby and an embedded broker.
    *
-   * @param release the name of its folder
+   * @param release the name of the release's folder
    */
   static ReleasedData onDerby(String release) {
     Path folder = folder(release, "derby");
     return new ReleasedData(
-        ALL.resolve(release).resolve("derby"), folder, new StoredDerby(folder.resolve("derby")));
+        RELEASES.resolve(release).resolve("derby"),
+        folder,
+        new StoredDerby(folder.resolve("derby")));
   }
 
-  /** Of a server whose broker is embedded. */
+  /** Returns the snapshot of a server with PostgreSQL and an embedded broker. */
   static ReleasedData onPostgres(String release, PostgresDatabase database) {
     return new ReleasedData(
-        ALL.resolve(release).resolve("postgres"),
+        RELEASES.resolve(release).resolve("postgres"),
         folder(release, "postgres"),
         new StoredPostgres(database));
   }
@@ -79,15 +81,15 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
     }
   }
 
-  /** A server that has these data. */
+  /** Returns the setup of a server that uses this database and data folder. */
   ServerSetup server(String name, Path war) {
     return database.server(name, war).with("justonce.data.dir", folder.toString());
   }
 
   /**
-   * The server with these settings.
+   * Adds settings to a server setup.
    *
-   * @param settings null for none
+   * @param settings the settings by name; may be null
    */
   static ServerSetup with(JsonObject settings, ServerSetup server) {
     ServerSetup changed = server;
@@ -98,22 +100,22 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
   }
 
   private Path memoryFile() {
-    return files.resolve("memory.json");
+    return snapshotFolder.resolve("memory.json");
   }
 
   private PackedFolder packedBroker() {
-    return new PackedFolder(files.resolve("broker.zip"));
+    return new PackedFolder(snapshotFolder.resolve("broker.zip"));
   }
 
   private Path broker() {
     return folder.resolve("broker");
   }
 
-  /** Keeps what the server, which has ended, has stored. */
+  /** Saves the snapshot. The server must have stopped. */
   void save(JsonObject memory) {
     try {
-      Files.createDirectories(files);
-      database.save(files);
+      Files.createDirectories(snapshotFolder);
+      database.save(snapshotFolder);
       packedBroker().pack(broker());
       JsonWriterFactory pretty =
           Json.createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true));
@@ -126,7 +128,7 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
     }
   }
 
-  /** What the users had been told. */
+  /** Reads {@code memory.json}. */
   JsonObject memory() {
     try (JsonReader reader = Json.createReader(Files.newBufferedReader(memoryFile()))) {
       return reader.readObject();
@@ -136,51 +138,54 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
   }
 
   /**
-   * Lays the data down for a server, as if the release had been stopped just now: all times in the
-   * database are later by the same, and nothing else is changed but by the given change.
+   * Restores the snapshot as if the release had stopped just now: shifts all timestamps in the
+   * database by the snapshot's age, then applies {@code change}.
    *
-   * @return by how much they are later
+   * @return the amount by which the timestamps were shifted
    */
-  Duration layDown(Consumer<Rows> change) {
-    database.load(files);
+  Duration restore(Consumer<Rows> change) {
+    database.load(snapshotFolder);
     packedBroker().unpack(broker());
     Instant stoppedAt = Instant.parse(memory().getString(STOPPED_AT));
     Duration age = Duration.ofSeconds(stoppedAt.until(Instant.now(), ChronoUnit.SECONDS));
     database.change(
         dataSource -> {
-          moveTimes(dataSource, age);
+          shiftDatabaseTimes(dataSource, age);
           change.accept(new JdbcRows(dataSource));
         });
     return age;
   }
 
-  /** The text with each time in it moved. */
-  static String moved(String text, Duration by) {
+  /** Shifts every timestamp in the text. */
+  static String shiftTimes(String text, Duration offset) {
     return INSTANT
         .matcher(text)
-        .replaceAll(time -> Instant.parse(time.group()).plus(by).toString());
+        .replaceAll(time -> Instant.parse(time.group()).plus(offset).toString());
   }
 
-  /** An order has the deadline of its hold once more, in JSON. */
-  private static List<String> changesOfCopiedHolds(Rows rows, Duration by) {
+  /**
+   * Returns the updates that shift the hold deadlines, of which orders keep a copy in a JSON
+   * column.
+   */
+  private static List<String> holdDeadlineUpdates(Rows rows, Duration offset) {
     return rows
         .run("SELECT authorization_json FROM customer_order WHERE authorization_json IS NOT NULL")
         .stream()
         .map(
             hold ->
                 "UPDATE customer_order SET authorization_json = '%s' WHERE authorization_json = '%s'"
-                    .formatted(moved(hold, by), hold))
+                    .formatted(shiftTimes(hold, offset), hold))
         .toList();
   }
 
-  private static void moveTimes(DataSource dataSource, Duration by) {
+  private static void shiftDatabaseTimes(DataSource dataSource, Duration offset) {
     Rows rows = new JdbcRows(dataSource);
-    for (String change : changesOfTimes(dataSource, by)) {
+    for (String change : timestampUpdates(dataSource, offset)) {
       rows.run(change);
     }
   }
 
-  private static List<String> changesOfTimes(DataSource dataSource, Duration by) {
+  private static List<String> timestampUpdates(DataSource dataSource, Duration offset) {
     try (Connection connection = dataSource.getConnection();
         ResultSet columns =
             connection.getMetaData().getColumns(null, connection.getSchema(), "%", "%")) {
@@ -192,9 +197,9 @@ record ReleasedData(Path files, Path folder, StoredDatabase database) {
                   .formatted(
                       columns.getString("TABLE_NAME"),
                       columns.getString("COLUMN_NAME"),
-                      by.toSeconds()));
+                      offset.toSeconds()));
         } else if (columns.getString("COLUMN_NAME").equalsIgnoreCase("authorization_json")) {
-          changes.addAll(changesOfCopiedHolds(new JdbcRows(dataSource), by));
+          changes.addAll(holdDeadlineUpdates(new JdbcRows(dataSource), offset));
         }
       }
       return changes;

@@ -32,13 +32,13 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.WebhookSender;
 
 /**
- * A server of this build on what a release has stored, on any database: nothing is lost, changed or
- * done twice, and what waited goes on.
+ * Upgrade tests that start this build on the data of an earlier release. No data may be lost or
+ * changed, no effect may be repeated, and pending work must continue.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ReleasedDataContract {
 
-  /** Subscribed to the events of orders before the first one. */
+  /** The durable subscription to order events, which was created before the first order. */
   static final String SUBSCRIBER = "since-the-release";
 
   final ReleasedPeers peers;
@@ -47,37 +47,37 @@ abstract class ReleasedDataContract {
   final AppServer server;
   private final Api operator;
 
-  /** Read before any test goes on working with the data. */
-  private final Map<Question, JsonObject> atTheStart = new HashMap<>();
+  /** The responses to the recorded GET requests, read before any test changes the data. */
+  private final Map<RecordedRequest, JsonObject> initialResponses = new HashMap<>();
 
   ReleasedDataContract(TestBed bed, ReleasedData data, String name) {
     this(bed, data, name, rows -> {});
   }
 
   /**
-   * With a change of the data.
+   * Restores the release's data and starts the server.
    *
-   * @param beforeStart points stored addresses to the peers of this run
+   * @param beforeStart updates stored URLs so that they point to the stubs of this test run
    */
   ReleasedDataContract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
     this.memory = data.memory();
-    this.age = data.layDown(beforeStart);
+    this.age = data.restore(beforeStart);
     this.peers = new ReleasedPeers(bed);
-    ServerSetup setup = peers.knownTo(data.server(name, TestArchive.product()));
+    ServerSetup setup = peers.addTo(data.server(name, TestArchive.product()));
     this.server = bed.start(ReleasedData.with(memory.getJsonObject(ReleasedData.SETTINGS), setup));
     this.operator = new Api(server, Api.OPERATOR);
-    remembered("seen").stream()
-        .map(Question::read)
-        .forEach(question -> atTheStart.put(question, question.ask(server).json()));
+    recorded("seen").stream()
+        .map(RecordedRequest::read)
+        .forEach(request -> initialResponses.put(request, request.send(server).json()));
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     server.close();
   }
 
-  private List<JsonObject> remembered(String what) {
-    return memory.getJsonArray(what).getValuesAs(JsonObject.class);
+  private List<JsonObject> recorded(String section) {
+    return memory.getJsonArray(section).getValuesAs(JsonObject.class);
   }
 
   private String order(String name) {
@@ -89,90 +89,92 @@ abstract class ReleasedDataContract {
   }
 
   private List<JsonObject> items(String list) {
-    Answer answer = operator.get(Api.ADMIN + list).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    Answer response = operator.get(Api.ADMIN + list).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    return response.json().getJsonArray("items").getValuesAs(JsonObject.class);
   }
 
   @Test
-  void whatWasThereIsThereAsItWas() {
-    for (JsonObject then : remembered("seen")) {
-      Question question = Question.read(then);
-      JsonValue expected = later(then.get("answer"));
-      assertThat(known(atTheStart.get(question), expected)).as(question.path()).isEqualTo(expected);
+  void storedDataReadsTheSameAfterTheUpgrade() {
+    for (JsonObject recorded : recorded("seen")) {
+      RecordedRequest request = RecordedRequest.read(recorded);
+      JsonValue expected = withShiftedTimes(recorded.get("answer"));
+      assertThat(withoutNewFields(initialResponses.get(request), expected))
+          .as(request.path())
+          .isEqualTo(expected);
     }
   }
 
-  /** The value as it reads with all its times moved as those in the database. */
-  private JsonValue later(JsonValue value) {
+  /** Shifts all timestamps in the value by the same amount as the timestamps in the database. */
+  private JsonValue withShiftedTimes(JsonValue value) {
     if (value instanceof JsonObject object) {
-      JsonObjectBuilder moved = Json.createObjectBuilder();
-      object.forEach((name, member) -> moved.add(name, later(member)));
-      return moved.build();
+      JsonObjectBuilder shifted = Json.createObjectBuilder();
+      object.forEach((name, field) -> shifted.add(name, withShiftedTimes(field)));
+      return shifted.build();
     }
     if (value instanceof JsonArray array) {
-      JsonArrayBuilder moved = Json.createArrayBuilder();
-      array.forEach(element -> moved.add(later(element)));
-      return moved.build();
+      JsonArrayBuilder shifted = Json.createArrayBuilder();
+      array.forEach(element -> shifted.add(withShiftedTimes(element)));
+      return shifted.build();
     }
     return value instanceof JsonString text
             && ReleasedData.INSTANT.matcher(text.getString()).matches()
-        ? Json.createValue(ReleasedData.moved(text.getString(), age))
+        ? Json.createValue(ReleasedData.shiftTimes(text.getString(), age))
         : value;
   }
 
-  /** Without the members that the release did not have. */
-  private static JsonValue known(JsonValue now, JsonValue then) {
-    if (now instanceof JsonObject object && then instanceof JsonObject past) {
-      JsonObjectBuilder known = Json.createObjectBuilder();
+  /** Removes from the current value all fields that the release's value did not have. */
+  private static JsonValue withoutNewFields(JsonValue current, JsonValue recorded) {
+    if (current instanceof JsonObject object && recorded instanceof JsonObject past) {
+      JsonObjectBuilder result = Json.createObjectBuilder();
       past.forEach(
-          (name, member) -> {
+          (name, field) -> {
             if (object.containsKey(name)) {
-              known.add(name, known(object.get(name), member));
+              result.add(name, withoutNewFields(object.get(name), field));
             }
           });
-      return known.build();
+      return result.build();
     }
-    if (now instanceof JsonArray array
-        && then instanceof JsonArray past
+    if (current instanceof JsonArray array
+        && recorded instanceof JsonArray past
         && array.size() == past.size()) {
-      JsonArrayBuilder known = Json.createArrayBuilder();
+      JsonArrayBuilder result = Json.createArrayBuilder();
       for (int i = 0; i < array.size(); i++) {
-        known.add(known(array.get(i), past.get(i)));
+        result.add(withoutNewFields(array.get(i), past.get(i)));
       }
-      return known.build();
+      return result.build();
     }
-    return now;
+    return current;
   }
 
   @Test
-  void answeredKeysAreReplayedToTheByte() {
-    for (JsonObject then : remembered("answers")) {
-      Question question = Question.read(then);
-      assertThat(Question.lasting(question.ask(server)))
-          .as(question.key())
-          .isEqualTo(then.getJsonObject("answer"));
+  void completedKeysAreReplayedByteForByte() {
+    for (JsonObject recorded : recorded("answers")) {
+      RecordedRequest request = RecordedRequest.read(recorded);
+      assertThat(RecordedRequest.replayedParts(request.send(server)))
+          .as(request.key())
+          .isEqualTo(recorded.getJsonObject("answer"));
     }
   }
 
   @Test
-  void answeredKeysAreRefusedToOtherRequests() {
-    for (JsonObject then : remembered("answers")) {
-      Question question = Question.read(then);
-      assertThat(question.withBody(question.body() + " ").ask(server).summary())
-          .as(question.key())
+  void completedKeysRejectDifferentRequests() {
+    for (JsonObject recorded : recorded("answers")) {
+      RecordedRequest request = RecordedRequest.read(recorded);
+      assertThat(request.withBody(request.body() + " ").send(server).summary())
+          .as(request.key())
           .isEqualTo("409 idempotency-key-reused");
     }
   }
 
   @Test
-  void aRequestThatWasBrokenOffRunsAgainAndTheProviderKnowsItsKey() {
-    JsonObject brokenOff = memory.getJsonObject("brokenOff");
-    Answer opened = Question.read(brokenOff).ask(server);
-    assertThat(opened.status()).as(opened.text()).isEqualTo(202);
-    assertThat(opened.isReplay()).isFalse();
-    assertThat(opened.json().getString("providerPaymentId"))
-        .isEqualTo(brokenOff.getString("payment"));
+  void anInterruptedRequestRunsAgainWithTheSameProviderKey() {
+    JsonObject interrupted = memory.getJsonObject("brokenOff");
+    Answer retry = RecordedRequest.read(interrupted).send(server);
+    assertThat(retry.status()).as(retry.text()).isEqualTo(202);
+    assertThat(retry.isReplay()).isFalse();
+    assertThat(retry.json().getString("providerPaymentId"))
+        .isEqualTo(interrupted.getString("payment"));
   }
 
   @Test
@@ -185,12 +187,12 @@ abstract class ReleasedDataContract {
                     .flatMap(end -> items("/outbox-events?limit=200" + end).stream())
                     .map(event -> event.getString("state"))
                     .allMatch(List.of("SENT", "PARKED")::contains));
-    Map<String, List<String>> told =
+    Map<String, List<String>> eventsByOrder =
         EventSubscription.openEmbedded(server.setup().brokerUrl(), SUBSCRIBER).takeByOrder();
     assertThat(memory.getJsonObject("events"))
         .allSatisfy(
             (order, events) ->
-                assertThat(told.get(order))
+                assertThat(eventsByOrder.get(order))
                     .isEqualTo(
                         events.asJsonArray().getValuesAs(JsonString.class).stream()
                             .map(JsonString::getString)
@@ -200,23 +202,23 @@ abstract class ReleasedDataContract {
         .asJsonObject()
         .forEach(
             (order, events) ->
-                assertThat(told.get(order))
+                assertThat(eventsByOrder.get(order))
                     .doesNotHaveDuplicates()
                     .startsWith(
                         events
                             .asJsonArray()
                             .getValuesAs(JsonString::getString)
                             .toArray(String[]::new)));
-    assertThat(told).doesNotContainKey(order("parked"));
+    assertThat(eventsByOrder).doesNotContainKey(order("parked"));
   }
 
   @Test
-  void aMessageThatWaitedTakesEffect() {
+  void aQueuedMessageTakesEffect() {
     await("the payment").until(() -> statusOf("awaited").equals("PAID"));
   }
 
   @Test
-  void whatWasDeliveredBeforeIsADuplicate() {
+  void messagesProcessedBeforeTheUpgradeAreStillDeduplicated() {
     WebhookSender webhooks =
         new WebhookSender(new Api(server, null), Settlement.PROVIDER, ServerSetup.WEBHOOK_SECRET);
     assertThat(webhooks.deliver("callback", memory.getString("callback")).send().text())
@@ -233,21 +235,21 @@ abstract class ReleasedDataContract {
 
   @Test
   void aDeadLetterIsListedWithItsReason() {
-    JsonObject then = memory.getJsonObject("deadLetter");
+    JsonObject recorded = memory.getJsonObject("deadLetter");
     assertThat(items("/dead-letters"))
         .singleElement()
         .satisfies(
             letter -> {
-              assertThat(letter.get("id")).isEqualTo(then.get("id"));
-              assertThat(letter.get("messageId")).isEqualTo(then.get("messageId"));
-              assertThat(letter.get("text")).isEqualTo(then.get("text"));
+              assertThat(letter.get("id")).isEqualTo(recorded.get("id"));
+              assertThat(letter.get("messageId")).isEqualTo(recorded.get("messageId"));
+              assertThat(letter.get("text")).isEqualTo(recorded.get("text"));
               assertThat(letter.getJsonObject("failure").get("reason"))
-                  .isEqualTo(then.getJsonObject("failure").get("reason"));
+                  .isEqualTo(recorded.getJsonObject("failure").get("reason"));
             });
   }
 
   @Test
-  void moneyThatNoOrderCouldTakeSettlesOneThatWaits() {
+  void anUnappliedPaymentCanBeAppliedToAnUnpaidOrder() {
     String payment = memory.getString("unapplied");
     assertThat(statusOf("waiting")).isEqualTo("INVENTORY_RESERVED");
     Answer resolved = operator.resolve(payment, Api.applyTo(order("waiting"))).send();
@@ -256,13 +258,13 @@ abstract class ReleasedDataContract {
   }
 
   @Test
-  void aKeyThatWasTakenAwayOpensNothing() {
+  void aRevokedApiKeyStaysRevoked() {
     Api revoked = new Api(server, memory.getString("revoked"));
     assertThat(revoked.get(Api.ORDERS).send().summary()).isEqualTo("401 unauthenticated");
   }
 
   @Test
-  void piecesThatWereSoldAreGone() {
+  void orderedUnitsStayUnavailable() {
     Api buyer = new Api(server, Api.GLOBEX);
     assertThat(buyer.order("limited-edition", 10).send().summary())
         .isEqualTo("409 insufficient-inventory");

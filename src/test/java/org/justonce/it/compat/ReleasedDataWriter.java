@@ -34,9 +34,11 @@ import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.WebhookSender;
 
 /**
- * Makes the {@link ReleasedData} of a release: its server is used through all doors, killed in the
- * middle of a payment request, and stopped with messages and events that wait. Not part of any
- * build; to add a release, run in its checkout, or with {@code -Drelease.war=} its archive:
+ * Writes the {@link ReleasedData} snapshot of a release. It uses the server through every channel,
+ * kills it during a payment request, and finally stops it with messages and events pending.
+ *
+ * <p>No build runs this class. To add a release, run this command in the release's checkout, or
+ * pass its WAR as {@code -Drelease.war}:
  *
  * <pre>
  * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-55
@@ -51,18 +53,18 @@ class ReleasedDataWriter {
   private static final long PRICE = 1290;
   private static final String PAYMENTS = "/payments";
 
-  /** Longer than the server still runs. */
-  private static final Duration ON_ITS_WAY = Duration.ofMinutes(2);
+  /** Long enough that a delayed message is still queued when the server stops. */
+  private static final Duration DELIVERY_DELAY = Duration.ofMinutes(2);
 
   private final TestBed bed;
   private final ReleasedPeers peers;
   private final KeyedProvider provider;
   private final JsonObjectBuilder memory = Json.createObjectBuilder();
-  private final JsonArrayBuilder answers = Json.createArrayBuilder();
+  private final JsonArrayBuilder replays = Json.createArrayBuilder();
   private final Map<String, String> orders = new LinkedHashMap<>();
-  private final List<String> looks = new ArrayList<>();
+  private final List<String> pathsToRecord = new ArrayList<>();
   private AppServer server;
-  private String shop;
+  private String shopApiKey;
 
   ReleasedDataWriter(TestBed bed) {
     this.bed = bed;
@@ -85,19 +87,20 @@ class ReleasedDataWriter {
   }
 
   private void write(ReleasedData data, String name) {
-    Map<String, String> needed = new TreeMap<>(Schema39Writer.SETTINGS);
-    needed.putAll(Schema55Writer.SETTINGS);
-    JsonObject settings = Json.createObjectBuilder(needed).build();
+    Map<String, String> requiredSettings = new TreeMap<>(Schema39Writer.SETTINGS);
+    requiredSettings.putAll(Schema55Writer.SETTINGS);
+    JsonObject settings = Json.createObjectBuilder(requiredSettings).build();
     memory.add(ReleasedData.SETTINGS, settings);
-    ServerSetup usual =
-        ReleasedData.with(settings, peers.knownTo(data.server(name, archive())))
+    ServerSetup setup =
+        ReleasedData.with(settings, peers.addTo(data.server(name, archive())))
             .with("justonce.idempotency.lease", "PT3S");
-    server = bed.start(usual);
-    EventSubscription.openEmbedded(usual.brokerUrl(), ReleasedDataContract.SUBSCRIBER);
-    useAllDoors();
-    Schema30Writer later = new Schema30Writer(server, shop, this::command, memory, looks);
-    later.write();
-    breakOffAPaymentRequest();
+    server = bed.start(setup);
+    EventSubscription.openEmbedded(setup.brokerUrl(), ReleasedDataContract.SUBSCRIBER);
+    useAllChannels();
+    Schema30Writer schema30 =
+        new Schema30Writer(server, shopApiKey, this::command, memory, pathsToRecord);
+    schema30.write();
+    interruptPaymentRequest();
     data.database()
         .change(
             rows ->
@@ -109,30 +112,30 @@ class ReleasedDataWriter {
     data.database().change(rows -> Schema55Writer.prepare(new JdbcRows(rows)));
     StripeServer stripe = bed.keep(new StripeServer());
 
-    // Artemis rejects a message with such a property, so events wait from now on
+    // Artemis rejects messages with this property, so new events stay in the outbox
     server =
         bed.start(
             stripe
-                .providerOf(usual, "PT2M")
+                .providerOf(setup, "PT2M")
                 .named(name + "-2")
                 .with("justonce.outbox.duplicate-id-property", "JMS_ACTIVEMQ_RESERVED"));
-    NamedOrders named = new NamedOrders(server);
-    Schema55Writer money = new Schema55Writer(named, this::command, memory, looks);
-    money.checkTheRecovery();
+    NamedOrders namedOrders = new NamedOrders(server);
+    Schema55Writer schema55 = new Schema55Writer(namedOrders, this::command, memory, pathsToRecord);
+    schema55.checkTheRecovery();
     await("the expiry")
-        .until(() -> new Api(server, shop).statusOf(order("expired")).equals("EXPIRED"));
+        .until(() -> new Api(server, shopApiKey).statusOf(order("expired")).equals("EXPIRED"));
     provider.speakAgain();
-    new Schema39Writer(server, shop, this::command, memory, looks).write();
-    Schema55Holds holds = new Schema55Holds(money, named, peers.cards(), memory);
+    new Schema39Writer(server, shopApiKey, this::command, memory, pathsToRecord).write();
+    Schema55Holds holds = new Schema55Holds(schema55, namedOrders, peers.cards(), memory);
     holds.write();
     holds.writeAt(stripe.ledger);
-    money.write();
-    money.remember();
+    schema55.write();
+    schema55.remember();
     holds.leaveOutcomesUnknown();
-    leaveThingsWaiting();
-    remember();
+    leaveWorkPending();
+    recordExpectedState();
     provider.fallSilent();
-    later.leaveARefundUnanswered(new Api(server, shop), provider);
+    schema30.leaveARefundUnanswered(new Api(server, shopApiKey), provider);
     server.stop();
     data.database().change(rows -> Schema39Writer.assertSecretsAreEncrypted(new JdbcRows(rows)));
     data.database().change(rows -> Schema55Writer.assertNewTablesHaveRows(new JdbcRows(rows)));
@@ -147,33 +150,35 @@ class ReleasedDataWriter {
     return new Api(server, Api.OPERATOR);
   }
 
-  /** Sends a command twice: the second answer is the one that all later ones are like. */
+  /**
+   * Sends a POST twice, records the replay for later comparison, and returns the first response.
+   */
   private Answer command(String apiKey, String key, String path, String body) {
-    Question question = new Question(apiKey, path, key, body);
-    Answer first = question.ask(server);
-    Answer replay = question.ask(server);
+    RecordedRequest request = new RecordedRequest(apiKey, path, key, body);
+    Answer first = request.send(server);
+    Answer replay = request.send(server);
     if (!replay.isReplay()) {
       throw new IllegalStateException(key + ": " + replay.text());
     }
-    answers.add(question.json().add("answer", Question.lasting(replay)));
+    replays.add(request.json().add("answer", RecordedRequest.replayedParts(replay)));
     return first;
   }
 
   private void place(String name) {
-    Answer placed = command(shop, "place-" + name, Api.ORDERS, Api.orderBody(SKU, 1));
+    Answer placed = command(shopApiKey, "place-" + name, Api.ORDERS, Api.orderBody(SKU, 1));
     orders.put(name, placed.orderId());
   }
 
-  private String ofOrder(String name, String what) {
-    return Api.ORDERS + "/" + order(name) + what;
+  private String orderPath(String name, String suffix) {
+    return Api.ORDERS + "/" + order(name) + suffix;
   }
 
-  private Settlement money(String name, String reference) {
+  private Settlement settlement(String name, String reference) {
     return Settlement.of(order(name)).withReference(reference).withAmount(PRICE);
   }
 
-  private void useAllDoors() {
-    makeClients();
+  private void useAllChannels() {
+    createApiKeys();
     for (String name :
         List.of(
             "paid",
@@ -189,72 +194,87 @@ class ReleasedDataWriter {
       place(name);
     }
     command(
-        shop,
+        shopApiKey,
         "place-two-lines",
         Api.ORDERS,
         """
         {"currency":"EUR","lines":[{"sku":"%s","quantity":2},{"sku":"limited-edition","quantity":1}]}"""
             .formatted(SKU));
-    refuse();
-    command(shop, "pay", ofOrder("paid", PAYMENTS), money("paid", "ref-1").asRequest());
-    command(shop, "pay-again", ofOrder("paid", PAYMENTS), money("paid", "ref-1").asRequest());
-    command(shop, "pay-twice", ofOrder("paid", PAYMENTS), money("paid", "ref-2").asRequest());
-    command(shop, "cancel", ofOrder("cancelled", "/cancellation"), "");
-    command(shop, "open", ofOrder("opened", "/payment-requests"), Api.paymentRequestBody(PROVIDER));
-    takeMessages();
-    resolve();
+    sendRejectedRequests();
+    command(
+        shopApiKey, "pay", orderPath("paid", PAYMENTS), settlement("paid", "ref-1").asRequest());
+    command(
+        shopApiKey,
+        "pay-again",
+        orderPath("paid", PAYMENTS),
+        settlement("paid", "ref-1").asRequest());
+    command(
+        shopApiKey,
+        "pay-twice",
+        orderPath("paid", PAYMENTS),
+        settlement("paid", "ref-2").asRequest());
+    command(shopApiKey, "cancel", orderPath("cancelled", "/cancellation"), "");
+    command(
+        shopApiKey,
+        "open",
+        orderPath("opened", "/payment-requests"),
+        Api.paymentRequestBody(PROVIDER));
+    sendMessages();
+    resolvePayments();
   }
 
-  private void makeClients() {
+  private void createApiKeys() {
     String path = Api.ADMIN + "/api-keys";
     String client =
         "{\"client\":\"%s\",\"tenant\":\"acme\",\"roles\":[\"orders\",\"payments\"],\"reason\":\"new\"}";
-    JsonObject made = command(Api.OPERATOR, "shop", path, client.formatted("shop")).json();
-    JsonObject left = command(Api.OPERATOR, "left", path, client.formatted("left")).json();
-    shop = made.getString("key");
-    memory.add("revoked", left.getString("key"));
-    operator().call("DELETE", path + "/" + left.getString("id") + "?reason=left", null).send();
-    for (JsonObject each : List.of(made, left)) {
-      looks.add(path + "/" + each.getString("id"));
-      looks.add(Api.ADMIN + "/audit?target=" + each.getString("id"));
+    JsonObject activeKey = command(Api.OPERATOR, "shop", path, client.formatted("shop")).json();
+    JsonObject revokedKey = command(Api.OPERATOR, "left", path, client.formatted("left")).json();
+    shopApiKey = activeKey.getString("key");
+    memory.add("revoked", revokedKey.getString("key"));
+    operator()
+        .call("DELETE", path + "/" + revokedKey.getString("id") + "?reason=left", null)
+        .send();
+    for (JsonObject each : List.of(activeKey, revokedKey)) {
+      pathsToRecord.add(path + "/" + each.getString("id"));
+      pathsToRecord.add(Api.ADMIN + "/audit?target=" + each.getString("id"));
     }
   }
 
-  private void refuse() {
-    command(shop, "unknown-sku", Api.ORDERS, Api.orderBody("café-crème", 1));
-    command(shop, "too-many", Api.ORDERS, Api.orderBody("limited-edition", 11));
-    command(shop, "not-valid", Api.ORDERS, Api.orderBody(SKU, 0));
+  private void sendRejectedRequests() {
+    command(shopApiKey, "unknown-sku", Api.ORDERS, Api.orderBody("café-crème", 1));
+    command(shopApiKey, "too-many", Api.ORDERS, Api.orderBody("limited-edition", 11));
+    command(shopApiKey, "not-valid", Api.ORDERS, Api.orderBody(SKU, 0));
     command(
-        shop,
+        shopApiKey,
         "too-little",
-        ofOrder("waiting", PAYMENTS),
-        money("waiting", "r").withAmount(1).asRequest());
-    command(Api.GLOBEX, "of-others", ofOrder("paid", "/cancellation"), "");
+        orderPath("waiting", PAYMENTS),
+        settlement("waiting", "r").withAmount(1).asRequest());
+    command(Api.GLOBEX, "of-others", orderPath("paid", "/cancellation"), "");
   }
 
-  private void takeMessages() {
+  private void sendMessages() {
     WebhookSender webhooks =
         new WebhookSender(new Api(server, null), Settlement.PROVIDER, ServerSetup.WEBHOOK_SECRET);
-    String callback = money("called-back", "ref-3").asCallback();
-    webhooks.deliver("callback", callback).send();
-    String event = money("told", "ref-4").asEvent();
-    String lost = money("told", "ref-5").withOrder("nobody-knows").asEvent();
-    String dead = money("told", "ref-6").withAmount(-1).asEvent();
+    String webhook = settlement("called-back", "ref-3").asCallback();
+    webhooks.deliver("callback", webhook).send();
+    String event = settlement("told", "ref-4").asEvent();
+    String unmatchedEvent = settlement("told", "ref-5").withOrder("nobody-knows").asEvent();
+    String invalidEvent = settlement("told", "ref-6").withAmount(-1).asEvent();
     try (PaymentQueue queue = PaymentQueue.at(server.setup().brokerUrl())) {
       queue.send("event", event);
-      queue.send("dead", dead);
-      queue.send("kept", lost);
-      queue.send("kept-to-refund", lost.replace("ref-5", "ref-7"));
-      queue.send("kept-to-apply", lost.replace("ref-5", "ref-8"));
+      queue.send("dead", invalidEvent);
+      queue.send("kept", unmatchedEvent);
+      queue.send("kept-to-refund", unmatchedEvent.replace("ref-5", "ref-7"));
+      queue.send("kept-to-apply", unmatchedEvent.replace("ref-5", "ref-8"));
     }
-    memory.add("callback", callback).add("event", event);
+    memory.add("callback", webhook).add("event", event);
     await("the messages")
         .until(() -> items("/inbox-entries").size() == 5 && items("/dead-letters").size() == 1);
     command(Api.OPERATOR, "redrive", Api.DEAD_LETTERS + "/redrive?limit=1", "");
     for (String id : List.of("callback", "event", "kept")) {
-      looks.add(Api.ADMIN + "/inbox-entries?messageId=" + id);
+      pathsToRecord.add(Api.ADMIN + "/inbox-entries?messageId=" + id);
     }
-    looks.add(Api.ADMIN + "/message-failures?messageId=dead");
+    pathsToRecord.add(Api.ADMIN + "/message-failures?messageId=dead");
   }
 
   private List<JsonObject> items(String list) {
@@ -274,59 +294,68 @@ class ReleasedDataWriter {
         .getString("id");
   }
 
-  private void resolve() {
+  private void resolvePayments() {
     String applied = Api.ADMIN_PAYMENTS + "/" + payment("ref-8");
     String refunded = Api.ADMIN_PAYMENTS + "/" + payment("ref-7");
     command(Api.OPERATOR, "apply", applied + "/resolution", Api.applyTo(order("resolved")));
     command(Api.OPERATOR, "refund", refunded + "/resolution", Api.refund());
-    looks.addAll(List.of(applied, refunded, Api.ADMIN_PAYMENTS + "/" + payment("ref-1")));
-    looks.add(Api.ADMIN + "/audit?target=" + payment("ref-8"));
+    pathsToRecord.addAll(List.of(applied, refunded, Api.ADMIN_PAYMENTS + "/" + payment("ref-1")));
+    pathsToRecord.add(Api.ADMIN + "/audit?target=" + payment("ref-8"));
     memory.add("unapplied", payment("ref-5"));
   }
 
-  /** The key stays held, as by a node that is gone. */
-  private void breakOffAPaymentRequest() {
+  /** Kills the server during a provider call, which leaves the idempotency key claimed. */
+  private void interruptPaymentRequest() {
     provider.fallSilent();
-    Question question =
-        new Question(
-            shop, ofOrder("asked", "/payment-requests"), "ask", Api.paymentRequestBody(PROVIDER));
-    CompletableFuture<Answer> cutOff =
-        new Api(server, shop)
-            .post(question.path(), question.body())
-            .key(question.key())
+    RecordedRequest request =
+        new RecordedRequest(
+            shopApiKey,
+            orderPath("asked", "/payment-requests"),
+            "ask",
+            Api.paymentRequestBody(PROVIDER));
+    CompletableFuture<Answer> pendingResponse =
+        new Api(server, shopApiKey)
+            .post(request.path(), request.body())
+            .key(request.key())
             .sendAsync();
     await("the provider is asked").until(() -> provider.unanswered().isPresent());
     server.kill();
-    assertThat(cutOff).failsWithin(Duration.ofMinutes(1));
-    memory.add("brokenOff", question.json().add("payment", provider.unanswered().orElseThrow()));
+    assertThat(pendingResponse).failsWithin(Duration.ofMinutes(1));
+    memory.add("brokenOff", request.json().add("payment", provider.unanswered().orElseThrow()));
   }
 
-  private void leaveThingsWaiting() {
+  private void leaveWorkPending() {
     await("it is dead again").until(() -> items("/dead-letters").size() == 1);
     for (String name : List.of("untold", "untold-end", "parked")) {
       place(name);
     }
-    command(shop, "pay-untold", ofOrder("untold", PAYMENTS), money("untold", "ref-9").asRequest());
-    command(shop, "cancel-untold", ofOrder("untold-end", "/cancellation"), "");
+    command(
+        shopApiKey,
+        "pay-untold",
+        orderPath("untold", PAYMENTS),
+        settlement("untold", "ref-9").asRequest());
+    command(shopApiKey, "cancel-untold", orderPath("untold-end", "/cancellation"), "");
     String stream = "/outbox-events?stream=" + order("parked");
     String parked = Api.ADMIN + "/outbox-events/" + items(stream).get(0).getString("id") + "/park";
     await("it rests")
         .until(() -> operator().post(parked, "{\"reason\":\"not yet\"}").send().status() == 200);
     assertThat(items(stream).get(0).getString("state")).isEqualTo("PARKED");
-    looks.add(Api.ADMIN + stream);
+    pathsToRecord.add(Api.ADMIN + stream);
     try (PaymentQueue queue = PaymentQueue.at(server.setup().brokerUrl())) {
       queue.send(
-          jms -> jms.createTextMessage(money("awaited", "ref-10").asEvent()),
+          jms -> jms.createTextMessage(settlement("awaited", "ref-10").asEvent()),
           producer ->
-              producer.setProperty("messageId", "awaited").setDeliveryDelay(ON_ITS_WAY.toMillis()));
+              producer
+                  .setProperty("messageId", "awaited")
+                  .setDeliveryDelay(DELIVERY_DELAY.toMillis()));
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  /** What is there, and does not change any more. */
-  private void remember() {
-    JsonArrayBuilder seen = Json.createArrayBuilder();
+  /** Records the ids and GET responses that must be the same after an upgrade. */
+  private void recordExpectedState() {
+    JsonArrayBuilder recordedReads = Json.createArrayBuilder();
     for (String name :
         List.of(
             "paid",
@@ -337,48 +366,50 @@ class ReleasedDataWriter {
             "resolved",
             "opened",
             "untold")) {
-      looks.add(Api.ADMIN_ORDERS + "/" + order(name));
+      pathsToRecord.add(Api.ADMIN_ORDERS + "/" + order(name));
       String history = Api.ADMIN_ORDERS + "/" + order(name) + "/history?limit=";
       int length = items(history.substring(Api.ADMIN.length()) + "200").size();
-      looks.add(history + length);
-      seen.add(see(Question.look(shop, ofOrder(name, ""))));
+      pathsToRecord.add(history + length);
+      recordedReads.add(recordResponse(RecordedRequest.get(shopApiKey, orderPath(name, ""))));
     }
-    looks.add(Api.ADMIN + "/idempotency-records?tenant=acme&key=pay");
-    looks.forEach(path -> seen.add(see(Question.look(Api.OPERATOR, path))));
-    JsonObjectBuilder named = Json.createObjectBuilder();
-    orders.forEach(named::add);
+    pathsToRecord.add(Api.ADMIN + "/idempotency-records?tenant=acme&key=pay");
+    pathsToRecord.forEach(
+        path -> recordedReads.add(recordResponse(RecordedRequest.get(Api.OPERATOR, path))));
+    JsonObjectBuilder namedOrders = Json.createObjectBuilder();
+    orders.forEach(namedOrders::add);
     memory
-        .add("orders", named)
-        .add("answers", answers)
-        .add("seen", seen)
+        .add("orders", namedOrders)
+        .add("answers", replays)
+        .add("seen", recordedReads)
         .add("deadLetter", items("/dead-letters").get(0))
         .add("events", events());
   }
 
-  private JsonObjectBuilder see(Question question) {
-    Answer answer = question.ask(server);
-    if (answer.status() != 200) {
-      throw new IllegalStateException(question.path() + ": " + answer.text());
+  private JsonObjectBuilder recordResponse(RecordedRequest request) {
+    Answer response = request.send(server);
+    if (response.status() != 200) {
+      throw new IllegalStateException(request.path() + ": " + response.text());
     }
-    JsonValue body = answer.json();
-    return question.json().add("answer", body);
+    JsonValue body = response.json();
+    return request.json().add("answer", body);
   }
 
-  /** Of each order whose story is over, in the order in which they happened. */
+  /** Returns the expected sequence of events for each order whose events are known in full. */
   private JsonObjectBuilder events() {
-    Map<String, JsonArrayBuilder> told = new LinkedHashMap<>();
+    Map<String, JsonArrayBuilder> eventsByOrder = new LinkedHashMap<>();
     List<JsonObject> all =
         orders.values().stream()
             .flatMap(order -> items("/outbox-events?order=OLDEST&stream=" + order).stream())
             .toList();
     for (JsonObject event : all) {
-      told.computeIfAbsent(event.getString("stream"), stream -> Json.createArrayBuilder())
+      eventsByOrder
+          .computeIfAbsent(event.getString("stream"), stream -> Json.createArrayBuilder())
           .add(event.getInt("sequence") + " " + event.getString("type"));
     }
-    told.get(order("awaited")).add("2 order.paid");
-    told.keySet().removeAll(List.of(order("waiting"), order("parked")));
+    eventsByOrder.get(order("awaited")).add("2 order.paid");
+    eventsByOrder.keySet().removeAll(List.of(order("waiting"), order("parked")));
     JsonObjectBuilder events = Json.createObjectBuilder();
-    told.forEach(events::add);
+    eventsByOrder.forEach(events::add);
     return events;
   }
 }

@@ -6,13 +6,13 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 
 /**
- * The other systems of a server with released data: providers, and a service behind the gateway.
+ * The stubs of external systems for the upgrade tests: payment providers and a gateway upstream.
  */
 record ReleasedPeers(KeyedProvider provider, KeyedProvider cards, BackService service) {
 
   static final String BOOKINGS = "/gateway/hotel/bookings";
 
-  /** The providers that {@code cards} stands in for. */
+  /** The {@code cards} stub serves this provider name and the two below. */
   static final String CARDS = "card-pay";
 
   static final String FLAKY = "flaky-pay";
@@ -22,7 +22,7 @@ record ReleasedPeers(KeyedProvider provider, KeyedProvider cards, BackService se
     this(bed.keep(new KeyedProvider()), bed.keep(new KeyedProvider()), bed.keep(new BackService()));
   }
 
-  ServerSetup knownTo(ServerSetup server) {
+  ServerSetup addTo(ServerSetup server) {
     ServerSetup setup = server;
     for (String name : List.of(CARDS, FLAKY, BANK)) {
       String prefix = "justonce.payment.providers." + name;

@@ -17,7 +17,10 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
 
-/** As {@link ReleasedDataContract}, and what {@link Schema30Writer} has stored goes on, too. */
+/**
+ * Extends the upgrade tests to the refunds, disputes, webhook endpoints and gateway keys that
+ * {@link Schema30Writer} stored.
+ */
 abstract class Schema30Contract extends ReleasedDataContract {
 
   private final Api shop;
@@ -48,14 +51,14 @@ abstract class Schema30Contract extends ReleasedDataContract {
   }
 
   @Test
-  void aRefundIsKnownByItsReferenceAndCountsAgainstTheLimit() {
-    assertThat(refund("refunded", Schema30Writer.RETURN).status()).isEqualTo(200);
+  void aRefundIsDeduplicatedByReferenceAndCountsAgainstTheLimit() {
+    assertThat(refund("refunded", Schema30Writer.REFUND_WITH_RETURN).status()).isEqualTo(200);
     assertThat(refund("refunded", "{\"amountMinor\":601}").summary())
         .isEqualTo("422 refund-too-high");
   }
 
   @Test
-  void aPendingRefundEndsByItsWebhook() {
+  void aPendingRefundIsCompletedByItsWebhook() {
     Schema30Writer.report(
         server,
         "payment.refunded",
@@ -77,7 +80,7 @@ abstract class Schema30Contract extends ReleasedDataContract {
   }
 
   @Test
-  void anOpenDisputeHoldsRefundsAndCanBeWon() {
+  void anOpenDisputeBlocksRefundsAndCanBeWon() {
     assertThat(amount("disputeOpen", "disputedMinor")).isEqualTo(1000);
     assertThat(refund("disputeOpen", "{\"amountMinor\":1}").summary())
         .isEqualTo("422 refund-too-high");
@@ -87,7 +90,7 @@ abstract class Schema30Contract extends ReleasedDataContract {
   }
 
   @Test
-  void anEndpointGetsWhatWaitedSignedWithItsSecret() {
+  void anEndpointReceivesItsPendingEventsSignedWithItsSecret() {
     byte[] secret =
         Base64.getDecoder().decode(memory.getString("endpointSecret").substring("whsec_".length()));
     String endpoint = memory.getString("endpoint");
@@ -115,7 +118,7 @@ abstract class Schema30Contract extends ReleasedDataContract {
 
   @Test
   void aGatewayKeyWhoseEffectIsUnknownIsNotSentAgain() {
-    assertThat(Question.read(memory.getJsonObject("bookingInDoubt")).ask(server).summary())
+    assertThat(RecordedRequest.read(memory.getJsonObject("bookingInDoubt")).send(server).summary())
         .isEqualTo("503 effect-unknown");
     assertThat(peers.service().seen("bookings")).isEmpty();
   }

@@ -18,41 +18,45 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.WebhookSender;
 
-/** Stores what schema 15 did not have: products, refunds, disputes, endpoints and gateway keys. */
+/**
+ * Adds the features that came after schema 15 to a release snapshot: products, refunds, disputes,
+ * webhook endpoints and gateway keys.
+ */
 final class Schema30Writer {
 
-  /** Sends a request under a key, and remembers its response for a replay. */
+  /** Sends a POST with an idempotency key, and records the response that a replay must return. */
   interface Commands {
     Answer send(String apiKey, String key, String path, String body);
   }
 
-  static final String RETURN =
+  static final String REFUND_WITH_RETURN =
       """
       {"amountMinor":400,"reference":"R-1","returnLines":[{"sku":"tea","quantity":1}]}""";
 
   private final AppServer server;
   private final Api shop;
   private final Commands commands;
-  private final JsonObjectBuilder memory;
-  private final List<String> looks;
-  private String unanswered;
+  private final JsonObjectBuilder recordedValues;
+  private final List<String> pathsToRecord;
+  private String orderForUnansweredRefund;
 
   /**
-   * Adds to what the writer remembers.
+   * Creates a writer for a running server.
    *
-   * @param looks takes the paths of what must read the same later
+   * @param recordedValues collects the ids and values that the upgrade tests need
+   * @param pathsToRecord collects the GET paths whose responses must be the same after an upgrade
    */
   Schema30Writer(
       AppServer server,
       String apiKey,
       Commands commands,
-      JsonObjectBuilder memory,
-      List<String> looks) {
+      JsonObjectBuilder recordedValues,
+      List<String> pathsToRecord) {
     this.server = server;
     this.shop = new Api(server, apiKey);
     this.commands = commands;
-    this.memory = memory;
-    this.looks = looks;
+    this.recordedValues = recordedValues;
+    this.pathsToRecord = pathsToRecord;
   }
 
   void write() {
@@ -60,7 +64,7 @@ final class Schema30Writer {
     refund();
     dispute();
     subscribe();
-    book();
+    bookThroughGateway();
   }
 
   private void stockAProduct() {
@@ -77,11 +81,11 @@ final class Schema30Writer {
         "stock",
         tea + "/stock-movements",
         "{\"quantity\":100,\"reference\":\"delivery-1\"}");
-    looks.addAll(List.of(tea, tea + "/stock-movements"));
+    pathsToRecord.addAll(List.of(tea, tea + "/stock-movements"));
   }
 
-  /** An order of 1000, whose reference and payment have this name. */
-  private String sell(String name) {
+  /** Places and pays an order of 10.00 EUR, with the name as order and payment reference. */
+  private String placePaidOrder(String name) {
     String order =
         commands
             .send(
@@ -94,13 +98,13 @@ final class Schema30Writer {
             .orderId();
     assertThat(shop.pay(new Settlement("test-pay", name, order, 1000, "EUR")).send().status())
         .isEqualTo(201);
-    memory.add(name, order);
+    recordedValues.add(name, order);
     return order;
   }
 
-  private void lookAt(String order) {
+  private void recordOrder(String order) {
     String path = Api.ADMIN_ORDERS + "/" + order;
-    looks.addAll(List.of(path, path + "/refunds", path + "/history"));
+    pathsToRecord.addAll(List.of(path, path + "/refunds", path + "/history"));
   }
 
   static String refundsOf(String order) {
@@ -108,33 +112,33 @@ final class Schema30Writer {
   }
 
   private void refund() {
-    lookAt(refund("refunded", RETURN));
+    recordOrder(refund("refunded", REFUND_WITH_RETURN));
     refund("refundPending", "{\"amountMinor\":300,\"reason\":\"slow\"}");
-    unanswered = sell("refundUnanswered");
+    orderForUnansweredRefund = placePaidOrder("refundUnanswered");
   }
 
   private String refund(String name, String body) {
-    String order = sell(name);
+    String order = placePaidOrder(name);
     commands.send(shop.apiKey(), name, refundsOf(order), body);
     await("the provider's response")
         .until(() -> shop.get(refundsOf(order)).send().text().contains("\"refundRef\":\"re-"));
     return order;
   }
 
-  /** The provider makes it, and its response never comes. */
-  void leaveARefundUnanswered(Api client, KeyedProvider silent) {
-    Set<String> before = silent.refunds();
-    client.post(refundsOf(unanswered), "{\"amountMinor\":200}").send();
-    await("the provider is asked").until(() -> silent.refunds().size() > before.size());
-    silent.refunds().stream()
+  /** Requests a refund that the provider receives but never responds to. */
+  void leaveARefundUnanswered(Api client, KeyedProvider silentProvider) {
+    Set<String> before = silentProvider.refunds();
+    client.post(refundsOf(orderForUnansweredRefund), "{\"amountMinor\":200}").send();
+    await("the provider is asked").until(() -> silentProvider.refunds().size() > before.size());
+    silentProvider.refunds().stream()
         .filter(id -> !before.contains(id))
-        .forEach(id -> memory.add("unansweredRefundRef", id));
+        .forEach(id -> recordedValues.add("unansweredRefundRef", id));
   }
 
   private void dispute() {
-    sell("disputeOpen");
+    placePaidOrder("disputeOpen");
     report(server, "payment.disputed", "disputeOpen", "dp-1", 1000);
-    lookAt(sell("disputeLost"));
+    recordOrder(placePaidOrder("disputeLost"));
     report(server, "payment.disputed", "disputeLost", "dp-2", 600);
     report(server, "payment.dispute-lost", "disputeLost", "dp-2", 600);
   }
@@ -157,23 +161,26 @@ final class Schema30Writer {
         .contains("NOTED");
   }
 
-  /** The endpoint takes the events of one order and is disabled; those of the next wait. */
+  /**
+   * Creates an endpoint and disables it after one order, so that the next order's events stay
+   * pending.
+   */
   private void subscribe() {
     try (Receiver receiver = new Receiver()) {
       JsonObject endpoint =
           shop.post(Subscriber.ENDPOINTS, "{\"url\":\"" + receiver.url() + "\"}").send().json();
       String path = Subscriber.ENDPOINTS + "/" + endpoint.getString("id");
-      sell("delivered");
+      placePaidOrder("delivered");
       await("the deliveries")
           .until(() -> shop.get(path).send().json().isNull("oldestWaitingSince"));
       assertThat(Subscriber.patch(shop, path, "{\"enabled\":false}").send().status())
           .isEqualTo(200);
-      sell("undelivered");
-      memory.add("endpoint", path).add("endpointSecret", endpoint.getString("secret"));
+      placePaidOrder("undelivered");
+      recordedValues.add("endpoint", path).add("endpointSecret", endpoint.getString("secret"));
     }
   }
 
-  private void book() {
+  private void bookThroughGateway() {
     String client =
         commands
             .send(
@@ -184,15 +191,16 @@ final class Schema30Writer {
             .json()
             .getString("key");
     commands.send(client, "booked", ReleasedPeers.BOOKINGS, "room 1");
-    Question lost = new Question(client, ReleasedPeers.BOOKINGS, "in-doubt", "room 2");
+    RecordedRequest booking =
+        new RecordedRequest(client, ReleasedPeers.BOOKINGS, "in-doubt", "room 2");
     assertThat(
             new Api(server, client)
-                .post(lost.path(), lost.body())
-                .key(lost.key())
+                .post(booking.path(), booking.body())
+                .key(booking.key())
                 .header("X-Do", "drop")
                 .send()
                 .summary())
         .isEqualTo("503 effect-unknown");
-    memory.add("bookingInDoubt", lost.json());
+    recordedValues.add("bookingInDoubt", booking.json());
   }
 }

@@ -14,8 +14,8 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestBed;
 
 /**
- * As {@link Schema30Contract}, whose endpoint now has an encrypted secret, and what {@link
- * Schema39Writer} has stored goes on, too.
+ * Extends the upgrade tests to the invoices, approvals and encrypted secrets that {@link
+ * Schema39Writer} stored. The inherited endpoint test also runs with an encrypted secret.
  */
 abstract class Schema39Contract extends Schema30Contract {
 
@@ -30,7 +30,10 @@ abstract class Schema39Contract extends Schema30Contract {
     this(bed, data, name, beforeStart, bed.keep(new Receiver()));
   }
 
-  /** By the API, a new URL would need the header anew. */
+  /**
+   * Changes the endpoint's URL by SQL, because the API would require the stored header to be set
+   * again.
+   */
   private Schema39Contract(
       TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart, Receiver receiver) {
     super(
@@ -42,7 +45,7 @@ abstract class Schema39Contract extends Schema30Contract {
                 rows.run(
                     "UPDATE webhook_endpoint SET url = ? WHERE url = ?",
                     receiver.url(),
-                    Schema39Writer.NOWHERE)));
+                    Schema39Writer.PLACEHOLDER_URL)));
     this.receiver = receiver;
     this.shop = new Api(server, Api.ACME);
   }
@@ -56,7 +59,7 @@ abstract class Schema39Contract extends Schema30Contract {
   }
 
   @Test
-  void anInvoiceIsKnownByItsReferenceAndTakesTheRestOfItsMoney() {
+  void anInvoiceIsDeduplicatedByReferenceAndAcceptsTheRemainingPayment() {
     String id = memory.getString("invoicePartPaid");
     Answer again = shop.post(Api.ORDERS, Schema39Writer.invoiceBody("invoicePartPaid")).send();
     assertThat(again.status()).as(again.text()).isEqualTo(200);

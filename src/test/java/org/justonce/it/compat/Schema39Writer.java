@@ -16,45 +16,51 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Subscriber;
 
-/** Stores what schema 30 did not have: invoices, approvals and encrypted secrets. */
+/**
+ * Adds the features that came after schema 30 to a release snapshot: invoices, approvals and
+ * encrypted secrets.
+ */
 final class Schema39Writer {
 
-  /** What a server needs to write these data, and to open them. */
+  /** The settings that a server needs to write or read this data. */
   static final Map<String, String> SETTINGS =
       Map.of(
           "justonce.approval.thresholds", "50 EUR",
           "justonce.secrets.keys", "a2V5LW9mLXRoZS1yZWxlYXNlZC10ZXN0LWRhdGEtMzk=");
 
-  /** The API key of a second person. */
+  /** The API key of the person who approves the operator's requests. */
   static final String ACCOUNTANT = "key-of-the-accountant";
 
   static final String APPROVALS = Api.ADMIN + "/approvals/";
   static final String ENDPOINT_TOKEN = "Bearer token-of-the-receiver";
 
-  /** The address of the endpoint with a header. */
-  static final String NOWHERE = "http://127.0.0.1:1/";
+  /** The URL of the endpoint that has a custom header. The upgrade test replaces it. */
+  static final String PLACEHOLDER_URL = "http://127.0.0.1:1/";
 
   private final AppServer server;
   private final Api shop;
   private final Schema30Writer.Commands commands;
-  private final JsonObjectBuilder memory;
-  private final List<String> looks;
+  private final JsonObjectBuilder recordedValues;
+  private final List<String> pathsToRecord;
 
-  /** The parameters are those of {@link Schema30Writer}. */
+  /** Takes the same parameters as the constructor of {@link Schema30Writer}. */
   Schema39Writer(
       AppServer server,
       String apiKey,
       Schema30Writer.Commands commands,
-      JsonObjectBuilder memory,
-      List<String> looks) {
+      JsonObjectBuilder recordedValues,
+      List<String> pathsToRecord) {
     this.server = server;
     this.shop = new Api(server, apiKey);
     this.commands = commands;
-    this.memory = memory;
-    this.looks = looks;
+    this.recordedValues = recordedValues;
+    this.pathsToRecord = pathsToRecord;
   }
 
-  /** By SQL, since a key that an operator makes counts as that operator. */
+  /**
+   * Inserts the key by SQL, because for approvals a key created by an operator counts as that
+   * operator.
+   */
   static void addAccountant(Rows rows) {
     ApiKeys.add(rows, ACCOUNTANT, "accountant", null, "finance");
   }
@@ -68,7 +74,10 @@ final class Schema39Writer {
         .matches(headers -> headers.startsWith("$"));
   }
 
-  /** Of 150.00: a line without a product, and a product without stock. */
+  /**
+   * Returns an invoice of 150.00 EUR, with a free-text line and a product whose stock is not
+   * tracked.
+   */
   static String invoiceBody(String reference) {
     return """
         {"currency":"EUR","reference":"%s","partialPayments":true,"lines":[\
@@ -87,17 +96,17 @@ final class Schema39Writer {
                 .getBytes(UTF_8))
         .header("Content-Type", "application/json")
         .send();
-    looks.add(licence);
-    pay(invoice("invoicePartPaid"), "invoice-part", 4000);
+    pathsToRecord.add(licence);
+    pay(placeInvoice("invoicePartPaid"), "invoice-part", 4000);
     decideApprovals();
     leaveApprovalsWaiting();
     subscribeWithAHeader();
   }
 
-  private String invoice(String name) {
+  private String placeInvoice(String name) {
     String order =
         commands.send(shop.apiKey(), "place-" + name, Api.ORDERS, invoiceBody(name)).orderId();
-    memory.add(name, order);
+    recordedValues.add(name, order);
     return order;
   }
 
@@ -106,23 +115,24 @@ final class Schema39Writer {
     assertThat(shop.pay(payment).send().status()).isEqualTo(201);
   }
 
-  /** Returns the path of the approval. */
-  private String request(String name, String order, String what, String body) {
-    Answer waiting = commands.send(Api.OPERATOR, name, Api.ADMIN_ORDERS + "/" + order + what, body);
-    assertThat(waiting.status()).as(waiting.text()).isEqualTo(202);
-    String path = APPROVALS + waiting.json().getString("id");
-    memory.add(name, path);
+  /** Sends a command that needs approval, and returns the path of the approval. */
+  private String requestApproval(String name, String order, String pathSuffix, String body) {
+    Answer response =
+        commands.send(Api.OPERATOR, name, Api.ADMIN_ORDERS + "/" + order + pathSuffix, body);
+    assertThat(response.status()).as(response.text()).isEqualTo(202);
+    String path = APPROVALS + response.json().getString("id");
+    recordedValues.add(name, path);
     return path;
   }
 
   private String requestRefund(String name, String order, long amountMinor) {
-    return request(
+    return requestApproval(
         name, order, "/refunds", "{\"amountMinor\":" + amountMinor + ",\"reason\":\"goodwill\"}");
   }
 
-  /** The approved refund takes money of both payments. */
+  /** Rejects one refund, and approves another that spans both payments of the order. */
   private void decideApprovals() {
-    String order = invoice("invoiceRefunded");
+    String order = placeInvoice("invoiceRefunded");
     pay(order, "invoice-first", 7000);
     pay(order, "invoice-second", 8000);
     String rejected = requestRefund("rejectedApproval", order, 15_000);
@@ -134,7 +144,7 @@ final class Schema39Writer {
         .until(
             () -> new Api(server, ACCOUNTANT).get(path).send().json().getInt("refundedMinor"),
             refunded -> refunded == 9000);
-    looks.addAll(
+    pathsToRecord.addAll(
         List.of(
             rejected,
             approved,
@@ -145,9 +155,9 @@ final class Schema39Writer {
   }
 
   private void leaveApprovalsWaiting() {
-    request(
+    requestApproval(
         "waitingApproval",
-        invoice("invoiceUnpaid"),
+        placeInvoice("invoiceUnpaid"),
         "/payments",
         """
         {"provider":"bank","providerRef":"by-hand","amountMinor":15000,"currency":"EUR","reason":"statement 12"}""");
@@ -158,7 +168,7 @@ final class Schema39Writer {
                 "{\"client\":\"colleague\",\"roles\":[\"finance\"],\"reason\":\"new\"}")
             .send()
             .json();
-    memory.add("keyMadeByRequester", colleague.getString("key"));
+    recordedValues.add("keyMadeByRequester", colleague.getString("key"));
   }
 
   private void subscribeWithAHeader() {
@@ -169,9 +179,9 @@ final class Schema39Writer {
                 Subscriber.ENDPOINTS,
                 """
                 {"url":"%s","events":["order.disputed"],"headers":{"Authorization":"%s"}}"""
-                    .formatted(NOWHERE, ENDPOINT_TOKEN))
+                    .formatted(PLACEHOLDER_URL, ENDPOINT_TOKEN))
             .send()
             .json();
-    memory.add("endpointWithHeader", Subscriber.ENDPOINTS + "/" + endpoint.getString("id"));
+    recordedValues.add("endpointWithHeader", Subscriber.ENDPOINTS + "/" + endpoint.getString("id"));
   }
 }

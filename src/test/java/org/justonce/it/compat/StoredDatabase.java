@@ -5,18 +5,18 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.justonce.it.rig.ServerSetup;
 
-/** The database of a server that does not run now. */
+/** The database of a stopped server, which can be saved to a snapshot and restored from it. */
 interface StoredDatabase {
 
-  /** A server that has it, with an embedded broker. */
+  /** Returns the setup of a server that uses this database and an embedded broker. */
   ServerSetup server(String name, Path war);
 
-  /** Lets the work have the rows while no server does. */
+  /** Runs the work on the database. No server may be using the database. */
   void change(Consumer<DataSource> work);
 
-  /** Keeps schema and rows in a file of the folder. */
+  /** Saves the schema and rows to a file in the folder. */
   void save(Path folder);
 
-  /** Makes an empty database what was kept in the folder. */
+  /** Restores the snapshot in the folder into this database, which must be empty. */
   void load(Path folder);
 }

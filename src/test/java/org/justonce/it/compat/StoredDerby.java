@@ -15,9 +15,9 @@ import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 
 /**
- * A database of Derby, kept as its packed folder.
+ * A Derby database whose snapshot is a ZIP file of its folder.
  *
- * @param folder where the server has it
+ * @param folder the database folder that the server uses
  */
 record StoredDerby(Path folder) implements StoredDatabase {
 
@@ -48,16 +48,16 @@ record StoredDerby(Path folder) implements StoredDatabase {
     }
   }
 
-  /** Opened and shut once more, it has nothing left to recover. */
+  /** Opens and shuts down the database first, so that the snapshot needs no crash recovery. */
   @Override
-  public void save(Path files) {
+  public void save(Path snapshotFolder) {
     change(dataSource -> new JdbcRows(dataSource).run("VALUES 1"));
-    forgetPlace();
-    packed(files).pack(folder);
+    removeAbsolutePath();
+    zipIn(snapshotFolder).pack(folder);
   }
 
-  /** A comment says where the database was made. */
-  private void forgetPlace() {
+  /** Removes the comment in which Derby records the database's absolute path. */
+  private void removeAbsolutePath() {
     Path properties = folder.resolve("service.properties");
     try {
       List<String> lines = Files.readAllLines(properties, StandardCharsets.ISO_8859_1);
@@ -69,11 +69,11 @@ record StoredDerby(Path folder) implements StoredDatabase {
   }
 
   @Override
-  public void load(Path files) {
-    packed(files).unpack(folder);
+  public void load(Path snapshotFolder) {
+    zipIn(snapshotFolder).unpack(folder);
   }
 
-  private static PackedFolder packed(Path files) {
-    return new PackedFolder(files.resolve("database.zip"));
+  private static PackedFolder zipIn(Path snapshotFolder) {
+    return new PackedFolder(snapshotFolder.resolve("database.zip"));
   }
 }

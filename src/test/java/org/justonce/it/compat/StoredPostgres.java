@@ -12,7 +12,7 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
 
-/** A database of PostgreSQL, kept as the statements that make it. */
+/** A PostgreSQL database whose snapshot is an SQL script. */
 record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
 
   private static final String TABLES =
@@ -64,7 +64,7 @@ record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
   }
 
   @Override
-  public void save(Path files) {
+  public void save(Path snapshotFolder) {
     Rows rows = database.rows();
     List<String> script = new ArrayList<>();
     for (String table : rows.run(TABLES)) {
@@ -80,24 +80,24 @@ record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
     script.addAll(rows.run(INDEXES));
     script.addAll(rows.run(OPTIONS));
     try {
-      Files.writeString(file(files), String.join(";\n", script) + ";\n");
+      Files.writeString(file(snapshotFolder), String.join(";\n", script) + ";\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** As the user of the application, which may then change the tables. */
+  /** Runs the script as the application's user, who must own the tables to migrate them. */
   @Override
-  public void load(Path files) {
+  public void load(Path snapshotFolder) {
     try {
-      String script = Files.readString(file(files));
+      String script = Files.readString(file(snapshotFolder));
       database.rows().run("SET ROLE " + PostgresDatabase.USER + ";\n" + script);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static Path file(Path files) {
-    return files.resolve("database.sql");
+  private static Path file(Path snapshotFolder) {
+    return snapshotFolder.resolve("database.sql");
   }
 }

@@ -1,2 +1,5 @@
-/** What releases and the manual promise: API, settings, metrics, library types and stored data. */
+/**
+ * Tests of compatibility with earlier releases and the manual: API, settings, metrics, library
+ * types and stored data.
+ */
 package org.justonce.it.compat;

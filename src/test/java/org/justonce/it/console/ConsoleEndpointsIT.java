@@ -16,7 +16,10 @@ import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** An operator finds out why a shop hears nothing, and puts it right, in a real browser. */
+/**
+ * Browser test in which an operator finds a disabled webhook endpoint, enables it and resends
+ * events.
+ */
 @Tag("proof")
 @ExtendWith(TestBedExtension.class)
 class ConsoleEndpointsIT {
@@ -33,14 +36,14 @@ class ConsoleEndpointsIT {
   }
 
   @AfterEach
-  void end() {
+  void close() {
     browser.close();
     shop.close();
     receiver.close();
   }
 
   @Test
-  void anEndpointThatIsOffIsFoundEnabledAndSentItsEventsAgain() {
+  void aDisabledEndpointIsFoundAndEnabledAndItsEventsAreResent() {
     String id = shop.subscribe(receiver);
     receiver.behave(Receiver.answering(410, "<b>moved away</b>"));
     String order = shop.api.newOrder();
@@ -67,12 +70,12 @@ class ConsoleEndpointsIT {
 
     browser.follow("Resend this event");
     browser.awaitText("To one endpoint");
-    sendAgain("The resend has started");
+    resendAndAwait("The resend has started");
     shop.awaitNothingWaits(id);
-    sendAgain("From is required");
+    resendAndAwait("From is required");
     browser.set(
         "From", LocalDateTime.now(ZoneOffset.UTC).minusMinutes(1).toString().substring(0, 16));
-    sendAgain("The resend has started");
+    resendAndAwait("The resend has started");
     await().until(() -> receiver.steps(order).size() == 4);
     browser.assertServesEverybody("resends-to-endpoint");
 
@@ -83,7 +86,7 @@ class ConsoleEndpointsIT {
     browser.open("outbox-event.xhtml?id=" + event);
     browser.follow("Resend to the topic");
     browser.awaitText("Every subscriber");
-    sendAgain("The resend has started");
+    resendAndAwait("The resend has started");
     await()
         .until(
             () ->
@@ -95,7 +98,7 @@ class ConsoleEndpointsIT {
     assertThat(browser.complaints()).isEmpty();
   }
 
-  private void sendAgain(String expected) {
+  private void resendAndAwait(String expected) {
     browser.type("Reason", "the shop has lost them");
     browser.pressAndConfirm("Resend");
     browser.awaitText(expected);

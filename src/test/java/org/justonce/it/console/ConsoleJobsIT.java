@@ -27,8 +27,8 @@ import org.justonce.it.rig.TestBedExtension;
 import org.openqa.selenium.Keys;
 
 /**
- * The questions that operators bring, in a real browser, each with the clicks that it takes from
- * the overview. What is typed or pasted is no click.
+ * Browser tests of common operator tasks. They also count the clicks that a task takes from the
+ * overview page; typing and pasting do not count.
  */
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -55,17 +55,17 @@ class ConsoleJobsIT {
   }
 
   @BeforeEach
-  void begin() {
+  void reset() {
     id = UUID.randomUUID().toString();
     browser.width(1280);
   }
 
   @AfterAll
-  void end() {
+  void closeBrowser() {
     browser.close();
   }
 
-  private void fromTheOverview() {
+  private void startAtOverview() {
     browser.open("index.xhtml");
     browser.clicks();
   }
@@ -75,12 +75,12 @@ class ConsoleJobsIT {
   }
 
   @Test
-  void atNightWithATelephoneAMissingPaymentIsFoundAndPutRight() {
+  void aMissingPaymentIsFoundAndAppliedOnAPhone() {
     long amount = Enquiries.rareAmount();
     String order = shop.order("W-" + id, amount);
     shop.money("tx-" + id, "mistyped-" + id, amount);
     browser.width(360);
-    fromTheOverview();
+    startAtOverview();
     browser.screenshot("night-1-overview");
 
     browser.search("W-" + id + " ");
@@ -102,7 +102,7 @@ class ConsoleJobsIT {
   }
 
   @Test
-  void anAddressLeadsToWhyAnOrderIsUnpaidAndToAPartialRefundInFiveClicks() {
+  void anEmailSearchExplainsAnUnpaidOrderAndLeadsToARefundInFiveClicks() {
     String email = id.substring(0, 8) + "@example.org";
     String body =
         """
@@ -114,7 +114,7 @@ class ConsoleJobsIT {
         site.acme().post(Api.ORDERS, body.formatted(prefix + "-2", email)).send().orderId();
     shop.money(prefix + "-full", paid, 2580);
     shop.money(prefix + "-short", unpaid, 2500);
-    fromTheOverview();
+    startAtOverview();
 
     browser.search(email);
     browser.awaitText("All matching orders");
@@ -145,11 +145,11 @@ class ConsoleJobsIT {
   }
 
   @Test
-  void moneyIsBookedWithTheKeyboardAlone() {
+  void aPaymentIsAppliedWithTheKeyboardAlone() {
     long amount = Enquiries.rareAmount();
     String order = shop.order("W-" + id, amount);
     shop.money("tx-" + id, order, amount - 50);
-    fromTheOverview();
+    startAtOverview();
 
     browser.keys("/", "tx-" + id, Keys.ENTER);
     browser.awaitText("The order counts as paid with €0.50 less than is due.");
@@ -165,11 +165,11 @@ class ConsoleJobsIT {
   }
 
   @Test
-  void whatNeedsAttentionLeadsToTheMoneyAndItsOrder() {
+  void theOverviewLeadsToAnUnappliedPaymentAndItsOrder() {
     long amount = Enquiries.rareAmount();
     String order = shop.order("W-" + id, amount);
     shop.money("tx-" + id, "W-" + id, amount);
-    fromTheOverview();
+    startAtOverview();
 
     assertThat(browser.text())
         .containsSubsequence(
@@ -192,7 +192,7 @@ class ConsoleJobsIT {
   }
 
   @Test
-  void aKeySaysWhyARetryGot409() {
+  void theIdempotencyKeyPageExplainsA409() {
     site.acme().order(TestArchive.sku(0), 1).key(id).send();
     site.acme().order(TestArchive.sku(0), 2).key(id).send();
     await()
@@ -200,7 +200,7 @@ class ConsoleJobsIT {
             () ->
                 site.rows().count("SELECT COUNT(*) FROM key_refusal WHERE idempotency_key = ?", id)
                     == 1);
-    fromTheOverview();
+    startAtOverview();
 
     browser.search(id);
     browser.awaitText("Its body or query was not that of the first request");
@@ -210,9 +210,9 @@ class ConsoleJobsIT {
   }
 
   @Test
-  void aPartOfAnIdOpensItsOrderWhoseIdIsCopied() {
+  void aPartialIdOpensTheOrderAndTheFullIdCanBeCopied() {
     String order = site.acme().newOrder();
-    fromTheOverview();
+    startAtOverview();
 
     browser.search("…" + order.substring(19).toUpperCase(Locale.ROOT));
     browser.awaitText("Order placed");
@@ -230,7 +230,7 @@ class ConsoleJobsIT {
   @Test
   void theOrdersOfTheLastDayAreListedAndSorted() {
     site.acme().newOrder();
-    fromTheOverview();
+    startAtOverview();
 
     browser.follow("Orders");
     browser.follow("Last 24 hours");
@@ -273,25 +273,25 @@ class ConsoleJobsIT {
 
   @Test
   void aKeyIsReplacedTheOldOneRevokedAndBothAreInTheAuditLog() {
-    String old = UUID.randomUUID().toString();
-    ApiKeys.add(site.rows(), old, "shop-" + id, "acme", "orders");
-    fromTheOverview();
+    String oldKey = UUID.randomUUID().toString();
+    ApiKeys.add(site.rows(), oldKey, "shop-" + id, "acme", "orders");
+    startAtOverview();
 
     browser.search("shop-" + id);
     browser.type("Reason for replacing", "it is old");
     browser.pressAndConfirm("Replace key");
     browser.awaitText("The old key works until ");
-    String made = browser.code("jo_[A-Za-z0-9_-]{43}");
+    String newKey = browser.code("jo_[A-Za-z0-9_-]{43}");
     browser.follow("Open the old key");
     browser.awaitState("Replaced");
     browser.type("Reason for revoking", "replaced " + id);
     browser.pressAndConfirm("Revoke key");
     browser.awaitText("The key is revoked");
     assertClicks(6);
-    assertThat(site.as(old).get(Api.ORDERS).send().status()).isEqualTo(401);
-    assertThat(site.as(made).get(Api.ORDERS).send().status()).isEqualTo(200);
+    assertThat(site.as(oldKey).get(Api.ORDERS).send().status()).isEqualTo(401);
+    assertThat(site.as(newKey).get(Api.ORDERS).send().status()).isEqualTo(200);
 
-    fromTheOverview();
+    startAtOverview();
     browser.follow("Audit log");
     browser.awaitText("replaced " + id);
     browser.follow("API key revoked");
@@ -300,12 +300,12 @@ class ConsoleJobsIT {
   }
 
   @Test
-  void hopelessMessagesAreDiscardedTogether() {
+  void severalDeadLettersAreDiscardedTogether() {
     List<String> messages = List.of("a-" + id, "b-" + id);
     try (PaymentQueue queue = site.queue()) {
       messages.forEach(message -> queue.send(message, "no JSON"));
       await("the dead letters").until(() -> queue.deadMessages().containsAll(messages));
-      fromTheOverview();
+      startAtOverview();
 
       browser.followPart("dead letters of payment-results");
       browser.awaitText("Messages that could not be processed");
@@ -325,30 +325,30 @@ class ConsoleJobsIT {
   }
 
   @Test
-  void theAccountantIsThreeClicksFromTheMonthAsAFile() {
+  void lastMonthsExportIsThreeClicksAway() {
     await("a month that does not end during the test")
         .atMost(Duration.ofMinutes(3))
         .until(
             () ->
                 YearMonth.now(ZoneOffset.UTC)
                     .equals(YearMonth.from(OffsetDateTime.now(ZoneOffset.UTC).plusMinutes(2))));
-    YearMonth last = YearMonth.now(ZoneOffset.UTC).minusMonths(1);
-    fromTheOverview();
+    YearMonth lastMonth = YearMonth.now(ZoneOffset.UTC).minusMonths(1);
+    startAtOverview();
 
     browser.follow("Daily totals");
     browser.follow("Last month");
-    browser.awaitText(last.atDay(1) + " to " + last.atEndOfMonth());
+    browser.awaitText(lastMonth.atDay(1) + " to " + lastMonth.atEndOfMonth());
 
     assertClicks(2);
     assertThat(browser.attribute("dd.tools a", "href"))
         .isEqualTo(
             "money.xhtml?from=%s&to=%s&movements=true&format=xlsx"
-                .formatted(last.atDay(1), last.atEndOfMonth()));
+                .formatted(lastMonth.atDay(1), lastMonth.atEndOfMonth()));
   }
 
   @Test
   void anUpdateOfTheOverviewDoesNotSwallowAClick() {
-    fromTheOverview();
+    startAtOverview();
 
     browser.followDuringAnUpdate("node.xhtml");
 

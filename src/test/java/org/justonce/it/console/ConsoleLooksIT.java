@@ -21,14 +21,17 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Each page of the console, and each of its parts, serves everybody in a real browser. */
+/**
+ * Tests in a browser that every console page and component is accessible and fits all screen
+ * widths.
+ */
 @Tag("proof")
 @ExtendWith(TestBedExtension.class)
 class ConsoleLooksIT {
 
   private static final Path PAGES = Path.of("src/main/webapp/admin");
 
-  /** All that need a login. */
+  /** Returns all pages that require a login. */
   static List<String> pages() {
     try (Stream<Path> files = Files.list(PAGES)) {
       Stream<String> names =
@@ -41,9 +44,9 @@ class ConsoleLooksIT {
     }
   }
 
-  /** Pages that show one thing are seen with one here, or by the test of their job. */
+  /** A detail page is checked with sample data either here or in the test of its feature. */
   @Test
-  void everyPageServesEverybody(TestBed bed) {
+  void everyPageIsAccessibleAndResponsive(TestBed bed) {
     Site site = bed.onPostgres();
     String payment = new KeptPayments(site).lost();
     String order = site.acme().newOrder();

@@ -14,7 +14,9 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** An accountant compares a day in the console with the provider's report. */
+/**
+ * Tests the console's daily totals and their CSV exports, which accountants use for reconciliation.
+ */
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class ConsoleMoneyIT {
@@ -28,40 +30,40 @@ class ConsoleMoneyIT {
   }
 
   @Test
-  void aDayLeadsToItsMovementsAndToAFileOfThem() {
-    Settlement money = Settlement.of(site.acme().newOrder());
-    assertThat(site.acme().pay(money).send().status()).isEqualTo(201);
+  void aDailyTotalLinksToItsMovementsAndBothCanBeExported() {
+    Settlement payment = Settlement.of(site.acme().newOrder());
+    assertThat(site.acme().pay(payment).send().status()).isEqualTo(201);
     LocalDate day =
         LocalDate.parse(
             site.rows()
                 .run(
                     "SELECT CAST(recorded_at AS DATE) FROM payment WHERE provider_ref = ?",
-                    money.providerRef())
+                    payment.providerRef())
                 .get(0));
-    String place = "money-day.xhtml?currency=EUR&amp;day=" + day + "&amp;provider=acme-pay";
-    assertThat(operator.open("money.xhtml").text()).contains(place + "\"");
+    String dayUrl = "money-day.xhtml?currency=EUR&amp;day=" + day + "&amp;provider=acme-pay";
+    assertThat(operator.open("money.xhtml").text()).contains(dayUrl + "\"");
     assertThat(operator.open("money.xhtml?tenant=acme").text())
-        .contains(place + "&amp;tenant=acme\"");
-    assertThat(file("money-day.xhtml?day=" + day + "&provider=acme-pay"))
-        .contains(",acme-pay," + money.providerRef() + ",,")
-        .contains(money.orderId() + ",EUR,1.00");
-    assertThat(file("money-day.xhtml?day=" + day + "&provider=nobody")).hasLineCount(1);
+        .contains(dayUrl + "&amp;tenant=acme\"");
+    assertThat(exportCsv("money-day.xhtml?day=" + day + "&provider=acme-pay"))
+        .contains(",acme-pay," + payment.providerRef() + ",,")
+        .contains(payment.orderId() + ",EUR,1.00");
+    assertThat(exportCsv("money-day.xhtml?day=" + day + "&provider=nobody")).hasLineCount(1);
 
-    String days = "money.xhtml?from=%s&to=%s";
-    assertThat(file(days.formatted(day, day))).contains(day + ",acme-pay,EUR,");
-    LocalDate before = day.minusYears(1);
-    assertThat(file(days.formatted(before, before))).hasLineCount(1);
+    String rangeUrl = "money.xhtml?from=%s&to=%s";
+    assertThat(exportCsv(rangeUrl.formatted(day, day))).contains(day + ",acme-pay,EUR,");
+    LocalDate yearBefore = day.minusYears(1);
+    assertThat(exportCsv(rangeUrl.formatted(yearBefore, yearBefore))).hasLineCount(1);
   }
 
-  private String file(String page) {
-    Answer answer = operator.open(page + "&format=csv");
-    assertThat(answer.header("Content-Disposition").orElse(""))
+  private String exportCsv(String page) {
+    Answer response = operator.open(page + "&format=csv");
+    assertThat(response.header("Content-Disposition").orElse(""))
         .matches("attachment; filename=\"money-[0-9-]+\\.csv\"");
-    return answer.text();
+    return response.text();
   }
 
   @Test
-  void aWrongDayIsSaid() {
+  void anInvalidDateShowsAnError() {
     assertThat(operator.open("money.xhtml?from=2026-02-30").text())
         .contains("From must be a day such as 2030-12-31.");
     assertThat(operator.open("money-day.xhtml?day=today").text())

@@ -17,9 +17,7 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/**
- * Somebody finds money in the console, books it, gives it back, and reads what has become of it.
- */
+/** Tests finding, applying and refunding payments in the console. */
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class ConsolePaymentsIT {
@@ -34,39 +32,44 @@ class ConsolePaymentsIT {
     this.operator = ConsolePages.of(site, Api.OPERATOR);
   }
 
-  /** Of two pieces for €1.00 each. */
-  private String order(String members) {
+  /** Places an order for two units at €1.00 each, and returns its id. */
+  private String placeOrder(String extraFields) {
     Answer placed =
         site.acme()
             .post(
                 Api.ORDERS,
                 "{\"currency\":\"EUR\",\"lines\":[{\"sku\":\"%s\",\"quantity\":2}]%s}"
-                    .formatted(sku, members))
+                    .formatted(sku, extraFields))
             .send();
     assertThat(placed.status()).as(placed.text()).isEqualTo(201);
     return placed.orderId();
   }
 
   private String paidOrder() {
-    String order = order("");
+    String order = placeOrder("");
     assertThat(
             site.acme().pay(Settlement.of(order).withAmount(200).withReference(id)).send().status())
         .isEqualTo(201);
     return order;
   }
 
-  /** Money for an order that does not exist; the id of the payment. */
-  private String unapplied(long amountMinor, String claimed) {
+  /**
+   * Reports by webhook a payment that cannot be applied to the claimed order, and returns its id.
+   */
+  private String unappliedPayment(long amountMinor, String claimedOrderId) {
     site.webhooks()
         .deliver(
             "lost-" + id,
-            Settlement.of(claimed).withAmount(amountMinor).withReference("lost-" + id).asCallback())
+            Settlement.of(claimedOrderId)
+                .withAmount(amountMinor)
+                .withReference("lost-" + id)
+                .asCallback())
         .send();
     return site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", "lost-" + id).get(0);
   }
 
   @Test
-  void aRefusedRefundKeepsWhatWasTypedAndTheNextOneBringsThePiecesBack() {
+  void aRejectedRefundKeepsItsInputAndTheCorrectedRefundRestocks() {
     String order = paidOrder();
     String page = "order.xhtml?id=" + order;
     Map<String, String> fields = new LinkedHashMap<>();
@@ -91,8 +94,8 @@ class ConsolePaymentsIT {
   }
 
   @Test
-  void anAmountThatIsNoneIsRefusedWithAnExample() {
-    String page = "order.xhtml?id=" + order("");
+  void anInvalidAmountIsRejectedWithAnExample() {
+    String page = "order.xhtml?id=" + placeOrder("");
     assertThat(
             operator
                 .submit(
@@ -111,36 +114,36 @@ class ConsolePaymentsIT {
   }
 
   @Test
-  void theProvidersThatAreConfiguredOrHavePaidAreProposed() {
-    String shown = operator.open("order.xhtml?id=" + order("")).text();
-    assertThat(shown)
+  void thePaymentFormSuggestsKnownProviders() {
+    String html = operator.open("order.xhtml?id=" + placeOrder("")).text();
+    assertThat(html)
         .contains("list=\"providers\"", "<option value=\"gone-pay\">")
         .contains("under another name or reference, it counts twice");
   }
 
   @Test
   void aPaymentIsAppliedToAnIdThatWasPastedWithBlanks() {
-    String order = order(",\"partialPayments\":true");
-    String lost = "payment.xhtml?id=" + unapplied(50, "lost-" + id);
+    String order = placeOrder(",\"partialPayments\":true");
+    String paymentPage = "payment.xhtml?id=" + unappliedPayment(50, "lost-" + id);
     Map<String, String> fields =
         Map.of("resolution:order", "  " + order + " ", "resolution:reason", " found ");
-    assertThat(operator.submit(lost, "resolution", "apply", fields).status()).isEqualTo(302);
-    assertThat(operator.open(lost).text()).contains("Reason: found");
+    assertThat(operator.submit(paymentPage, "resolution", "apply", fields).status()).isEqualTo(302);
+    assertThat(operator.open(paymentPage).text()).contains("Reason: found");
     assertThat(operator.read("order.xhtml?id=" + order)).contains("Paid €0.50 Due €1.50");
   }
 
   @Test
-  void thePaymentOfAnOrderThatExistsIsProposedForItWithTheDifference() {
-    String order = order("");
-    assertThat(operator.open("payment.xhtml?id=" + unapplied(1, order)).text())
+  void anUnderpaymentSuggestsItsOrderAndShowsTheDifference() {
+    String order = placeOrder("");
+    assertThat(operator.open("payment.xhtml?id=" + unappliedPayment(1, order)).text())
         .contains("name=\"candidate0\" value=\"" + order + "\"")
         .contains("The order counts as paid with €1.99 less than is due.");
   }
 
   @Test
-  void moneyIsFoundByItsReferenceWhateverHasBecomeOfIt() {
+  void aPaymentIsFoundByItsReferenceInAnyStatus() {
     String order = paidOrder();
-    String payment = unapplied(7, "nobody");
+    String payment = unappliedPayment(7, "nobody");
     assertThat(operator.open("payments.xhtml?providerRef=" + id).text())
         .contains(order, "€2.00", "Applied");
     assertThat(operator.open("payments.xhtml?providerRef=lost-" + id).text())
@@ -155,20 +158,20 @@ class ConsolePaymentsIT {
   }
 
   @Test
-  void anOrderShowsItsNumberItsPostageAndWhatWasRefundedElsewhere() {
+  void anOrderShowsItsReferencePostageAndRefundsMadeAtTheProvider() {
     String order =
-        order(
+        placeOrder(
             ",\"reference\":\"shop-%s\",\"adjustments\":[{\"label\":\"Postage\",\"amountMinor\":490}]"
                 .formatted(id));
     Settlement payment = Settlement.of(order).withAmount(690).withReference(id);
     assertThat(site.acme().pay(payment).send().status()).isEqualTo(201);
-    String refunded =
+    String refundEvent =
         payment
             .withAmount(90)
             .asCallback()
             .replace("payment.settled", "payment.refunded")
             .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
-    assertThat(site.webhooks().deliver("back-" + id, refunded).send().status()).isEqualTo(200);
+    assertThat(site.webhooks().deliver("back-" + id, refundEvent).send().status()).isEqualTo(200);
     assertThat(operator.read("order.xhtml?id=" + order))
         .contains("Order shop-" + id, "€0.90 refunded", "Up to €6.00 can be refunded.")
         .contains(
@@ -178,7 +181,7 @@ class ConsolePaymentsIT {
 
   @Test
   void responseAndPageNameTheUnreadableFieldOfAWebhook() {
-    String order = order("");
+    String order = placeOrder("");
 
     Answer response =
         site.webhooks()
@@ -193,7 +196,7 @@ class ConsolePaymentsIT {
   }
 
   @Test
-  void theAmountZeroOnlyRestocks() {
+  void aRefundOfZeroOnlyRestocks() {
     String order = paidOrder();
     String refunds = Api.ORDERS + "/" + order + "/refunds";
 

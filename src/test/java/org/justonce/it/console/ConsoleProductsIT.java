@@ -17,13 +17,13 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Somebody makes a product in the console, fills its shelf and takes it out of the shop. */
+/** Tests creating, stocking and withdrawing a product in the console. */
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class ConsoleProductsIT {
 
   private final String sku = "tea & co. " + UUID.randomUUID();
-  private final String address = "product.xhtml?sku=" + encode(sku);
+  private final String productPage = "product.xhtml?sku=" + encode(sku);
   private final Site site;
   private final ConsolePages operator;
 
@@ -36,59 +36,62 @@ class ConsoleProductsIT {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  private Answer send(String page, String form, Map<String, String> fields) {
+  private Answer submit(String page, String form, Map<String, String> fields) {
 
     Map<String, String> all = new LinkedHashMap<>();
     fields.forEach((name, value) -> all.put(form + ":" + name, value));
     return operator.submit(page, form, "do", all);
   }
 
-  private Answer make() {
-    return send(
+  private Answer createProduct() {
+    return submit(
         "products.xhtml",
         "create",
         Map.of("sku", sku, "name", "Green tea", "price", "4,90", "currency", "eur"));
   }
 
-  private Answer move(String quantity, String reference) {
-    return send(address, "movement", Map.of("quantity", quantity, "reference", reference));
+  private Answer moveStock(String quantity, String reference) {
+    return submit(productPage, "movement", Map.of("quantity", quantity, "reference", reference));
   }
 
   @Test
-  void aProductIsMadeFilledAndWithdrawn() {
-    Answer made = make();
-    assertThat(made.header("Location").orElseThrow()).endsWith(address);
-    assertThat(move("50", "delivery-1").status()).isEqualTo(302);
-    assertThat(move("-2", "broken").status()).isEqualTo(302);
-    assertThat(move("50", "delivery-1").status()).isEqualTo(302);
-    assertThat(operator.open(address).text())
+  void aProductIsCreatedStockedAndWithdrawn() {
+    Answer creation = createProduct();
+    assertThat(creation.header("Location").orElseThrow()).endsWith(productPage);
+    assertThat(moveStock("50", "delivery-1").status()).isEqualTo(302);
+    assertThat(moveStock("-2", "broken").status()).isEqualTo(302);
+    assertThat(moveStock("50", "delivery-1").status()).isEqualTo(302);
+    assertThat(operator.open(productPage).text())
         .contains("<dt>Price</dt><dd>€4.90</dd>", "value=\"4.90\"")
         .contains("<dt>Available</dt><dd>48</dd>")
         .contains("delivery-1");
     assertThat(site.acme().order(sku, 1).send().status()).isEqualTo(201);
 
-    assertThat(send(address, "withdrawal", Map.of()).status()).isEqualTo(302);
+    assertThat(submit(productPage, "withdrawal", Map.of()).status()).isEqualTo(302);
     assertThat(operator.open("products.xhtml?search=" + encode(sku)).text())
         .contains("Withdrawn", "Green tea");
     assertThat(site.acme().order(sku, 1).send().summary()).isEqualTo("422 unknown-sku");
   }
 
   @Test
-  void whatIsWrongIsSaidAndWhatWasTypedStays() {
+  void aRejectedFormShowsItsErrorsAndKeepsItsInput() {
     assertThat(
-            send("products.xhtml", "create", Map.of("sku", sku, "name", "Tea", "price", "1.490,00"))
+            submit(
+                    "products.xhtml",
+                    "create",
+                    Map.of("sku", sku, "name", "Tea", "price", "1.490,00"))
                 .text())
         .contains("Price must be an amount such as 12.90", "Currency is required")
         .contains("value=\"1.490,00\"");
-    make();
-    assertThat(make().text()).contains("A product with this SKU already exists");
-    assertThat(move("-1", "x").text())
-        .contains("Not enough stock", "action=\"" + address)
+    createProduct();
+    assertThat(createProduct().text()).contains("A product with this SKU already exists");
+    assertThat(moveStock("-1", "x").text())
+        .contains("Not enough stock", "action=\"" + productPage)
         .contains("value=\"-1\"", "value=\"Green tea\"", "value=\"4.90\"");
   }
 
   @Test
-  void aProductThatIsNotThereIsSaidSo() {
-    assertThat(operator.open(address).text()).contains("No product has this SKU");
+  void anUnknownSkuShowsAnError() {
+    assertThat(operator.open(productPage).text()).contains("No product has this SKU");
   }
 }

@@ -22,7 +22,7 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** An operator works with a Stripe whose webhooks never arrive. */
+/** Browser tests of provider polling, against a Stripe stub that sends no webhooks. */
 @Tag("proof")
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -44,13 +44,13 @@ class ConsoleProvidersIT {
   }
 
   @AfterAll
-  void end() {
+  void close() {
     browser.close();
     site.server().close();
     stripe.close();
   }
 
-  private String open(String order) {
+  private String openCheckoutSession(String order) {
     return site.acme()
         .post(
             Api.ORDERS + "/" + order + "/payment-requests",
@@ -60,7 +60,7 @@ class ConsoleProvidersIT {
         .getString("providerPaymentId");
   }
 
-  private void awaitOn(String page, String text) {
+  private void reloadUntilText(String page, String text) {
     await(text)
         .until(
             () -> {
@@ -72,16 +72,16 @@ class ConsoleProvidersIT {
   @Test
   void pollingFindsAPaymentItsRefundAndItsDispute() {
     String order = site.acme().newOrder();
-    String intent = stripe.ledger.pay(open(order));
+    String intent = stripe.ledger.pay(openCheckoutSession(order));
     stripe.ledger.refund(intent, 30, "succeeded", Map.of());
     String dispute = stripe.ledger.dispute(intent);
 
-    awaitOn("disputes.xhtml", dispute);
+    reloadUntilText("disputes.xhtml", dispute);
     browser.assertServesEverybody("open-disputes");
     browser.open("order.xhtml?id=" + order);
     List.of("Paid", "Partially refunded", "Disputed").forEach(browser::awaitState);
     browser.assertServesEverybody("disputed-order");
-    awaitOn("", "open dispute");
+    reloadUntilText("", "open dispute");
     assertThat(browser.text()).contains("missed webhook");
     browser.follow("1 overrefunded order");
     browser.awaitText(order.substring(28));
@@ -96,9 +96,9 @@ class ConsoleProvidersIT {
   }
 
   @Test
-  void aPageThatCannotBeLookedUpIsShownAsStuck() {
+  void aCheckoutSessionThatCannotBeFetchedIsShownAsStuck() {
     String order = site.acme().newOrder();
-    String session = open(order);
+    String session = openCheckoutSession(order);
     stripe.api.behave(call -> call.contains(session) ? Fault.FAILED_BEFORE : Fault.NONE);
     site.acme().cancel(order).send();
     String item = "work_item WHERE subject = ? AND failure IS NOT NULL";
@@ -108,7 +108,7 @@ class ConsoleProvidersIT {
             "UPDATE work_item SET failing_since = {fn TIMESTAMPADD(SQL_TSI_MINUTE, -10, failing_since)} WHERE subject = ?",
             order);
 
-    awaitOn("", "1 stuck item at stripe");
+    reloadUntilText("", "1 stuck item at stripe");
     browser.follow("1 stuck item at stripe");
     browser.awaitText("HTTP status 500");
     browser.assertServesEverybody("stuck-items");
@@ -127,10 +127,10 @@ class ConsoleProvidersIT {
     try (PaymentQueue queue = site.queue()) {
       queue.send(first.orderId(), first.withOrder(site.acme().newOrder()).withAmount(50).asEvent());
     }
-    String share = "SELECT id FROM payment WHERE shared_ref IS NOT NULL";
+    String sharedRefQuery = "SELECT id FROM payment WHERE shared_ref IS NOT NULL";
     browser.open(
         "payment.xhtml?id="
-            + await().until(() -> site.rows().run(share), ids -> !ids.isEmpty()).get(0));
+            + await().until(() -> site.rows().run(sharedRefQuery), ids -> !ids.isEmpty()).get(0));
     browser.awaitText("has reported this reference before");
     browser.assertServesEverybody("shared-reference");
     browser.type("Reason for dismissing", "a duplicate");
@@ -143,9 +143,9 @@ class ConsoleProvidersIT {
   }
 
   @Test
-  void askingTheProviderPaysAnOrderAtOnce() {
+  void syncingWithTheProviderMarksTheOrderPaid() {
     String order = site.acme().newOrder();
-    String session = open(order);
+    String session = openCheckoutSession(order);
     browser.open("order.xhtml?id=" + order);
     browser.screenshot("askable-order");
     stripe.ledger.pay(session);
@@ -175,6 +175,6 @@ class ConsoleProvidersIT {
     browser.awaitText("Refund requested.");
     await().until(() -> stripe.ledger.refunded(intent, "succeeded") == 70);
     String refund = site.rows().run("SELECT id FROM refund WHERE provider_ref = ?", intent).get(0);
-    awaitOn("refund.xhtml?id=" + refund, "too little");
+    reloadUntilText("refund.xhtml?id=" + refund, "too little");
   }
 }

@@ -10,33 +10,34 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 
-/** Makes the orders and the money that operators are asked about. */
+/** Creates orders and payments for the console tests. */
 record Enquiries(Site site) {
 
-  /** In minor units; no other test waits for it. */
+  /** Returns a random amount in minor units that no other test's order is likely to have. */
   static long rareAmount() {
     return ThreadLocalRandom.current().nextLong(100_000, 90_000_000);
   }
 
-  /** The id of an order with the shop's number that costs so much. */
-  String order(String number, long totalMinor) {
-    return order(site.acme(), number, totalMinor);
+  /** Places an order with this reference and total, and returns its id. */
+  String order(String reference, long totalMinor) {
+    return order(site.acme(), reference, totalMinor);
   }
 
-  String order(Api tenant, String number, long totalMinor) {
+  String order(Api tenant, String reference, long totalMinor) {
     String body =
         """
         {"currency":"EUR","reference":"%s","lines":[{"sku":"%s","quantity":1}],
          "adjustments":[{"label":"Freight","amountMinor":%d}]}"""
-            .formatted(number, TestArchive.sku(46), totalMinor - 100);
-    Answer placed = tenant.post(Api.ORDERS, body).send();
-    assertThat(placed.status()).as(placed.text()).isEqualTo(201);
-    return placed.orderId();
+            .formatted(reference, TestArchive.sku(46), totalMinor - 100);
+    Answer response = tenant.post(Api.ORDERS, body).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(201);
+    return response.orderId();
   }
 
-  /** The id of a payment that comes by callback, and names this text as its order. */
-  String money(String reference, String named, long amountMinor) {
-    Settlement payment = Settlement.of(named).withAmount(amountMinor).withReference(reference);
+  /** Reports a payment by webhook, and returns its id. */
+  String money(String reference, String claimedOrderId, long amountMinor) {
+    Settlement payment =
+        Settlement.of(claimedOrderId).withAmount(amountMinor).withReference(reference);
     site.webhooks().deliver(UUID.randomUUID().toString(), payment.asCallback()).send();
     return site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", reference).get(0);
   }

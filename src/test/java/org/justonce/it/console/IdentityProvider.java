@@ -17,8 +17,8 @@ import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.ServerFolder;
 
 /**
- * The npm package oidc-provider on loopback; as {@code localhost} it is another site than the
- * console.
+ * Runs the npm package oidc-provider on loopback. Its URL uses {@code localhost}, so that browsers
+ * treat it as a different site than the console on 127.0.0.1.
  */
 final class IdentityProvider implements AutoCloseable {
   private final int port = Ports.free();
@@ -44,7 +44,7 @@ final class IdentityProvider implements AutoCloseable {
     return "http://localhost:" + port;
   }
 
-  /** A new one of the shop's, as soon as the provider is up. */
+  /** Waits until the provider is up, and returns a new access token for the client {@code shop}. */
   String accessToken(String audience) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(issuer() + "/token"))

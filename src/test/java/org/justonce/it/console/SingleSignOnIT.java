@@ -24,8 +24,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * People and a shop that an OpenID Connect provider knows, with approvals switched on and login by
- * key off.
+ * Tests OpenID Connect login for console users and API clients. Approvals are enabled, and console
+ * login by API key is disabled.
  */
 @Tag("proof")
 @OwnServers
@@ -58,12 +58,12 @@ class SingleSignOnIT {
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     site.server().close();
   }
 
-  private static Call invoice(Api of) {
-    return of.post(
+  private static Call invoice(Api client) {
+    return client.post(
         Api.ORDERS,
         "{\"currency\":\"EUR\",\"lines\":[{\"name\":\"Consulting\",\"quantity\":1,\"unitPriceMinor\":900000}]}");
   }
@@ -77,7 +77,7 @@ class SingleSignOnIT {
   @Test
   void supportRequestsALargeRefundAndFinanceApprovesItOnAPhone() {
     String order = invoice(shop).send().orderId();
-    String foreign = invoice(site.globex()).send().orderId();
+    String otherTenantsOrder = invoice(site.globex()).send().orderId();
     shop.pay(Settlement.of(order).withAmount(900_000)).send();
     try (Browser browser = new Browser(site.server().uri("/admin/"))) {
       browser.open("orders.xhtml");
@@ -85,7 +85,7 @@ class SingleSignOnIT {
       assertThat(browser.text()).doesNotContain("API key");
       signIn(browser, "sam");
       browser.awaitText("sam, acme");
-      assertThat(browser.source()).contains(order).doesNotContain(foreign, "API keys");
+      assertThat(browser.source()).contains(order).doesNotContain(otherTenantsOrder, "API keys");
       browser.open("order.xhtml?id=" + order);
       browser.type("Amount", "500");
       browser.type("Reason", "never delivered");
@@ -174,7 +174,7 @@ class SingleSignOnIT {
   }
 
   @Test
-  void neitherAStrangerNorAForeignCallbackLogsIn() {
+  void aUserWithoutARoleAndAnInvalidCallbackCannotLogIn() {
     assertThat(site.as(null).get("/sso/callback?code=stolen&state=other").send().status())
         .isEqualTo(403);
     assertThat(

@@ -1,2 +1,2 @@
-/** The admin console, by plain HTTP and in a browser. */
+/** Tests of the admin console, by plain HTTP and in a browser. */
 package org.justonce.it.console;

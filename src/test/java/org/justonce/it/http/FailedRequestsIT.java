@@ -18,13 +18,15 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Who is told to send a failed request again finds nothing of the first one in the database. */
+/** Tests that a failed request is reported as retryable only if it left nothing in the database. */
 @ExtendWith(TestBedExtension.class)
 class FailedRequestsIT {
 
   private static final String SKU = TestArchive.sku(71);
 
-  /** No other test orders as many. */
+  /**
+   * A quantity that no other test orders, so that the injected fault hits only this test's rows.
+   */
   private static final int RARE_QUANTITY = 778;
 
   private final String id = UUID.randomUUID().toString();
@@ -34,22 +36,22 @@ class FailedRequestsIT {
     this.site = bed.onPostgres();
   }
 
-  /** The payment, through each door that answers. */
-  private List<Call> pay(Settlement payment) {
-    String admin = Api.ADMIN_ORDERS + "/" + payment.orderId() + "/payments";
-    String byOperator =
+  /** Returns the requests that report the payment by the API, by the admin API and by webhook. */
+  private List<Call> paymentCalls(Settlement payment) {
+    String adminPath = Api.ADMIN_ORDERS + "/" + payment.orderId() + "/payments";
+    String adminBody =
         """
         {"provider":"%s","providerRef":"%s","amountMinor":100,"currency":"EUR","reason":"seen"}"""
             .formatted(Settlement.PROVIDER, payment.providerRef());
     return List.of(
         site.acme().pay(payment),
-        site.as(Api.OPERATOR).post(admin, byOperator),
+        site.as(Api.OPERATOR).post(adminPath, adminBody),
         site.webhooks().deliver(id, payment.asCallback()));
   }
 
   /**
-   * A full disk, a standby, a time limit for a statement and one for a transaction, a lock timeout,
-   * a deadlock and a defect.
+   * The SQL states mean, in order: disk full, read-only standby, statement timeout, transaction
+   * timeout, lock timeout, deadlock, and division by zero (a bug).
    */
   @ParameterizedTest
   @CsvSource({
@@ -61,23 +63,23 @@ class FailedRequestsIT {
     "40P01, 503 busy",
     "22012, 500 internal-error"
   })
-  void whatTheDatabaseHasRefusedWasNotDone(String sqlState, String summary) {
+  void aPaymentThatTheDatabaseRejectsHasNoEffectAndIsRetryable(String sqlState, String summary) {
     String order = site.acme().newOrder();
     Settlement payment = Settlement.of(order).withReference(id);
     try (FullDisk disk = FullDisk.forPayment(site.rows(), id, sqlState)) {
-      pay(payment).forEach(call -> assertIsRepeatable(call.send(), summary));
-      pay(payment).forEach(call -> assertIsRepeatable(call.key(id).send(), summary));
-      assertThat(disk.tries()).isEqualTo(2L * pay(payment).size());
+      paymentCalls(payment).forEach(call -> assertRetryable(call.send(), summary));
+      paymentCalls(payment).forEach(call -> assertRetryable(call.key(id).send(), summary));
+      assertThat(disk.tries()).isEqualTo(2L * paymentCalls(payment).size());
     }
     assertThat(site.rows().payments(order)).isZero();
     assertThat(site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", id)).isZero();
     assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
   }
 
-  private static void assertIsRepeatable(Answer answer, String summary) {
-    assertThat(answer.summary()).isEqualTo(summary);
-    assertThat(answer.json().getBoolean("retryable")).isTrue();
-    assertThat(answer.header("Retry-After")).isPresent();
+  private static void assertRetryable(Answer response, String summary) {
+    assertThat(response.summary()).isEqualTo(summary);
+    assertThat(response.json().getBoolean("retryable")).isTrue();
+    assertThat(response.header("Retry-After")).isPresent();
   }
 
   @ParameterizedTest
@@ -87,43 +89,48 @@ class FailedRequestsIT {
     String condition = "NEW.quantity = " + RARE_QUANTITY;
     try (FullDisk disk = FullDisk.forRows(site.rows(), "order_line", condition, "53100")) {
       Call order = site.acme().order(SKU, RARE_QUANTITY);
-      assertIsRepeatable((keyed ? order.key(id) : order).send(), "503 store-unavailable");
+      assertRetryable((keyed ? order.key(id) : order).send(), "503 store-unavailable");
       assertThat(disk.tries()).isEqualTo(1);
     }
     assertThat(available()).isEqualTo(before);
   }
 
-  /** Under a key an order is written with its answer; the failure is the order's all the same. */
+  /**
+   * With an idempotency key, the order is written together with the stored response. A failure of
+   * that write must still be reported as a failure of the order.
+   */
   @ParameterizedTest
   @CsvSource({"57014, 503 store-unavailable", "55P03, 503 busy", "22012, 500 internal-error"})
-  void anOrderThatTheDatabaseHasRefusedLeavesItsKeyFree(String sqlState, String summary) {
+  void anOrderThatTheDatabaseHasRejectedLeavesItsKeyFree(String sqlState, String summary) {
     long before = available();
     Call order = site.acme().order(SKU, RARE_QUANTITY).key(id);
     String condition = "NEW.quantity = " + RARE_QUANTITY;
     try (FullDisk disk = FullDisk.forRows(site.rows(), "order_line", condition, sqlState)) {
       Answer failed = order.send();
-      assertIsRepeatable(failed, summary);
+      assertRetryable(failed, summary);
       assertThat(failed.header("Location")).isEmpty();
       assertThat(failed.header("ETag")).isEmpty();
       assertThat(disk.tries()).isEqualTo(1);
     }
     assertThat(available()).isEqualTo(before);
 
-    Answer again = order.send();
-    assertThat(again.status()).isEqualTo(201);
-    assertThat(again.isReplay()).isFalse();
+    Answer retry = order.send();
+    assertThat(retry.status()).isEqualTo(201);
+    assertThat(retry.isReplay()).isFalse();
     assertThat(available()).isEqualTo(before - RARE_QUANTITY);
-    assertThat(site.acme().cancel(again.orderId()).send().status()).isEqualTo(200);
+    assertThat(site.acme().cancel(retry.orderId()).send().status()).isEqualTo(200);
   }
 
   private long available() {
     return site.rows().count("SELECT available FROM product WHERE sku = ?", SKU);
   }
 
-  /** The order stands when its answer cannot be written: without a key nothing undoes it. */
+  /**
+   * Without an idempotency key, the order has already committed when writing the response fails.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"bad-view", "no-writer"})
-  void whatWasDoneBeforeTheAnswerFailedIsNotToBeSentAgain(String operation) {
+  void aFailureToWriteTheResponseIsRetryableOnlyWithAKey(String operation) {
     String path = "/api/v1/test/failures/" + operation + "?sku=" + SKU;
     long before = available();
     Answer unkeyed = site.acme().post(path).send();
@@ -133,6 +140,6 @@ class FailedRequestsIT {
 
     Answer keyed = site.acme().post(path).key(id).send();
     assertThat(available()).isEqualTo(before - 1);
-    assertIsRepeatable(keyed, "500 internal-error");
+    assertRetryable(keyed, "500 internal-error");
   }
 }

@@ -16,11 +16,11 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** A query parameter that an operation does not know is named, and changes nothing else. */
+/** Tests that unknown query parameters are ignored and listed in a response header. */
 @ExtendWith(TestBedExtension.class)
 class IgnoredParametersIT {
 
-  private static final String IGNORED = "Justonce-Ignored-Parameters";
+  private static final String HEADER = "Justonce-Ignored-Parameters";
 
   private final Api shop;
 
@@ -38,39 +38,40 @@ class IgnoredParametersIT {
         "?tenant&Status=PAID&tenant=b           | Status, tenant",
         "?a%0D%0ASet-Cookie:%20b,%22%C3%A9%25=1 | a%0D%0ASet-Cookie%3A%20b%2C%22%C3%A9%25"
       })
-  void theHeaderNamesEachUnknownParameterOnce(String query, String named) {
-    Answer answer = shop.get(Api.ORDERS + query).send();
+  void theHeaderNamesEachUnknownParameterOnce(String query, String expectedHeader) {
+    Answer response = shop.get(Api.ORDERS + query).send();
 
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.header(IGNORED).orElse(null)).isEqualTo(named);
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.header(HEADER).orElse(null)).isEqualTo(expectedHeader);
   }
 
   @Test
   void theHeaderStaysShort() {
-    String many = IntStream.range(0, 300).mapToObj(i -> "&p" + i).collect(Collectors.joining());
+    String manyParameters =
+        IntStream.range(0, 300).mapToObj(i -> "&p" + i).collect(Collectors.joining());
 
-    Answer answer = shop.get(Api.ORDERS + "?" + "a".repeat(2000) + many).send();
+    Answer response = shop.get(Api.ORDERS + "?" + "a".repeat(2000) + manyParameters).send();
 
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.header(IGNORED).orElseThrow())
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.header(HEADER).orElseThrow())
         .startsWith("p0, p1, ")
         .endsWith(", (more)")
         .hasSizeLessThanOrEqualTo(520);
   }
 
   @Test
-  void aReplayAndARejectionHaveItToo() {
+  void replaysAndRejectionsAlsoHaveTheHeader() {
     String key = UUID.randomUUID().toString();
     String path = Api.ORDERS + "?dryRun=true";
     String order = Api.orderBody(TestArchive.sku(0), 1);
 
     Answer first = shop.post(path, order).key(key).send();
-    Answer again = shop.post(path, order).key(key).send();
-    Answer other = shop.post(path, "{}").key(key).send();
+    Answer replay = shop.post(path, order).key(key).send();
+    Answer conflict = shop.post(path, "{}").key(key).send();
 
-    assertThat(again.isReplay()).isTrue();
-    assertThat(List.of(first, again, other))
-        .allMatch(answer -> answer.headers(IGNORED).equals(List.of("dryRun")))
+    assertThat(replay.isReplay()).isTrue();
+    assertThat(List.of(first, replay, conflict))
+        .allMatch(response -> response.headers(HEADER).equals(List.of("dryRun")))
         .extracting(Answer::status)
         .containsExactly(201, 201, 409);
   }

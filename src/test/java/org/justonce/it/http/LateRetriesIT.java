@@ -18,7 +18,10 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Retries that come after the retention of their key, on a server with tombstones. */
+/**
+ * Tests retries that arrive after their idempotency key has expired, on a server that keeps a
+ * tombstone for each expired key.
+ */
 @ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class LateRetriesIT {
@@ -33,31 +36,31 @@ class LateRetriesIT {
     this.service = bed.gateway().service();
   }
 
-  private Answer order() {
+  private Answer placeOrder() {
     return site.acme().order(TestArchive.sku(0), 1).key(id).send();
   }
 
-  private long orders() {
+  private long orderCount() {
     return site.rows().count("SELECT COUNT(*) FROM customer_order");
   }
 
-  private void endRetention() {
+  private void expireKey() {
     site.rows()
         .run("UPDATE idempotency_record SET expires_at = created_at WHERE idempotency_key = ?", id);
   }
 
-  private static void assertExpired(Answer late) {
-    assertThat(late.summary()).isEqualTo("410 idempotency-key-expired");
-    assertThat(late.json().getString("keyAction")).isEqualTo("rotate");
-    assertThat(late.json().getBoolean("retryable")).isFalse();
+  private static void assertExpired(Answer response) {
+    assertThat(response.summary()).isEqualTo("410 idempotency-key-expired");
+    assertThat(response.json().getString("keyAction")).isEqualTo("rotate");
+    assertThat(response.json().getBoolean("retryable")).isFalse();
   }
 
   @Test
-  void aLateRetryRunsNothingBeforeAndAfterThePurgeUntilTheTombstoneIsOver() {
-    assertThat(order().status()).isEqualTo(201);
-    long orders = orders();
-    endRetention();
-    assertExpired(order());
+  void aLateRetryIsRejectedBeforeAndAfterThePurgeUntilTheTombstoneExpires() {
+    assertThat(placeOrder().status()).isEqualTo(201);
+    long orders = orderCount();
+    expireKey();
+    assertExpired(placeOrder());
     await()
         .until(
             () ->
@@ -65,8 +68,8 @@ class LateRetriesIT {
                         .count(
                             "SELECT COUNT(*) FROM idempotency_record WHERE idempotency_key = ?", id)
                     == 0);
-    assertExpired(order());
-    assertThat(orders()).isEqualTo(orders);
+    assertExpired(placeOrder());
+    assertThat(orderCount()).isEqualTo(orders);
 
     String hash = DownstreamKey.of(key);
     site.rows()
@@ -80,8 +83,8 @@ class LateRetriesIT {
                         .count(
                             "SELECT COUNT(*) FROM idempotency_tombstone WHERE key_hash = ?", hash)
                     == 0);
-    assertThat(order().status()).isEqualTo(201);
-    assertThat(orders()).isEqualTo(orders + 1);
+    assertThat(placeOrder().status()).isEqualTo(201);
+    assertThat(orderCount()).isEqualTo(orders + 1);
   }
 
   @Test
@@ -89,33 +92,33 @@ class LateRetriesIT {
     assertThat(
             site.acme().post("/api/v1/test/failures/bad-view?sku=sku-000").key(id).send().status())
         .isEqualTo(500);
-    assertThat(order().status()).isEqualTo(201);
+    assertThat(placeOrder().status()).isEqualTo(201);
   }
 
   @Test
-  void aKeyThatAnOperatorEndsIsNew() {
-    String first = order().orderId();
-    Answer ended =
+  void aKeyThatAnOperatorExpiresCanBeReused() {
+    String first = placeOrder().orderId();
+    Answer expiry =
         site.as(Api.OPERATOR)
             .post(
                 "/api/v1/admin/idempotency-records/%s/expiry".formatted(key.encode()),
                 "{\"reason\":\"a test\"}")
             .send();
-    assertThat(ended.json().getString("outcome")).isEqualTo("EXPIRED");
-    assertThat(order().orderId()).isNotEqualTo(first);
+    assertThat(expiry.json().getString("outcome")).isEqualTo("EXPIRED");
+    assertThat(placeOrder().orderId()).isNotEqualTo(first);
   }
 
   @Test
-  void theGatewaySendsNoLateRetry() {
+  void theGatewayDoesNotForwardALateRetry() {
     Api acme = site.as(GatewayGrounds.ACME);
     acme.post("/gateway/shop/" + id, "{}").key(id).send();
-    endRetention();
+    expireKey();
     assertExpired(acme.post("/gateway/shop/" + id, "{}").key(id).send());
     assertThat(service.seen(id)).hasSize(1);
   }
 
   @Test
-  void thePolicyAndTheDescriptionOfTheApiSaySo() {
+  void thePolicyAndTheOpenApiDocumentMentionExpiredKeys() {
     assertThat(site.as(null).get("/openapi").send().text()).contains("idempotency-key-expired");
     assertThat(site.as(null).get("/policy/idempotency").send().text())
         .contains("410 idempotency-key-expired for PT720H");

@@ -34,8 +34,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Admission while locks of the test hold requests up. On the shipped WAR: with the test archive's
- * filters, WildFly lets no request be asynchronous.
+ * Tests load shedding while the test blocks requests with database locks. It uses the shipped WAR,
+ * because the test archive's filters prevent asynchronous requests on WildFly.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -43,7 +43,7 @@ import org.justonce.it.rig.TestBedExtension;
 class OverloadIT {
 
   private final ExecutorService callers = Executors.newCachedThreadPool();
-  private final List<Future<Answer>> held = new ArrayList<>();
+  private final List<Future<Answer>> pendingResponses = new ArrayList<>();
 
   @AfterEach
   void stop() {
@@ -54,16 +54,17 @@ class OverloadIT {
     return api.order(TestArchive.sku(product), 1).key(UUID.randomUUID().toString());
   }
 
-  private void begin(Call call) {
-    held.add(callers.submit(() -> call.send()));
+  private void sendAsync(Call call) {
+    pendingResponses.add(callers.submit(() -> call.send()));
   }
 
   private void awaitShed(int count) {
-    await(count + " are shed").until(() -> held.stream().filter(Future::isDone).count() == count);
+    await(count + " are shed")
+        .until(() -> pendingResponses.stream().filter(Future::isDone).count() == count);
   }
 
   @Test
-  void neitherAHotProductNorAFloodNorARateLimitHoldsOthersUp(TestBed bed) throws Exception {
+  void aHotProductAFloodOrARateLimitDoesNotBlockOtherRequests(TestBed bed) throws Exception {
     PostgresDatabase database = bed.postgres().create("overload");
     ServerSetup setup =
         ServerSetup.postgres("overload", TestArchive.product(), database)
@@ -73,59 +74,62 @@ class OverloadIT {
             .with("justonce.idempotency.rate-limit", "globex=1")
             .with("justonce.db.lock.timeout", "60s");
     try (AppServer server = bed.start(setup);
-        Connection rival = database.dataSource().getConnection();
-        Statement locking = rival.createStatement()) {
+        Connection lockHolder = database.dataSource().getConnection();
+        Statement statement = lockHolder.createStatement()) {
       database.rows().run(TestArchive.products());
-      // the server's own count would wait for the test's locks too
+      // otherwise the server computes the opening stock itself, and also waits for the test's
+      // locks
       database.rows().run("UPDATE product SET opening = available");
       Site site = new Site(server, database.rows());
-      // a cold server's first order may outlast the socket timeout of those that are held up
+      // warm up: a cold server's first order may outlast the socket timeout of the blocked
+      // requests
       assertThat(order(site.acme(), 2).send().status()).isEqualTo(201);
 
-      rival.setAutoCommit(false);
-      locking.execute(
+      lockHolder.setAutoCommit(false);
+      statement.execute(
           "SELECT 1 FROM product WHERE sku IN ('%s', '%s') FOR UPDATE"
               .formatted(TestArchive.sku(0), TestArchive.sku(1)));
 
-      IntStream.range(0, 5).forEach(i -> begin(order(site.acme(), 0)));
+      IntStream.range(0, 5).forEach(i -> sendAsync(order(site.acme(), 0)));
       awaitShed(1);
-      Call flooding = flood(() -> order(site.acme(), 0));
-      assertThat(flooding.send().text()).contains("overloaded", "of your requests", "reuse");
+      Call shedCall = flood(() -> order(site.acme(), 0));
+      assertThat(shedCall.send().text()).contains("overloaded", "of your requests", "reuse");
       assertThat(order(site.acme(), 2).send().status()).as("another product").isEqualTo(201);
 
-      begin(order(site.acme(), 1));
+      sendAsync(order(site.acme(), 1));
       await().until(() -> site.waitingForLocks() == 3);
-      Future<Answer> quiet = callers.submit(() -> order(site.globex(), 2).send());
+      Future<Answer> otherTenant = callers.submit(() -> order(site.globex(), 2).send());
       awaitShed(2);
-      rival.rollback();
-      assertThat(quiet.get().status()).isEqualTo(201);
-      assertThat(held)
-          .map(answer -> answer.get().status())
+      lockHolder.rollback();
+      assertThat(otherTenant.get().status()).isEqualTo(201);
+      assertThat(pendingResponses)
+          .map(response -> response.get().status())
           .containsExactlyInAnyOrder(201, 201, 201, 201, 503, 503);
-      assertThat(flooding.send().status()).as("its key is free").isEqualTo(201);
-      aRateLimitLeavesTheKeyFree(site);
+      assertThat(shedCall.send().status()).as("its key is free").isEqualTo(201);
+      assertRateLimitLeavesKeyFree(site);
 
-      held.clear();
-      locking.execute("LOCK TABLE order_history");
-      readsTakeOnlyTheirShare(site, flooding.send().orderId());
-      rival.rollback();
-      assertThat(held).map(answer -> answer.get().status()).containsOnly(200, 503);
+      pendingResponses.clear();
+      statement.execute("LOCK TABLE order_history");
+      assertExcessReadsAreShed(site, shedCall.send().orderId());
+      lockHolder.rollback();
+      assertThat(pendingResponses).map(response -> response.get().status()).containsOnly(200, 503);
       assertThat(server.log()).doesNotContain("WELD-0007");
 
-      held.clear();
+      pendingResponses.clear();
       ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
-      String page = "order.xhtml?id=" + flooding.send().orderId();
+      String page = "order.xhtml?id=" + shedCall.send().orderId();
       assertThat(console.open(page).status()).isEqualTo(200);
-      locking.execute("LOCK TABLE order_history");
-      IntStream.range(0, 14).forEach(i -> held.add(callers.submit(() -> console.open(page))));
+      statement.execute("LOCK TABLE order_history");
+      IntStream.range(0, 14)
+          .forEach(i -> pendingResponses.add(callers.submit(() -> console.open(page))));
       awaitShed(1);
       assertThat(console.open(page).text()).contains("The server is overloaded");
-      rival.rollback();
-      assertThat(held).map(answer -> answer.get().status()).containsOnly(200, 503);
+      lockHolder.rollback();
+      assertThat(pendingResponses).map(response -> response.get().status()).containsOnly(200, 503);
     }
   }
 
-  /** Sends requests that are shed until their rejections are delayed; returns one of these. */
+  /** Sends requests until the server delays its rejections, and returns one rejected request. */
   private static Call flood(Supplier<Call> calls) {
     assertThat(
             Stream.generate(calls)
@@ -141,10 +145,10 @@ class OverloadIT {
     return call;
   }
 
-  /** Eleven of them run and wait for the lock, and two are queued. */
-  private void readsTakeOnlyTheirShare(Site site, String order) {
+  /** Of 60 reads, 11 run and wait for the lock, 2 are queued, and 47 are shed. */
+  private void assertExcessReadsAreShed(Site site, String order) {
     Supplier<Call> read = () -> site.acme().get("/api/v1/orders/" + order + "/history");
-    IntStream.range(0, 60).forEach(i -> begin(read.get()));
+    IntStream.range(0, 60).forEach(i -> sendAsync(read.get()));
     awaitShed(47);
     flood(read);
 
@@ -153,7 +157,7 @@ class OverloadIT {
   }
 
   @Test
-  void anEmptyPoolIsNoFailureOfTheStore(TestBed bed) throws Exception {
+  void anExhaustedConnectionPoolIsNotTreatedAsADatabaseOutage(TestBed bed) throws Exception {
     PostgresDatabase database = bed.postgres().create("empty_pool");
     ServerSetup setup =
         ServerSetup.postgres("empty-pool", TestArchive.product(), database)
@@ -161,28 +165,31 @@ class OverloadIT {
             .with("justonce.idempotency.fail-fast-failures", "1")
             .with("justonce.db.lock.timeout", "60s");
     try (AppServer server = bed.start(setup);
-        Connection rival = database.dataSource().getConnection();
-        Statement locking = rival.createStatement()) {
+        Connection lockHolder = database.dataSource().getConnection();
+        Statement statement = lockHolder.createStatement()) {
       database.rows().run(TestArchive.products());
       Site site = new Site(server, database.rows());
       assertThat(order(site.acme(), 0).send().status()).isEqualTo(201);
-      rival.setAutoCommit(false);
-      locking.execute("SELECT 1 FROM product FOR UPDATE");
+      lockHolder.setAutoCommit(false);
+      statement.execute("SELECT 1 FROM product FOR UPDATE");
 
-      IntStream.range(0, 52).forEach(i -> begin(order(site.acme(), 0)));
-      await().until(() -> held.stream().anyMatch(Future::isDone));
-      // each waits two seconds for a connection, and so does the switch meanwhile
+      IntStream.range(0, 52).forEach(i -> sendAsync(order(site.acme(), 0)));
+      await().until(() -> pendingResponses.stream().anyMatch(Future::isDone));
+      // each probe waits two seconds for a connection, as does the fail-fast check in the
+      // meantime
       for (int i = 0; i < 3; i++) {
         assertThat(site.as(null).get("/health/ready").send().status()).isEqualTo(200);
       }
-      rival.rollback();
+      lockHolder.rollback();
 
-      assertThat(held).map(answer -> answer.get().summary()).contains("201", "503 overloaded");
+      assertThat(pendingResponses)
+          .map(response -> response.get().summary())
+          .contains("201", "503 overloaded");
       assertThat(server.log()).doesNotContain("Refusing protected operations");
     }
   }
 
-  private static void aRateLimitLeavesTheKeyFree(Site site) {
+  private static void assertRateLimitLeavesKeyFree(Site site) {
     Map.Entry<Call, Answer> limited =
         Stream.generate(() -> order(site.globex(), 2))
             .limit(50)
@@ -195,7 +202,7 @@ class OverloadIT {
     assertThat(limited.getValue().header("Retry-After")).contains("1");
     assertThat(
             await()
-                .until(() -> limited.getKey().send(), answer -> answer.status() == 201)
+                .until(() -> limited.getKey().send(), response -> response.status() == 201)
                 .isReplay())
         .isFalse();
   }

@@ -18,8 +18,9 @@ import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.Wire;
 
 /**
- * The body of a request is never taken for a request of its own, as it would be by a server that
- * does not understand its length while the proxy in front of it does.
+ * Tests the protection against HTTP request smuggling. A body must never be parsed as a second
+ * request, which could happen if a proxy accepts a Content-Length that the server does not
+ * understand.
  */
 @ExtendWith(TestBedExtension.class)
 class SmuggledRequestsIT {
@@ -32,8 +33,8 @@ class SmuggledRequestsIT {
     this.site = bed.onPostgres();
   }
 
-  /** An order, as it is on the wire. */
-  private static String order() {
+  /** Returns a raw HTTP request that places an order. */
+  private static String orderRequest() {
     String body = Api.orderBody(SKU, 1).strip();
     return request(Api.ORDERS, Api.ACME, String.valueOf(body.length())) + body;
   }
@@ -50,9 +51,11 @@ class SmuggledRequestsIT {
         .formatted(path, apiKey, length);
   }
 
-  /** Sends a request whose body is an order; gives what is answered until the connection ends. */
+  /**
+   * Sends a request whose body is an order request. Returns all output until the connection closes.
+   */
   private String smuggle(String path, String apiKey, String length) {
-    String order = order();
+    String order = orderRequest();
     int bytes = order.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8).length;
     try (Wire wire = Wire.to(site.server())) {
       return wire.send(request(path, apiKey, String.format(Locale.ROOT, length, bytes)) + order)
@@ -61,8 +64,8 @@ class SmuggledRequestsIT {
     }
   }
 
-  private void assertAnsweredOnce(String answer) {
-    assertThat(answer.split("HTTP/1\\.1 ", -1)).as(answer).hasSize(2);
+  private void assertOneResponseAndNoOrder(String response) {
+    assertThat(response.split("HTTP/1\\.1 ", -1)).as(response).hasSize(2);
     assertThat(site.rows().count("SELECT COUNT(*) FROM order_line WHERE sku = ?", SKU)).isZero();
   }
 
@@ -79,33 +82,33 @@ class SmuggledRequestsIT {
         "5\nContent-Length: %1$d",
         "%1$d\n 0"
       })
-  void aLengthThatIsNoPlainNumberIsRefusedAndEndsTheConnection(String length) {
-    String answer = smuggle(Api.ORDERS, Api.ACME, length);
-    assertThat(answer).startsWith("HTTP/1.1 400 ").containsIgnoringCase("Connection: close");
+  void aMalformedContentLengthIsRejectedAndClosesTheConnection(String length) {
+    String response = smuggle(Api.ORDERS, Api.ACME, length);
+    assertThat(response).startsWith("HTTP/1.1 400 ").containsIgnoringCase("Connection: close");
     if (ServerKind.ofThisRun() == ServerKind.LIBERTY) {
-      // the others refuse it themselves
-      assertThat(answer).contains("\"code\":\"malformed-request\"");
+      // other servers reject the request before the application sees it
+      assertThat(response).contains("\"code\":\"malformed-request\"");
     }
-    assertAnsweredOnce(answer);
+    assertOneResponseAndNoOrder(response);
 
     String cancellation = Api.ORDERS + "/" + site.acme().newOrder() + "/cancellation";
-    assertAnsweredOnce(smuggle(cancellation, Api.ACME, length));
-    assertAnsweredOnce(smuggle(Api.ORDERS, "unknown", length));
+    assertOneResponseAndNoOrder(smuggle(cancellation, Api.ACME, length));
+    assertOneResponseAndNoOrder(smuggle(Api.ORDERS, "unknown", length));
   }
 
-  /** What an operator can choose whose proxy lets such lengths through. */
+  /** Disabling keep-alive is the remedy for operators whose proxy forwards malformed lengths. */
   @Test
   @OnLibertyOnly("its configuration")
-  void aServerThatKeepsNoConnectionIsNotDeceivedByReadsEither() {
+  void withoutKeepAliveAGetCannotSmuggleARequest() {
     site.server().configure("<httpOptions id='defaultHttpOptions' keepAliveEnabled='false'/>");
     site.server().awaitReady();
     try (Wire wire = Wire.to(site.server())) {
       String read = "GET /problems/ HTTP/1.1\nHost: x\n";
       String hidden = read + "\n";
       int bytes = hidden.replace("\n", "\r\n").length();
-      String answer =
+      String response =
           wire.send(read + "Content-Length: +" + bytes + "\n\n" + hidden).finish().answer();
-      assertAnsweredOnce(answer);
+      assertOneResponseAndNoOrder(response);
     } finally {
       site.server().configure("");
       site.server().awaitReady();

@@ -1,2 +1,2 @@
-/** The API layer on the wire: keys, replays, errors and malformed requests. */
+/** Tests of the API layer over HTTP: idempotency keys, replays, errors and malformed requests. */
 package org.justonce.it.http;

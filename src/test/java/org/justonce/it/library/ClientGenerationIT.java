@@ -16,7 +16,7 @@ import org.justonce.it.rig.OpenApiDocument;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The OpenAPI document is short, and a client that is generated from it has good names. */
+/** Tests that the OpenAPI document is short and gives code generators good names. */
 @ExtendWith(TestBedExtension.class)
 class ClientGenerationIT {
 
@@ -29,13 +29,13 @@ class ClientGenerationIT {
     this.document = OpenApiDocument.of(bed.onPostgres());
   }
 
-  private List<String> texts(String member) {
+  private List<String> operationFieldValues(String field) {
     return document.operations().stream()
-        .map(operation -> operation.getString(member, "none"))
+        .map(operation -> operation.getString(field, "none"))
         .toList();
   }
 
-  /** Without the blanks and line breaks that the server adds. */
+  /** Measures the document without the whitespace that the server adds. */
   @Test
   void theDocumentIsShort() {
     assertThat(document.json().toString())
@@ -44,54 +44,56 @@ class ClientGenerationIT {
 
   @Test
   void eachOperationHasANameOfItsOwnAndASummary() {
-    assertThat(texts("operationId"))
+    assertThat(operationFieldValues("operationId"))
         .doesNotHaveDuplicates()
         .allMatch(name -> name.matches("[a-z]+([A-Z][a-z]+)+"));
-    assertThat(texts("summary"))
+    assertThat(operationFieldValues("summary"))
         .doesNotHaveDuplicates()
         .allMatch(summary -> summary.matches("[A-Z].{5,79}[^.]"));
   }
 
   @Test
   void eachOperationHasOneTagAndEachTagADescription() {
-    Set<String> used = new TreeSet<>();
+    Set<String> usedTags = new TreeSet<>();
     for (JsonObject operation : document.operations()) {
       assertThat(operation.getJsonArray("tags")).as(operation.getString("operationId")).hasSize(1);
-      used.add(operation.getJsonArray("tags").getString(0));
+      usedTags.add(operation.getJsonArray("tags").getString(0));
     }
     assertThat(document.json().getJsonArray("tags").getValuesAs(JsonObject.class))
         .allMatch(tag -> !tag.getString("description").isBlank())
         .extracting(tag -> tag.getString("name"))
-        .containsExactlyInAnyOrderElementsOf(used)
+        .containsExactlyInAnyOrderElementsOf(usedTags)
         .contains("orders", "payments", "payment requests", "callbacks");
   }
 
-  /** Generators make up names for those that have none. */
+  /** Generators invent class names for inline schemas. */
   @Test
   void eachObjectHasASchemaWithAName() {
-    List<String> withoutName = new ArrayList<>();
-    findObjects("", document.json(), withoutName);
-    assertThat(withoutName).isEmpty();
+    List<String> inlineObjects = new ArrayList<>();
+    collectInlineObjects("", document.json(), inlineObjects);
+    assertThat(inlineObjects).isEmpty();
   }
 
-  private static void findObjects(String place, JsonValue value, List<String> withoutName) {
+  private static void collectInlineObjects(
+      String path, JsonValue value, List<String> inlineObjects) {
     if (value instanceof JsonArray array) {
       for (int i = 0; i < array.size(); i++) {
-        findObjects(place + "/" + i, array.get(i), withoutName);
+        collectInlineObjects(path + "/" + i, array.get(i), inlineObjects);
       }
     } else if (value instanceof JsonObject object) {
-      if (isOfObjects(object.get("type")) && !place.matches(NAMED_SCHEMA)) {
-        withoutName.add(place);
+      if (isObjectType(object.get("type")) && !path.matches(NAMED_SCHEMA)) {
+        inlineObjects.add(path);
       }
-      object.forEach((name, member) -> findObjects(place + "/" + name, member, withoutName));
+      object.forEach(
+          (name, field) -> collectInlineObjects(path + "/" + name, field, inlineObjects));
     }
   }
 
-  /** The type is a name or a list of names. */
-  private static boolean isOfObjects(JsonValue type) {
-    if (type instanceof JsonArray several) {
-      return several.stream().anyMatch(ClientGenerationIT::isOfObjects);
+  /** The {@code type} keyword holds either one type name or an array of them. */
+  private static boolean isObjectType(JsonValue type) {
+    if (type instanceof JsonArray names) {
+      return names.stream().anyMatch(ClientGenerationIT::isObjectType);
     }
-    return type instanceof JsonString one && one.getString().equals("object");
+    return type instanceof JsonString name && name.getString().equals("object");
   }
 }

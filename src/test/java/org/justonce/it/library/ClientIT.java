@@ -49,8 +49,9 @@ import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TestedApplication;
 
 /**
- * A shop calls the product through a proxy that loses answers. The shop runs on a server of its
- * own, with that server's Jakarta REST client and MicroProfile Rest Client.
+ * Tests the client library with an example shop that calls Justonce through a proxy that loses
+ * responses. The shop runs on its own server, and uses that server's Jakarta REST client and
+ * MicroProfile Rest Client.
  */
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -62,18 +63,18 @@ class ClientIT {
   private static final String PLACED = "placed ";
   private static final String UNKNOWN = "unknown ";
 
-  /** Ends a call at once. */
-  private static final Step CLOSED_FOR_AN_HOUR = overloaded().with("Retry-After", "3600");
+  /** A response that makes the client give up at once, because the wait exceeds its deadline. */
+  private static final Step RETRY_IN_AN_HOUR = overloaded().with("Retry-After", "3600");
 
   private final ScriptedServer proxy;
   private final AppServer shop;
-  private final Site product;
+  private final Site site;
 
   ClientIT(TestBed bed) throws IOException {
     this.proxy = bed.keep(new ScriptedServer());
     this.shop =
         bed.launch(ServerSetup.derby("shop", TestArchive.product()).running(shop(proxy.uri())));
-    this.product = bed.onPostgres();
+    this.site = bed.onPostgres();
     shop.awaitReady();
   }
 
@@ -98,15 +99,14 @@ class ClientIT {
   }
 
   @AfterAll
-  void end() {
+  void close() {
     shop.close();
     proxy.close();
   }
 
   private Answer forward(Seen request) {
     Call call =
-        product
-            .as(null)
+        site.as(null)
             .call(
                 request.method(),
                 request.uri().toString(),
@@ -117,20 +117,20 @@ class ClientIT {
     return call.send();
   }
 
-  private Step passes() {
+  private Step passThrough() {
     return (request, exchange) -> {
-      Answer answer = forward(request);
+      Answer response = forward(request);
       Step step =
-          answer(answer.status(), answer.header("Content-Type").orElseThrow(), answer.text());
-      (answer.isReplay() ? step.replayed() : step).answer(request, exchange);
+          answer(response.status(), response.header("Content-Type").orElseThrow(), response.text());
+      (response.isReplay() ? step.replayed() : step).answer(request, exchange);
     };
   }
 
-  /** The product gets the request, and the caller gets this instead of its answer. */
-  private Step arrivesBut(Step instead) {
+  /** Forwards the request to Justonce, discards the response, and runs the replacement step. */
+  private Step forwardThen(Step replacement) {
     return (request, exchange) -> {
       forward(request);
-      instead.answer(request, exchange);
+      replacement.answer(request, exchange);
     };
   }
 
@@ -138,27 +138,27 @@ class ClientIT {
     return new Api(shop, null);
   }
 
-  private String place(String way, String sku) {
-    return shop().post("/shop/" + way + "/" + sku).send().text();
+  private String place(String clientKind, String sku) {
+    return shop().post("/shop/" + clientKind + "/" + sku).send().text();
   }
 
-  private long orders() {
-    return product.rows().count("SELECT COUNT(*) FROM order_line WHERE sku = ?", SKU);
+  private long orderCount() {
+    return site.rows().count("SELECT COUNT(*) FROM order_line WHERE sku = ?", SKU);
   }
 
-  private void assertIsReserved(String told) {
-    assertThat(told).startsWith(PLACED);
-    assertThat(product.acme().statusOf(told.substring(PLACED.length())))
+  private void assertIsReserved(String result) {
+    assertThat(result).startsWith(PLACED);
+    assertThat(site.acme().statusOf(result.substring(PLACED.length())))
         .isEqualTo("INVENTORY_RESERVED");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"rest", "microprofile", "async"})
-  void theFilterRetriesLostAnswersAndPlacesOneOrder(String way) {
-    long before = orders();
-    proxy.play(arrivesBut(hangUp()), arrivesBut(page(502)), passes());
-    assertIsReserved(place(way, SKU));
-    assertThat(orders()).isEqualTo(before + 1);
+  void theFilterRetriesAfterLostResponsesAndPlacesOneOrder(String clientKind) {
+    long before = orderCount();
+    proxy.play(forwardThen(hangUp()), forwardThen(page(502)), passThrough());
+    assertIsReserved(place(clientKind, SKU));
+    assertThat(orderCount()).isEqualTo(before + 1);
     Seen first = proxy.seen().get(0);
     assertThat(proxy.seen())
         .hasSize(3)
@@ -167,51 +167,51 @@ class ClientIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"rest", "microprofile", "async"})
-  void aRefusalReachesTheCallerAsItsResponse(String way) {
-    proxy.play(arrivesBut(hangUp()), passes());
-    assertThat(place(way, "no-such-sku")).isEqualTo("refused unknown-sku");
+  void aRejectionReachesTheCallerAsItsResponse(String clientKind) {
+    proxy.play(forwardThen(hangUp()), passThrough());
+    assertThat(place(clientKind, "no-such-sku")).isEqualTo("refused unknown-sku");
     assertThat(proxy.seen()).hasSize(2);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"rest", "microprofile", "async"})
-  void theFilterTellsNotDoneFromUnknown(String way) {
-    proxy.play(CLOSED_FOR_AN_HOUR);
-    assertThat(place(way, SKU)).isEqualTo("not placed");
-    proxy.play(hangUp(), CLOSED_FOR_AN_HOUR);
-    assertThat(place(way, SKU)).isEqualTo(UNKNOWN + proxy.seen().get(0).key());
+  void theFilterTellsNotDoneFromUnknown(String clientKind) {
+    proxy.play(RETRY_IN_AN_HOUR);
+    assertThat(place(clientKind, SKU)).isEqualTo("not placed");
+    proxy.play(hangUp(), RETRY_IN_AN_HOUR);
+    assertThat(place(clientKind, SKU)).isEqualTo(UNKNOWN + proxy.seen().get(0).key());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"rest", "microprofile"})
-  void theKeyOfAnUnknownOutcomeFindsTheOrder(String way) {
-    long before = orders();
-    proxy.play(arrivesBut(hangUp()), CLOSED_FOR_AN_HOUR);
-    String key = place(way, SKU).substring(UNKNOWN.length());
-    assertThat(place(way, SKU + "?key=" + key)).isEqualTo(UNKNOWN + key);
-    proxy.play(passes());
-    assertIsReserved(place(way, SKU + "?key=" + key));
-    assertThat(orders()).isEqualTo(before + 1);
+  void theKeyOfAnUnknownOutcomeFindsTheOrder(String clientKind) {
+    long before = orderCount();
+    proxy.play(forwardThen(hangUp()), RETRY_IN_AN_HOUR);
+    String key = place(clientKind, SKU).substring(UNKNOWN.length());
+    assertThat(place(clientKind, SKU + "?key=" + key)).isEqualTo(UNKNOWN + key);
+    proxy.play(passThrough());
+    assertIsReserved(place(clientKind, SKU + "?key=" + key));
+    assertThat(orderCount()).isEqualTo(before + 1);
   }
 
   @Test
   void theFilterRetriesUntilAServerListens() {
     int port = Ports.free();
-    CompletableFuture<Answer> told =
+    CompletableFuture<Answer> result =
         shop().post("/shop/patient/" + SKU + "?port=" + port).sendAsync();
     await()
         .atMost(Duration.ofSeconds(60))
-        .until(() -> told.isDone() || !shop().get("/shop/retries").send().text().equals("0"));
-    try (ScriptedServer late = new ScriptedServer(port, passes())) {
-      assertIsReserved(told.join().text());
-      assertThat(late.seen()).hasSize(1);
+        .until(() -> result.isDone() || !shop().get("/shop/retries").send().text().equals("0"));
+    try (ScriptedServer lateServer = new ScriptedServer(port, passThrough())) {
+      assertIsReserved(result.join().text());
+      assertThat(lateServer.seen()).hasSize(1);
     }
   }
 
   @Test
   void aReadIsRetriedWithoutAKey() {
-    String order = product.acme().newOrder();
-    proxy.play(page(503), passes());
+    String order = site.acme().newOrder();
+    proxy.play(page(503), passThrough());
     assertThat(shop().get("/shop/orders/" + order).send().text()).isEqualTo("INVENTORY_RESERVED");
     assertThat(proxy.seen()).extracting(Seen::key).hasSize(2).containsOnlyNulls();
   }
@@ -223,13 +223,13 @@ class ClientIT {
   }
 
   @Test
-  void aShopWithTheJdkAloneGoesOnAfterItsCrash() {
-    long before = orders();
+  void aPlainJdkClientResumesWithItsStoredKeyAfterACrash() {
+    long before = orderCount();
     String json = Api.orderBody(SKU, 1);
-    proxy.play(arrivesBut(hangUp()), CLOSED_FOR_AN_HOUR);
+    proxy.play(forwardThen(hangUp()), RETRY_IN_AN_HOUR);
     String key = new Checkout(proxy.uri(), Api.ACME).place(json).substring(UNKNOWN.length());
 
-    Checkout restarted = new Checkout(product.server().uri("/"), Api.ACME);
+    Checkout restarted = new Checkout(site.server().uri("/"), Api.ACME);
     Outcome outcome = restarted.finish(key, json);
     assertThat(outcome.kind()).isEqualTo(Outcome.Kind.DONE);
     assertThat(outcome.replayed()).isTrue();
@@ -237,12 +237,12 @@ class ClientIT {
     Outcome otherBytes = restarted.finish(key, json + " ");
     assertThat(otherBytes.kind()).isEqualTo(Outcome.Kind.UNKNOWN);
     assertThat(otherBytes.problem().orElseThrow().code()).isEqualTo("idempotency-key-reused");
-    assertThat(orders()).isEqualTo(before + 1);
+    assertThat(orderCount()).isEqualTo(before + 1);
   }
 
   @Test
-  void theProductsRefusalsAreReadAsItMeansThem() {
-    URI server = product.server().uri("/");
+  void theClientClassifiesRealRejectionsCorrectly() {
+    URI server = site.server().uri("/");
     String json = Api.orderBody("no-such-sku", 1);
     assertThat(new Checkout(server, "wrong").place(json)).startsWith("refused ");
     String key = UUID.randomUUID().toString();

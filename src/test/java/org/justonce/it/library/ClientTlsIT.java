@@ -19,7 +19,7 @@ import org.justonce.client.Outcome;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestCertificate;
 
-/** The client and a server whose certificate has signed itself. */
+/** Tests the client against a server with a self-signed certificate. */
 @OwnServers
 @Tag("landing")
 class ClientTlsIT {
@@ -30,7 +30,7 @@ class ClientTlsIT {
     HttpsServer server =
         HttpsServer.create(
             new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(presenting(certificate)));
+    server.setHttpsConfigurator(new HttpsConfigurator(serverContext(certificate)));
     server.createContext(
         "/",
         exchange -> {
@@ -56,7 +56,7 @@ class ClientTlsIT {
     }
   }
 
-  private static SSLContext presenting(TestCertificate certificate) throws Exception {
+  private static SSLContext serverContext(TestCertificate certificate) throws Exception {
     char[] password = TestCertificate.PASSWORD.toCharArray();
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(KeyStore.getInstance(certificate.keystore().toFile(), password), password);

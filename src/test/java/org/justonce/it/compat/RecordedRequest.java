@@ -9,35 +9,35 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
 
 /**
- * What a client asks, so that it can be asked again later.
+ * An HTTP request that is stored as JSON, so that it can be repeated against a later build.
  *
- * @param apiKey of the client
- * @param key under which a command is sent; empty for a look at what is there
- * @param body of the command; empty for none
+ * @param apiKey the client's API key
+ * @param key the idempotency key of a POST; empty for a GET
+ * @param body the body of a POST; may be empty
  */
-record Question(String apiKey, String path, String key, String body) {
+record RecordedRequest(String apiKey, String path, String key, String body) {
 
-  /** Those that a replay repeats, and the one that marks it. */
+  /** The headers that a replay repeats, and the header that marks a replay. */
   private static final List<String> HEADERS =
       List.of("Content-Type", "Content-Language", "ETag", "Location", "Idempotent-Replayed");
 
-  static Question look(String apiKey, String path) {
-    return new Question(apiKey, path, "", "");
+  static RecordedRequest get(String apiKey, String path) {
+    return new RecordedRequest(apiKey, path, "", "");
   }
 
-  static Question read(JsonObject json) {
-    return new Question(
+  static RecordedRequest read(JsonObject json) {
+    return new RecordedRequest(
         json.getString("apiKey"),
         json.getString("path"),
         json.getString("key"),
         json.getString("body"));
   }
 
-  Question withBody(String other) {
-    return new Question(apiKey, path, key, other);
+  RecordedRequest withBody(String other) {
+    return new RecordedRequest(apiKey, path, key, other);
   }
 
-  Answer ask(AppServer server) {
+  Answer send(AppServer server) {
     Api api = new Api(server, apiKey);
     if (key.isEmpty()) {
       return api.get(path).send();
@@ -53,14 +53,14 @@ record Question(String apiKey, String path, String key, String body) {
         .add("body", body);
   }
 
-  /** Whatever of an answer is the same whenever it is repeated. */
-  static JsonObject lasting(Answer answer) {
+  /** Returns the parts of a response that are the same in every replay. */
+  static JsonObject replayedParts(Answer response) {
     JsonObjectBuilder headers = Json.createObjectBuilder();
-    HEADERS.forEach(name -> answer.header(name).ifPresent(value -> headers.add(name, value)));
+    HEADERS.forEach(name -> response.header(name).ifPresent(value -> headers.add(name, value)));
     return Json.createObjectBuilder()
-        .add("status", answer.status())
+        .add("status", response.status())
         .add("headers", headers)
-        .add("body", answer.text())
+        .add("body", response.text())
         .build();
   }
 }
