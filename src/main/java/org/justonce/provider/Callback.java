@@ -10,25 +10,24 @@ import org.justonce.messaging.Delivery;
 import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.platform.Sha256;
 
-/** What a request to the callbacks' door turned out to be. */
+/** The result of verifying and translating a provider's webhook request. */
 public sealed interface Callback {
 
   /**
-   * The provider has sent it.
+   * An event that is verified to come from the provider.
    *
    * @param id the same for each delivery of one event, 1 to 255 characters
-   * @param event in the form that our API documents, the same for each delivery; it need not be
-   *     readable
-   * @param isText false when it was not UTF-8, and characters are missing
+   * @param event the body in the generic protocol, the same for each delivery; it may be malformed
+   * @param isText false when the body was not UTF-8, so that characters were lost
    */
   record Genuine(String id, String event, boolean isText) implements Callback {
 
-    /** What a lookup has found: the same finding has the same id. */
+    /** Wraps the result of a lookup as an event. Equal results get the same id. */
     public static Genuine found(String text) {
       return new Genuine("lookup:" + Sha256.hex(text), text, true);
     }
 
-    /** That a hold has ended without money. */
+    /** Builds the event that reports a hold as cancelled or expired. */
     public static Genuine ended(AuthorizationRequest hold, boolean isCancelled) {
       JsonObjectBuilder data =
           JSON.createObjectBuilder()
@@ -63,16 +62,13 @@ public sealed interface Callback {
     }
   }
 
-  /**
-   * The provider has sent it, and it tells nothing that concerns us, or that others do not tell.
-   */
+  /** A verified event that is irrelevant here, or that only repeats another type of event. */
   record NothingNew() implements Callback {}
 
   /**
-   * It has not.
+   * A request that failed verification.
    *
-   * @param reason null when there is nothing to note: nobody has signed it, or no such provider is
-   *     known
+   * @param reason null when the request is not recorded: it is unsigned, or its provider is unknown
    */
   record Refused(ProviderEvents.Reason reason) implements Callback {}
 }

@@ -8,8 +8,8 @@ import java.io.StringReader;
 import java.time.Instant;
 
 /**
- * What a provider is asked for: a page on which the customer pays an order. It is the same each
- * time an attempt is sent, since providers reject another request under a known key.
+ * A request to a provider for a page on which the customer pays an order. It is the same each time
+ * an attempt is sent, since providers reject a different request under a known key.
  *
  * @param key the idempotency key of the attempt
  * @param body JSON, as the generic protocol sends it: {@code orderId}, {@code amountMinor}, {@code
@@ -18,7 +18,7 @@ import java.time.Instant;
  * @param begunAt when the attempt was first sent
  * @param orderReference the shop's number of the order; null for none
  * @param orderExpiresAt until when the order waits for its payment
- * @param installation the mark by which this installation knows its payments again
+ * @param installation the id by which this installation recognizes its own payments
  */
 public record CheckoutRequest(
     String key,
@@ -28,7 +28,7 @@ public record CheckoutRequest(
     Instant orderExpiresAt,
     String installation) {
 
-  /** The body, parsed. */
+  /** Parses the body. */
   public JsonObject json() {
     try (JsonReader reader = JSON.createReader(new StringReader(body))) {
       return reader.readObject();

@@ -5,11 +5,11 @@ import java.time.Instant;
 import org.justonce.platform.StoredInstant;
 
 /**
- * How reconciliation stands with a provider, on all nodes. What has not happened is null.
+ * A provider's reconciliation state, shared by all nodes. A field is null until it applies.
  *
- * @param reconciledAt the end of the last poll
- * @param failure why it counts as failing
- * @param denied what its API key may not do
+ * @param reconciledAt when the last poll ended
+ * @param failure why the provider counts as failing
+ * @param denied the permissions that the provider's API key lacks
  */
 public record ProviderAccount(
     String installation,
@@ -20,7 +20,7 @@ public record ProviderAccount(
     String denied,
     Instant lastWebhookAt) {
 
-  /** Zero while it works. */
+  /** How long the provider has been failing; zero while it works. */
   public Duration failingFor() {
     return failingSince == null
         ? Duration.ZERO

@@ -16,7 +16,7 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
- * The row of each provider: its mark, its event cursor, and whether it fails or is paused.
+ * Stores each provider's installation id and event cursor, and whether it is failing or paused.
  *
  * <p>Transaction: a new one, unless a method says otherwise.
  */
@@ -45,8 +45,8 @@ public class ProviderAccounts {
           row -> row.getTimestamp(1).toInstant());
 
   /**
-   * The id of a payment moves to its attempt when that ends. Both tables are read backwards along
-   * their primary keys, which grow with time.
+   * The id of a payment moves to the attempt's row when the attempt ends. Both tables are read
+   * backwards along their primary keys, which grow with time.
    */
   private static final SqlQuery<String> LAST_OPENED =
       new SqlQuery<>(
@@ -71,7 +71,7 @@ public class ProviderAccounts {
     this.database = database;
   }
 
-  /** The row of a configured provider; made now if there is none. */
+  /** Returns the account of a configured provider, and creates it if it is missing. */
   public ProviderAccount of(String provider) {
     return readOrAdd(provider);
   }
@@ -81,13 +81,13 @@ public class ProviderAccounts {
     return database.read(LAST_OPENED, provider, provider).stream().findFirst();
   }
 
-  /** The mark of our payments at the provider. Transaction: mandatory. */
+  /** The id with which this installation tags its payments. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   public String installation(String provider) {
     return readOrAdd(provider).installation();
   }
 
-  /** As {@link #of}. Transaction: mandatory. */
+  /** Like {@link #of}, but in the caller's transaction, which is mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   public ProviderAccount read(String provider) {
     return readOrAdd(provider);
@@ -100,7 +100,7 @@ public class ProviderAccounts {
     set(provider, "installation = installation");
   }
 
-  /** Events are read from the first payment that was opened there. */
+  /** A new account's event cursor starts at the provider's first payment attempt. */
   private ProviderAccount readOrAdd(String provider) {
     List<ProviderAccount> found = database.read(ACCOUNT, provider);
     if (found.isEmpty()) {
@@ -117,12 +117,12 @@ public class ProviderAccounts {
     return found.get(0);
   }
 
-  /** Moves the cursor past events that have been taken. Moving it back only repeats some. */
+  /** Moves the cursor past processed events. Moving it back only repeats some events. */
   public void advance(String provider, String cursor) {
     set(provider, "event_cursor = ?", cursor);
   }
 
-  /** Notes that a poll has read all events, and what the API key was denied. */
+  /** Records that a poll has read all events, and which permissions the API key lacks. */
   public void polled(String provider, Duration interval, String denied) {
     set(
         provider,
@@ -137,7 +137,7 @@ public class ProviderAccounts {
         provider);
   }
 
-  /** After a rate limit no node claims an item of the provider before the backoff is over. */
+  /** Records a failure. A rate limit also pauses the provider on all nodes for a backoff. */
   public void noteFailure(String provider, String failure, boolean isRateLimit) {
     String resumesAt =
         isRateLimit
@@ -151,7 +151,7 @@ public class ProviderAccounts {
         Log.line(failure));
   }
 
-  /** Makes a poll due, and ends a pause. */
+  /** Makes a poll due now, and ends the backoff after a rate limit. */
   public void pollNow(String provider) {
     set(
         provider,

@@ -6,20 +6,22 @@ import java.util.concurrent.TimeoutException;
 import org.justonce.order.value.AuthorizationRequest;
 
 /**
- * How one provider captures and releases the money that it holds. Failures are thrown as by {@link
- * ProviderProtocol#open}.
+ * The calls that capture and release authorization holds at one provider. Failures are thrown as by
+ * {@link ProviderProtocol#open}.
  */
 public interface ProviderAuthorizations {
 
   /**
-   * Captures, or returns what was captured before under its key, {@link ProviderKeys#ofCapture}.
+   * Captures the hold, or returns the earlier capture with the same idempotency key, {@link
+   * ProviderKeys#ofCapture}.
    *
-   * @return the event of the money, with the hold's {@code paymentId}; empty while it is pending
+   * @return the payment event, with the hold's {@code paymentId}; empty while the capture is
+   *     pending
    */
   Optional<Callback.Genuine> capture(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException;
 
-  /** Returns when the provider holds nothing any more, also if the money was captured. */
+  /** Releases the hold. Also returns normally if the hold was already released or captured. */
   void release(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException;
 }

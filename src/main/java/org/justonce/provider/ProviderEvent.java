@@ -12,7 +12,7 @@ import java.time.Instant;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
 
-/** Something that a provider has sent and that took no effect, since nobody understood it. */
+/** A provider's event that is stored for operators, usually because it could not be applied. */
 @Entity
 @Table(name = "provider_event")
 public class ProviderEvent {
@@ -41,12 +41,12 @@ public class ProviderEvent {
   /** For JPA. */
   protected ProviderEvent() {}
 
-  /** As operators see it in the list. */
+  /** The event as an item of the operators' list, without its body. */
   public JsonObject json() {
     return builder().build();
   }
 
-  /** With what was sent; null when the signature was wrong. */
+  /** The event with its body, which is null when the signature was invalid. */
   public JsonObject withBody() {
     return builder().add("body", NullableText.of(body)).build();
   }
@@ -63,7 +63,6 @@ public class ProviderEvent {
         .add("repeatedAt", repeatedAt.toString());
   }
 
-  /** Its place in the list. */
   public ListCursor cursor() {
     return new ListCursor(receivedAt, id);
   }

@@ -13,15 +13,14 @@ import org.justonce.platform.Log;
 import org.justonce.platform.Meters;
 
 /**
- * Counts the events of providers that an operator should see, on this node since its start, and
- * says so in the log, at most once a minute for each provider and reason: {@code
- * justonce_provider_events_total}.
+ * Counts the provider events that need an operator's attention, in this node's metric {@code
+ * justonce_provider_events_total}. Logs a warning at most once a minute per provider and reason.
  */
 @ApplicationScoped
 public class ProviderEventCounts {
 
   private static final Log LOG = Log.of(ProviderEventCounts.class);
-  private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
   private static final Metadata EVENTS =
       Metadata.builder()
@@ -29,25 +28,25 @@ public class ProviderEventCounts {
           .withDescription("Events and callbacks of payment providers that an operator should see.")
           .build();
 
-  private static final Set<ProviderEvents.Reason> WITH_EFFECT =
+  private static final Set<ProviderEvents.Reason> APPLIED_EVENT_REASONS =
       Set.of(ProviderEvents.Reason.WEBHOOK_MISSED, ProviderEvents.Reason.REFUND_DOUBLED);
 
   @Inject private Meters metrics;
 
-  private final ConcurrentMap<String, Long> told = new ConcurrentHashMap<>();
+  private final ConcurrentMap<String, Long> lastLoggedNanos = new ConcurrentHashMap<>();
 
   /** Counts an event; its type is null when it is not known. */
   public void count(String provider, ProviderEvents.Reason reason, String type) {
     counter(provider, reason).accept(1);
     long now = System.nanoTime();
-    Long last = told.get(provider + reason);
-    if (last == null || now - last > PAUSE.toNanos()) {
-      told.put(provider + reason, now);
+    Long last = lastLoggedNanos.get(provider + reason);
+    if (last == null || now - last > LOG_INTERVAL.toNanos()) {
+      lastLoggedNanos.put(provider + reason, now);
       LOG.warn(
           "Payment provider %s %s: %s%s"
               .formatted(
                   provider,
-                  WITH_EFFECT.contains(reason)
+                  APPLIED_EVENT_REASONS.contains(reason)
                       ? "needs attention"
                       : "sent something that does not fit",
                   reason.code(),
@@ -55,9 +54,9 @@ public class ProviderEventCounts {
     }
   }
 
-  /** Shows counters at 0: an alert sees no increase in a series that begins at 1. */
+  /** Registers counters at 0, because an alert sees no increase in a series that begins at 1. */
   public void begin(String provider) {
-    WITH_EFFECT.forEach(reason -> counter(provider, reason).accept(0));
+    APPLIED_EVENT_REASONS.forEach(reason -> counter(provider, reason).accept(0));
   }
 
   private LongConsumer counter(String provider, ProviderEvents.Reason reason) {

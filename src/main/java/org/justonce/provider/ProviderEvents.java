@@ -19,12 +19,11 @@ import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
-/** Events of providers that an operator should see: kept, so that nothing about money vanishes. */
+/** Stores the provider events that need an operator's attention, so that none is silently lost. */
 @ApplicationScoped
 public class ProviderEvents {
 
-  /** Of the type, in characters. */
-  private static final int MAX_TYPE = 255;
+  private static final int MAX_TYPE_LENGTH = 255;
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -44,61 +43,63 @@ public class ProviderEvents {
 
   /** Why an operator should look at an event. */
   public enum Reason {
-    /** No type that means something here. */
+    /** The event's type is not supported. */
     UNKNOWN_TYPE,
-    /** The text is no event, or says too little. */
+    /** The body is not an event, or lacks required fields. */
     UNREADABLE,
-    /** There is no such order, or no such payment of it. */
+    /** The event refers to an unknown order or payment. */
     UNKNOWN_SUBJECT,
-    /** It names another amount than the refund has, or more is gone than was paid. */
+    /** The amount differs from that of the known refund, or more was reversed than was paid. */
     OTHER_AMOUNT,
-    /** It is of another account, or of test mode under a live key or the reverse. */
+    /** The event belongs to another account, or its mode (test or live) is not the API key's. */
     OTHER_ACCOUNT,
-    /** The provider has made two refunds for one of ours. Both count. */
+    /** The provider made two refunds for one refund request. Both are booked. */
     REFUND_DOUBLED,
-    /** It took effect, but only polling found it. */
+    /** The event was applied, but polling found it and no webhook did. */
     WEBHOOK_MISSED,
-    /** None of the provider's secrets has signed it. */
+    /** The signature matches none of the provider's secrets. */
     WRONG_SIGNATURE,
-    /** It was signed, but too long ago or in the future. */
+    /** The signature is valid, but its timestamp is too old or in the future. */
     WRONG_TIME;
 
-    /** As the API calls it, such as {@code unknown-type}. */
+    /** The reason's name in the API, such as {@code unknown-type}. */
     public String code() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
   /**
-   * Keeps an event that the provider has signed; once, however often it comes.
+   * Stores a verified event. A redelivery only increases the event's count.
    *
    * <p>Transaction: required.
    *
-   * @param type as the event says; null when it says none
+   * @param type the event's type; null when it has none
    */
   @Transactional
   public void keep(String provider, Delivery delivery, Reason reason, String type) {
-    String shortened =
-        type == null || type.length() <= MAX_TYPE ? type : type.substring(0, MAX_TYPE);
-    counts.count(provider, reason, shortened);
+    String truncatedType =
+        type == null || type.length() <= MAX_TYPE_LENGTH
+            ? type
+            : type.substring(0, MAX_TYPE_LENGTH);
+    counts.count(provider, reason, truncatedType);
     write(
         provider,
         delivery.messageId(),
         reason,
-        shortened,
+        truncatedType,
         delivery.body(),
         1,
         delivery.messageId());
   }
 
-  /** As {@link #keep}, in a transaction of its own: that of the event is rolled back. */
+  /** Like {@link #keep}, but survives the rollback of the event's own transaction. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void keepAnyway(String provider, Delivery delivery, Reason reason) {
     keep(provider, delivery, reason, null);
   }
 
   /**
-   * Notes callbacks whose signature is wrong: how many in this hour, and nothing that they said.
+   * Adds to this hour's count of webhooks with an invalid signature. Their bodies are not stored.
    *
    * <p>Transaction: a new one.
    */
@@ -152,7 +153,7 @@ public class ProviderEvents {
         .isEmpty();
   }
 
-  /** Which field of a kept event cannot be read, in a sentence; empty for none. */
+  /** A sentence that names the unreadable field of a stored event; empty if there is none. */
   public static Optional<String> faultOf(String provider, String body) {
     try {
       PaymentEvent event = PaymentEventReader.ofCallback(provider, body);
@@ -167,19 +168,19 @@ public class ProviderEvents {
     }
   }
 
-  /** PostgreSQL keeps no text with this character. */
+  /** Replaces NUL, which PostgreSQL cannot store in a text column. */
   private static String storable(String text) {
     return text == null ? null : text.replace('\0', '\uFFFD');
   }
 
   /**
-   * A page of them, what came last first.
+   * Returns a page of events, newest first.
    *
    * <p>Transaction: required.
    *
    * @param provider null for any
    * @param reason null for any
-   * @param after the last one of the page before; null for the first page
+   * @param after the last event of the previous page; null for the first page
    * @param limit at least 1
    */
   @Transactional
@@ -193,7 +194,7 @@ public class ProviderEvents {
         .entities(entityManager, ProviderEvent.class, limit);
   }
 
-  /** One of them, if there is one with this id. Transaction: required. */
+  /** Transaction: required. */
   @Transactional
   public Optional<ProviderEvent> find(String id) {
     database.connect();

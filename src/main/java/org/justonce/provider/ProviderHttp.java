@@ -23,37 +23,37 @@ public class ProviderHttp {
   @Inject private OutboundHttp http;
 
   /**
-   * Sends a request that may arrive twice, and waits for the whole answer.
+   * Sends a request that is safe to repeat, and waits for the complete response.
    *
-   * <p>A connection that was idle may have been dropped on the way without a word, and the first
-   * request on it finds out. It is sent once more then.
+   * <p>The request is retried once after an I/O error, because the network may have silently
+   * dropped an idle connection.
    *
-   * @param mostBytes that the answer's body may have
-   * @throws TimeoutException when the answer is not complete within the provider's timeout
-   * @throws IOException when there is none
+   * @param maxBytes the size limit of the response body
+   * @throws TimeoutException when the response is not complete within the provider's timeout
+   * @throws IOException when there is no response
    */
-  public OutboundResponse send(ProviderSettings provider, OutboundRequest request, int mostBytes)
+  public OutboundResponse send(ProviderSettings provider, OutboundRequest request, int maxBytes)
       throws IOException, TimeoutException, InterruptedException {
-    long end = System.nanoTime() + provider.timeout().toNanos();
+    long deadlineNanos = System.nanoTime() + provider.timeout().toNanos();
     try {
-      return send(request, mostBytes, end);
+      return send(request, maxBytes, deadlineNanos);
     } catch (ContentTooLongException e) {
       throw e;
     } catch (IOException e) {
       LOG.trace("Payment provider " + provider.name() + " is asked once more", e);
-      return send(request, mostBytes, end);
+      return send(request, maxBytes, deadlineNanos);
     }
   }
 
-  private OutboundResponse send(OutboundRequest request, int mostBytes, long end)
+  private OutboundResponse send(OutboundRequest request, int maxBytes, long deadlineNanos)
       throws IOException, TimeoutException, InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    return http.send(request, Duration.ofNanos(end - System.nanoTime()), mostBytes);
+    return http.send(request, Duration.ofNanos(deadlineNanos - System.nanoTime()), maxBytes);
   }
 
-  /** An id as a part of a path or query. */
+  /** URL-encodes an id for use in a path or query. */
   public static String encoded(String id) {
     return URLEncoder.encode(id, UTF_8).replace("+", "%20");
   }

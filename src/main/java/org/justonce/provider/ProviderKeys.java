@@ -4,35 +4,35 @@ import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.platform.Sha256;
 
 /**
- * How a provider wants its idempotency keys. Each attempt keeps the key that it began with,
- * whatever the settings say later.
+ * Builds idempotency keys in the format that a provider accepts. Each attempt keeps the key that it
+ * began with, even if the settings change.
  *
- * <p>Source: draft-ietf-httpapi-idempotency-key-header, section 2.1, wants a quoted string; many
- * providers take the bare text only.
+ * <p>Source: draft-ietf-httpapi-idempotency-key-header, section 2.1, requires a quoted string; many
+ * providers accept only an unquoted one.
  *
- * @param length the most characters that it takes
- * @param isQuoted whether the key stands between quotes, which do not count
+ * @param length the maximum length of a key, without quotes
+ * @param isQuoted whether the key is sent in quotes
  */
 public record ProviderKeys(int length, boolean isQuoted) {
 
-  /** The key of an attempt: the same whoever makes it. */
+  /** The key of a payment attempt, which is the same on every node. */
   String of(String orderId, String provider, int attempt) {
-    return fit("justonce-" + orderId + "-" + provider + (attempt == 1 ? "" : "-" + attempt));
+    return format("justonce-" + orderId + "-" + provider + (attempt == 1 ? "" : "-" + attempt));
   }
 
-  /** The one key that a refund ever has. */
+  /** The key of a refund, which never changes. */
   public String ofRefund(String refundId) {
-    return fit("justonce-refund-" + refundId);
+    return format("justonce-refund-" + refundId);
   }
 
   /** The key of a capture. It changes only after proof that nothing was captured. */
   public String ofCapture(AuthorizationRequest hold) {
-    return fit(
+    return format(
         "justonce-capture-" + hold.id() + (hold.keyNumber() == 0 ? "" : "-" + hold.keyNumber()));
   }
 
-  private String fit(String wanted) {
-    String text = wanted;
+  private String format(String key) {
+    String text = key;
     if (text.length() > length) {
       String hash = Sha256.hex(text);
       text = hash.substring(0, Math.min(length, hash.length()));

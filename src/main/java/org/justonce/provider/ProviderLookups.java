@@ -8,12 +8,13 @@ import java.util.concurrent.TimeoutException;
 import org.justonce.order.value.AuthorizationRequest;
 
 /**
- * What one provider can be asked about its payments. Each result comes with the event that a
- * webhook would have brought. Failures are thrown as by {@link ProviderProtocol#open}.
+ * The calls that look up payments, refunds and events at one provider. Each result comes with the
+ * event that a webhook would have delivered. Failures are thrown as by {@link
+ * ProviderProtocol#open}.
  */
 public interface ProviderLookups {
 
-  /** How a payment page stands. */
+  /** The status of a payment page at the provider. */
   enum PageState {
     OPEN,
     PROCESSING,
@@ -22,7 +23,7 @@ public interface ProviderLookups {
     ENDED
   }
 
-  /** A payment page, and unless it is open the event that says so. */
+  /** The state of a payment page, and the event that reports this state if there is one. */
   record Page(PageState state, Optional<Callback.Genuine> event) {
     public static final Page OPEN = new Page(PageState.OPEN, Optional.empty());
     public static final Page PENDING = new Page(PageState.PROCESSING, Optional.empty());
@@ -33,10 +34,10 @@ public interface ProviderLookups {
   }
 
   /**
-   * Some of the provider's events, the oldest first.
+   * A batch of the provider's events, oldest first.
    *
-   * @param cursor where to go on when they are taken, up to 512 characters
-   * @param hasMore whether to go on at once
+   * @param cursor where to continue after this batch is processed, up to 512 characters
+   * @param hasMore whether another batch can be read immediately
    */
   record Events(List<Callback.Genuine> events, String cursor, boolean hasMore) {}
 
@@ -45,8 +46,8 @@ public interface ProviderLookups {
       throws IOException, TimeoutException, InterruptedException;
 
   /**
-   * Looks up a hold. Its events name its {@code paymentId}, and its end is {@link
-   * PaymentEventReader#AUTHORIZATION_ENDED}. While its capture is pending it has no event.
+   * Looks up a hold. The event has the hold's {@code paymentId}. A hold that has ended yields
+   * {@link PaymentEventReader#AUTHORIZATION_ENDED}, and a pending capture yields no event.
    */
   Page authorization(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException;
@@ -54,18 +55,17 @@ public interface ProviderLookups {
   /** Makes a page unpayable if it is still open; false when the provider cannot do that. */
   boolean cancel(String paymentId) throws IOException, TimeoutException, InterruptedException;
 
-  /** An event for each refund of a payment, as it stands now. */
+  /** Returns an event with the current status of each refund of a payment. */
   List<Callback.Genuine> refunds(String providerRef)
       throws IOException, TimeoutException, InterruptedException;
 
-  /** Whether the provider lists its events. */
   boolean listsEvents();
 
   /**
-   * The next events; only if it {@link #listsEvents}.
+   * Reads the next batch of events. Requires {@link #listsEvents}.
    *
-   * @param cursor of the call before; at first the epoch second at which to begin
-   * @param until later events are left to their webhooks for now
+   * @param cursor the previous batch's cursor, or for the first batch the epoch second to start at
+   * @param until the cut-off; later events are left to their webhooks for now
    */
   Events events(String cursor, Instant until)
       throws IOException, TimeoutException, InterruptedException;

@@ -6,25 +6,25 @@ import org.justonce.platform.ProblemException;
 /** How a call to a payment provider ended. {@link PaymentProvider} decides it for all protocols. */
 public sealed interface ProviderOutcome<T> {
 
-  /** The provider has done it. */
+  /** The provider carried out the request. */
   record Done<T>(T result) implements ProviderOutcome<T> {}
 
   /**
-   * The provider has not done it, and will not.
+   * The provider did not carry out the request, and never will.
    *
    * @param reason a code, up to 64 characters
-   * @param detail for people
+   * @param detail a human-readable explanation
    */
   record NotDone<T>(String reason, String detail) implements ProviderOutcome<T> {}
 
   /**
-   * It may have been done, or be done later. Only the provider's word ends this doubt.
+   * The request may have been carried out, or may still be. Only the provider can confirm which.
    *
-   * @param detail for operators
+   * @param detail an explanation for operators
    */
   record Unknown<T>(Cause cause, String detail) implements ProviderOutcome<T> {
 
-    /** What the caller of our API is told: 502 or 504, to be retried. */
+    /** The retryable problem for the API's caller: 502 or 504. */
     public ProblemException thrown() {
       return cause == Cause.TIMEOUT
           ? new ProblemException(
@@ -35,24 +35,24 @@ public sealed interface ProviderOutcome<T> {
     }
   }
 
-  /** Why nobody knows. */
+  /** Why the outcome is unknown. */
   enum Cause {
     TIMEOUT,
-    /** This request was turned away, which says nothing about earlier ones. */
+    /** This request was throttled. An earlier request with the same key may have succeeded. */
     RATE_LIMITED,
     /** The provider will give this failure to each retry with the same key. */
     STORED_FAILURE,
-    /** It is about one page or payment, such as 404, and says nothing about the provider. */
+    /** The failure, such as a 404, concerns one page or payment and not the whole provider. */
     OF_ITEM,
     FAILURE
   }
 
-  /** Of work without a result. */
+  /** The successful outcome of work that has no result. */
   static ProviderOutcome<Boolean> finished() {
     return new Done<>(true);
   }
 
-  /** A sentence for operators, unless it was done. */
+  /** Describes the failure for operators; empty if the call succeeded. */
   default Optional<String> failure(String provider) {
     if (this instanceof Unknown<T> unknown) {
       return Optional.of("The provider " + provider + " " + unknown.detail());
@@ -60,7 +60,7 @@ public sealed interface ProviderOutcome<T> {
     return this instanceof NotDone<T> rejected ? Optional.of(rejected.detail()) : Optional.empty();
   }
 
-  /** The result, if it was done. */
+  /** The result; empty unless the call succeeded. */
   default Optional<T> done() {
     return this instanceof Done<T> done ? Optional.of(done.result()) : Optional.empty();
   }

@@ -36,7 +36,7 @@ public interface ProviderProtocol {
   String type();
 
   /**
-   * Takes the settings of its providers; called once, before anything else.
+   * Configures the adapter for its providers. It is called once, before the adapter is used.
    *
    * @param tolerance how old a webhook's signature may be
    * @throws IllegalArgumentException when a setting is wrong; the message names it, not its value
@@ -74,29 +74,29 @@ public interface ProviderProtocol {
    */
   Callback read(String provider, Function<String, List<String>> headers, byte[] body);
 
-  /** What the provider can be asked when webhooks get lost; empty for nothing. */
+  /** The lookups that make up for lost webhooks; empty if the provider has none. */
   Optional<ProviderLookups> lookups(ProviderSettings provider);
 
-  /** How it captures and releases; empty if it cannot hold money, or cannot be called. */
+  /** The capture and release calls; empty if the provider has no holds or cannot be called. */
   default Optional<ProviderAuthorizations> authorizations(ProviderSettings provider) {
     return Optional.empty();
   }
 
   /**
    * Whether other applications may use the same account. Payments and their events must then carry
-   * the installation's mark ({@link PaymentEventReader#INSTALLATION}), and references must be
-   * unique across accounts.
+   * the installation's id ({@link PaymentEventReader#INSTALLATION}), and references must be unique
+   * across accounts.
    */
   default boolean marksPayments() {
     return false;
   }
 
-  /** {@code live} or {@code test}; empty when the settings do not show it. */
+  /** Returns {@code live} or {@code test}; empty when the settings do not show the mode. */
   default Optional<String> mode(ProviderSettings provider) {
     return Optional.empty();
   }
 
-  /** Why no event of the provider can have this reference, which an operator has entered. */
+  /** Validates a payment reference that an operator entered; returns the error, if any. */
   default Optional<String> faultOfReference(String providerRef) {
     return Optional.empty();
   }

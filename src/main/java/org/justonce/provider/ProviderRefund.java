@@ -9,30 +9,29 @@ import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.StoredText;
 
 /**
- * A refund as its provider names it.
+ * A provider's response to a refund request.
  *
- * @param id the provider's, 1 to 255 characters; its later events have it as the reference
- * @param status how it stands there
- * @param failure the code of why it has failed; null for none
+ * @param id the provider's id of the refund, which later events refer to; 1 to 255 characters
+ * @param failure the provider's failure code; null for none
  */
 public record ProviderRefund(
     @NotNull @Size(min = 1, max = 255) @StoredText String id,
     @NotNull RefundStatus status,
     String failure) {
 
-  /** Composes the id: it is the same in every form of Unicode. */
+  /** Normalizes the id to Unicode NFC, so that equivalent ids are equal. */
   public ProviderRefund {
     id = Nfc.of(id);
     failure = PaymentEventReader.code(failure);
   }
 
   /**
-   * Reads a provider's answer; members that are not known here are ignored.
+   * Parses a provider's response, and ignores unknown fields.
    *
-   * @throws IOException when it is anything but a refund; the message holds nothing of the answer
+   * @throws IOException when the response is not a refund; the message does not quote the response
    */
-  public static ProviderRefund read(byte[] answer) throws IOException {
-    RequestDocument document = ProviderPayment.document(answer);
+  public static ProviderRefund read(byte[] response) throws IOException {
+    RequestDocument document = ProviderPayment.document(response);
     ProviderRefund refund = new ProviderRefund(document.text("id"), status(document), null);
     ProviderPayment.check(document, refund);
     return refund;

@@ -2,7 +2,7 @@ package org.justonce.provider;
 
 import java.io.IOException;
 
-/** A provider's response that proves neither that a request was done nor that it was not. */
+/** An HTTP error from a provider that leaves it unknown whether the request was carried out. */
 public final class ProviderStatusException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -10,7 +10,7 @@ public final class ProviderStatusException extends IOException {
   private final int status;
   private final boolean isStored;
 
-  /** With the HTTP status, and whether the provider repeats it for the same key. */
+  /** {@code isStored} means that the provider replays this error for the same idempotency key. */
   public ProviderStatusException(int status, boolean isStored) {
     super("HTTP status " + status + ".");
     this.status = status;

@@ -6,21 +6,22 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
 
-/** The provider has said no, and does nothing for this key, however often it is asked. */
+/** The provider definitively rejected a request. No retry with the same key will take effect. */
 public final class RefusedByProviderException extends ProblemException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * A request before may have been done. These say nothing about it: the way there, or our API key,
-   * is wrong at this moment.
+   * These statuses point to a temporary problem with the route or the API key. An earlier request
+   * with the same idempotency key may still have succeeded.
    */
-  private static final Set<Integer> UNDECIDED = Set.of(401, 403, 404, 407, 408, 409, 425, 429);
+  private static final Set<Integer> INCONCLUSIVE_STATUSES =
+      Set.of(401, 403, 404, 407, 408, 409, 425, 429);
 
   private final String reason;
 
-  /** The problem that clients know, but a retry would not help. */
-  private record ForGood(Description description) implements ProblemType {
+  /** A problem type with the given description, marked as not retryable. */
+  private record PermanentProblem(Description description) implements ProblemType {
     @Override
     public boolean retryable() {
       return false;
@@ -32,27 +33,22 @@ public final class RefusedByProviderException extends ProblemException {
     }
   }
 
-  /**
-   * @param status of the provider's answer, 4xx
-   */
+  /** Creates a rejection from the 4xx status of the provider's response. */
   public RefusedByProviderException(int status) {
     this(
         "http-" + status,
         "The payment provider refused to open a payment, with HTTP status " + status + ".");
   }
 
-  /**
-   * @param reason a code, 1 to 64 characters
-   * @param detail for people
-   */
+  /** Creates a rejection from a code of 1 to 64 characters and a human-readable detail. */
   public RefusedByProviderException(String reason, String detail) {
-    super(Problem.of(new ForGood(ProviderProblem.FAILED.description()), detail));
+    super(Problem.of(new PermanentProblem(ProviderProblem.FAILED.description()), detail));
     this.reason = reason;
   }
 
-  /** Whether an answer with this HTTP status is a refusal. */
+  /** Whether a response with this HTTP status is a definitive rejection. */
   public static boolean isMeantBy(int status) {
-    return status >= 400 && status < 500 && !UNDECIDED.contains(status);
+    return status >= 400 && status < 500 && !INCONCLUSIVE_STATUSES.contains(status);
   }
 
   /** A code, such as {@code http-422}. */

@@ -22,16 +22,16 @@ import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderPayment;
 
 /**
- * The payment pages that may still bring money. Whether one is still wanted follows from its order,
- * so no cancellation, expiry or payment has to remember to end it.
+ * Tracks the providers' payment pages. A page is watched (polled) while it may still be paid.
+ * Whether it is wanted is derived from its order, so cancellation, expiry and payment need not end
+ * it.
  */
 @ApplicationScoped
 public class CheckoutSessionStore {
 
-  /** No page is watched for longer. */
   public static final Duration LONGEST = Duration.ofDays(90);
 
-  /** SQL for an attempt {@code a} whose order {@code o} would not take its money. */
+  /** An SQL condition: order {@code o} would no longer accept the payment of attempt {@code a}. */
   public static final String UNWANTED =
       """
       (a.ended_at IS NOT NULL OR o.status <> 'INVENTORY_RESERVED' OR o.expires_at <= CURRENT_TIMESTAMP
@@ -60,21 +60,17 @@ public class CheckoutSessionStore {
     this.database = database;
   }
 
-  /**
-   * A page at a provider.
-   *
-   * @param isWanted whether its order would take its money
-   */
+  /** A provider's payment page. It is wanted while its order would accept the payment. */
   public record Page(String orderId, String provider, String paymentId, boolean isWanted) {}
 
-  /** Those of an order at a provider that may still bring money. Transaction: a new one. */
+  /** The pages of an order at a provider that may still be paid. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public List<Page> watched(String orderId, String provider) {
     return read(
         "a.order_id = ? AND a.provider = ? AND a.checked_at IS NOT NULL", orderId, provider);
   }
 
-  /** All of an order, watched or not. Transaction: a new one. */
+  /** All pages of an order, watched or not. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public List<Page> ofOrder(String orderId) {
     return read("a.order_id = ?", orderId);
@@ -93,12 +89,12 @@ public class CheckoutSessionStore {
                         row.getInt(4) == 1)),
             values)
         .stream()
-        // not in SQL, where Derby would take the condition for a reason to join only open pages
+        // In SQL, this condition would make Derby join only the open pages.
         .filter(page -> page.paymentId() != null)
         .toList();
   }
 
-  /** Notes how a page stands, after its event was taken. Transaction: a new one. */
+  /** Records a page's state, after its event was processed. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void checked(Page page, ProviderLookups.PageState state) {
     lock(page.orderId(), page.provider(), page.paymentId())
@@ -107,53 +103,51 @@ public class CheckoutSessionStore {
               if (state == ProviderLookups.PageState.PAID && !attempt.isEnded()) {
                 store.end(attempt, page.paymentId(), "paid");
               }
-              watch(
+              updateWatch(
                   attempt,
                   state == ProviderLookups.PageState.OPEN
                       || state == ProviderLookups.PageState.PROCESSING);
             });
   }
 
-  /**
-   * Leaves a page to webhooks; a payment that is processing is still waited for.
-   *
-   * <p>Transaction: a new one.
-   */
+  /** Stops polling a page, unless its payment is processing. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void giveUp(Page page) {
     lock(page.orderId(), page.provider(), page.paymentId())
-        .ifPresent(attempt -> watch(attempt, attempt.isProcessing()));
+        .ifPresent(attempt -> updateWatch(attempt, attempt.isProcessing()));
   }
 
   /**
-   * Ends the open page if it has surely brought this money, so that it needs no lookup.
+   * Ends the open page if this payment certainly came from it, which saves a lookup.
    *
-   * <p>Transaction: mandatory, in which the payment has settled its order.
+   * <p>Transaction: mandatory, the one in which the payment settled its order.
    *
-   * @param named the id of the page as the webhook gives it; empty when the money has our mark, and
-   *     so comes from one of the order's pages
+   * @param pageId the page that the webhook names; empty when the payment has this installation's
+   *     id, and so comes from one of the order's pages
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  public void notePaid(PaymentFact money, Optional<String> named) {
-    String orderId = money.orderId();
-    List<PaymentAttempt> fitting =
-        store.attempts(orderId, money.provider()).stream()
+  public void notePaid(PaymentFact payment, Optional<String> pageId) {
+    String orderId = payment.orderId();
+    List<PaymentAttempt> matches =
+        store.attempts(orderId, payment.provider()).stream()
             .filter(
                 attempt ->
-                    named.isPresent() ? !attempt.isEnded() : attempt.asksFor(money.amountMinor()))
+                    pageId.isPresent()
+                        ? !attempt.isEnded()
+                        : attempt.asksFor(payment.amountMinor()))
             .toList();
-    if (fitting.size() == 1
-        && fitting.get(0).isWatched()
-        && !fitting.get(0).isEnded()
-        && fitting.get(0).asksFor(money.amountMinor())) {
+    if (matches.size() == 1
+        && matches.get(0).isWatched()
+        && !matches.get(0).isEnded()
+        && matches.get(0).asksFor(payment.amountMinor())) {
       store
-          .open(orderId, money.provider())
+          .open(orderId, payment.provider())
           .map(ProviderPayment::id)
-          .filter(page -> named.orElse(page).equals(page))
+          .filter(page -> pageId.orElse(page).equals(page))
           .ifPresent(
               page -> {
-                fitting.get(0).stopWatching();
-                store.end(fitting.get(0), page, "paid");
+                matches.get(0).stopWatching();
+                store.end(matches.get(0), page, "paid");
               });
     }
   }
@@ -168,21 +162,22 @@ public class CheckoutSessionStore {
   }
 
   /**
-   * Ends the attempt of a page that has brought a hold, so that the customer gets a new page if the
-   * hold ends. From now on the hold is looked up, and not its page. Transaction: mandatory.
+   * Ends the attempt of a page that has produced an authorization hold, so that the customer gets a
+   * new page if the hold ends. From now on the hold is looked up, and not its page. Transaction:
+   * mandatory.
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public void noteAuthorized(String orderId, String provider, String page) {
-    Optional<PaymentAttempt> opener = lock(orderId, provider, page);
-    opener
+    Optional<PaymentAttempt> pageAttempt = lock(orderId, provider, page);
+    pageAttempt
         .filter(attempt -> !attempt.isEnded())
         .ifPresent(attempt -> store.end(attempt, page, "authorized"));
-    opener.ifPresent(attempt -> watch(attempt, false));
+    pageAttempt.ifPresent(attempt -> updateWatch(attempt, false));
   }
 
-  private void watch(PaymentAttempt attempt, boolean goesOn) {
+  private void updateWatch(PaymentAttempt attempt, boolean isStillPayable) {
     Instant now = StoredInstant.now();
-    if (goesOn && attempt.isWatched() && attempt.begunAt().plus(LONGEST).isAfter(now)) {
+    if (isStillPayable && attempt.isWatched() && attempt.begunAt().plus(LONGEST).isAfter(now)) {
       attempt.watch(now);
     } else {
       attempt.stopWatching();
@@ -191,17 +186,17 @@ public class CheckoutSessionStore {
   }
 
   /**
-   * Lets the order wait for a payment that is processing, unless its end is known already.
+   * Lets the order wait for a payment that is processing, unless its result is already known.
    *
    * <p>Transaction: mandatory.
    *
-   * @return false when no attempt has opened it
+   * @return false when no attempt has opened the payment
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public boolean noteProcessing(PaymentEvent.Processing payment, Arrival arrival) {
-    Optional<PaymentAttempt> opener =
+    Optional<PaymentAttempt> pageAttempt =
         lock(payment.orderId(), payment.provider(), payment.providerRef());
-    opener
+    pageAttempt
         .filter(one -> !one.isProcessing() && (one.isWatched() || !one.isEnded()))
         .ifPresent(
             attempt -> {
@@ -217,7 +212,7 @@ public class CheckoutSessionStore {
                       arrival));
               orders.awaitProvider(payment.orderId(), ProviderWait.PROCESSING);
             });
-    return opener.isPresent();
+    return pageAttempt.isPresent();
   }
 
   private Optional<PaymentAttempt> lock(String orderId, String provider, String paymentId) {

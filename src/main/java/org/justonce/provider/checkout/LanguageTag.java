@@ -10,7 +10,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.justonce.platform.FieldErrorCode;
 
-/** A language, perhaps with a country. Source: RFC 5646. */
+/** Requires a string to be a language tag, such as {@code de-AT}. Source: RFC 5646. */
 @FieldErrorCode("form")
 @Pattern(regexp = "[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*")
 @ReportAsSingleViolation
@@ -19,12 +19,9 @@ import org.justonce.platform.FieldErrorCode;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface LanguageTag {
 
-  /** For people. */
   String message() default "must be a language tag such as de-AT";
 
-  /** When it applies. */
   Class<?>[] groups() default {};
 
-  /** Unused. */
   Class<? extends Payload>[] payload() default {};
 }

@@ -15,13 +15,13 @@ import org.justonce.application.json.Nfc;
 import org.justonce.application.json.NullableText;
 import org.justonce.platform.StoredInstant;
 
-/** A try to have an order paid at a provider. It ends once, and the next one has another key. */
+/** An attempt to collect an order's payment at a provider, with its own idempotency key. */
 @Entity
 @Table(name = "payment_attempt")
 @IdClass(PaymentAttempt.Key.class)
 public class PaymentAttempt {
 
-  /** Why an attempt ends that has surely opened nothing. */
+  /** The end reason of an attempt that the provider rejected, so that no payment was opened. */
   static final String REFUSED = "payment-refused";
 
   @Id
@@ -37,7 +37,7 @@ public class PaymentAttempt {
 
   private String body;
 
-  /** Null when a release without attempts has opened the payment. */
+  /** Null when the payment was opened by an older release, which recorded no attempts. */
   @Column(name = "amount_minor")
   private Long amountMinor;
 
@@ -53,7 +53,7 @@ public class PaymentAttempt {
   @Column(name = "end_reason")
   private String endReason;
 
-  /** Null unless its page is watched: it may still bring money, and can be looked up. */
+  /** When the payment page was last polled; null unless the page is being watched. */
   @Column(name = "checked_at")
   private Instant checkedAt;
 
@@ -79,7 +79,7 @@ public class PaymentAttempt {
     this.begunAt = now;
   }
 
-  /** Under way, by a node that knows no attempts. */
+  /** An active attempt for a payment that an older release opened without recording one. */
   static PaymentAttempt ofOldRelease(String orderId, String provider, int attempt) {
     return new PaymentAttempt(orderId, provider, attempt, "", "", null, StoredInstant.now());
   }
@@ -92,7 +92,7 @@ public class PaymentAttempt {
     return attempt;
   }
 
-  /** Which the provider gets with every question of this attempt. */
+  /** The idempotency key that is sent with every request of this attempt. */
   String key() {
     return providerKey;
   }
@@ -101,7 +101,7 @@ public class PaymentAttempt {
     return begunAt;
   }
 
-  /** What the provider is asked, JSON. */
+  /** The JSON body of the request to the provider. */
   String body() {
     return body;
   }
@@ -115,17 +115,16 @@ public class PaymentAttempt {
     return endedAt != null;
   }
 
-  /** Whether the provider has named its payment so. */
+  /** Whether this is the provider's id of the attempt's payment. */
   boolean isOf(String paymentId) {
     return paymentId.equals(Nfc.of(providerPaymentId));
   }
 
-  /** Whether it has ended before anybody knew if the provider has opened a payment. */
+  /** Whether the attempt ended while it was unknown if the provider had opened a payment. */
   boolean isUncertain() {
     return isEnded() && providerPaymentId == null && !REFUSED.equals(endReason);
   }
 
-  /** Notes which payment the provider had opened. */
   void remember(String paymentId) {
     providerPaymentId = paymentId;
   }
@@ -136,7 +135,7 @@ public class PaymentAttempt {
     endedAt = now;
   }
 
-  /** Has its page looked up again some time after now. */
+  /** Keeps polling the payment page; the next poll is timed from {@code now}. */
   void watch(Instant now) {
     checkedAt = now;
   }
@@ -162,7 +161,7 @@ public class PaymentAttempt {
     return reason.equals(endReason);
   }
 
-  /** As operators see it. */
+  /** The attempt as operators see it. */
   JsonObject json(String openPaymentId) {
     return JSON.createObjectBuilder()
         .add("provider", provider)
@@ -178,7 +177,7 @@ public class PaymentAttempt {
     return provider;
   }
 
-  /** The primary key, as JPA wants it. */
+  /** The composite primary key. */
   public static class Key implements Serializable {
 
     private static final long serialVersionUID = 1L;

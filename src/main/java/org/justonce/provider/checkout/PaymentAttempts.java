@@ -9,7 +9,7 @@ import java.util.List;
 import org.justonce.order.value.Arrival;
 import org.justonce.platform.Database;
 
-/** The attempts to have an order paid at providers, for operators. */
+/** Lets operators list and end the payment attempts of an order. */
 @ApplicationScoped
 @Transactional
 public class PaymentAttempts {
@@ -18,25 +18,26 @@ public class PaymentAttempts {
   @Inject private PaymentRequestStore store;
   @Inject private Database database;
 
-  /** All of an order, the first ones first. Transaction: required. */
+  /** All attempts of an order, oldest first. Transaction: required. */
   public List<JsonObject> list(String orderId) {
     database.connect();
     List<PaymentAttempt> attempts = new ArrayList<>(store.attempts(orderId));
-    List<PaymentRequest> open = store.open(orderId);
-    for (PaymentRequest one : open) {
-      List<PaymentAttempt> same =
-          attempts.stream().filter(each -> each.provider().equals(one.provider())).toList();
-      if (same.stream().allMatch(PaymentAttempt::isEnded)) {
-        attempts.add(PaymentAttempt.ofOldRelease(orderId, one.provider(), same.size() + 1));
+    List<PaymentRequest> openRequests = store.open(orderId);
+    for (PaymentRequest request : openRequests) {
+      List<PaymentAttempt> atProvider =
+          attempts.stream().filter(each -> each.provider().equals(request.provider())).toList();
+      if (atProvider.stream().allMatch(PaymentAttempt::isEnded)) {
+        attempts.add(
+            PaymentAttempt.ofOldRelease(orderId, request.provider(), atProvider.size() + 1));
       }
     }
-    return attempts.stream().map(each -> each.json(paymentOf(each, open))).toList();
+    return attempts.stream().map(each -> each.json(openPaymentId(each, openRequests))).toList();
   }
 
-  private static String paymentOf(PaymentAttempt attempt, List<PaymentRequest> open) {
-    return open.stream()
-        .filter(one -> one.provider().equals(attempt.provider()))
-        .map(one -> one.payment().id())
+  private static String openPaymentId(PaymentAttempt attempt, List<PaymentRequest> openRequests) {
+    return openRequests.stream()
+        .filter(request -> request.provider().equals(attempt.provider()))
+        .map(request -> request.payment().id())
         .findFirst()
         .orElse(null);
   }
@@ -46,9 +47,9 @@ public class PaymentAttempts {
    *
    * <p>Transaction: required.
    *
-   * @param attempt its number in the list
-   * @param arrival who says so, and why
-   * @return false when it has ended before, or there is none with this number
+   * @param attempt the attempt's number in the list
+   * @param arrival who ends the attempt, and why
+   * @return false when the attempt has already ended, or there is none with this number
    */
   public boolean end(String orderId, String provider, int attempt, Arrival arrival) {
     database.connect();

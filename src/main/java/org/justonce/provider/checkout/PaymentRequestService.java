@@ -16,8 +16,8 @@ import org.justonce.provider.RefusedByProviderException;
 @ApplicationScoped
 public class PaymentRequestService {
 
-  /** The request of an older attempt may be rejected for the times in it alone. */
-  private static final Duration FRESH = Duration.ofMinutes(1);
+  /** An older attempt may be rejected only because the timestamps in its request are stale. */
+  private static final Duration STALE_AFTER = Duration.ofMinutes(1);
 
   private PaymentRequests requests;
   private ProviderAccounts accounts;
@@ -32,28 +32,28 @@ public class PaymentRequestService {
   }
 
   /**
-   * Opens the payment of an order at a provider, unless it is open already. Two callers at once may
-   * both ask the provider, which gives both the same payment.
+   * Opens the payment of an order at a provider, unless it is open already. Concurrent requests may
+   * both call the provider, which gives both the same payment.
    *
-   * <p>An order that is given up while the provider is asked is refused like one that was given up
-   * before; what the provider has opened stays there, and nobody has its link.
+   * <p>If the order is cancelled or expires during the call, the request is rejected. The page then
+   * stays open at the provider, but nobody receives its link.
    *
-   * <p>Transaction: the record is written in the caller's, or in a new one without; no lock and no
-   * connection is held while the provider is asked.
+   * <p>Transaction: the record is written in the caller's transaction, or in a new one if there is
+   * none. No lock or connection is held during the call.
    *
    * @return {@code Opened} or {@code Refused}
    * @throws ProblemException 502 {@code provider-failed}, 504 {@code provider-timeout}: the next
-   *     request asks again under the same key, unless the attempt has ended; then under a new one.
-   *     A rejection by the provider is not retryable
+   *     request retries with the same key, or with a new key if the attempt has ended. A rejection
+   *     by the provider is not retryable
    */
   public PaymentRequestState open(
-      String tenant, String orderId, PaymentProvider provider, RequestPayment wishes) {
-    PaymentRequestState state = requests.look(tenant, orderId, provider, wishes);
+      String tenant, String orderId, PaymentProvider provider, RequestPayment command) {
+    PaymentRequestState state = requests.look(tenant, orderId, provider, command);
     if (!(state instanceof PaymentRequestState.ToOpen toOpen)) {
       return state;
     }
     PaymentAttempt attempt = toOpen.attempt();
-    boolean isStale = attempt.begunAt().plus(FRESH).isBefore(StoredInstant.now());
+    boolean isStale = attempt.begunAt().plus(STALE_AFTER).isBefore(StoredInstant.now());
     ProviderOutcome<ProviderPayment> outcome =
         provider.open(
             new CheckoutRequest(
@@ -66,13 +66,13 @@ public class PaymentRequestService {
     if (outcome instanceof ProviderOutcome.NotDone<ProviderPayment> rejected) {
       requests.endRefused(attempt, rejected.reason());
       if (isStale) {
-        return open(tenant, orderId, provider, wishes);
+        return open(tenant, orderId, provider, command);
       }
       throw new RefusedByProviderException(rejected.reason(), rejected.detail());
     }
     if (outcome instanceof ProviderOutcome.Unknown<ProviderPayment> unknown) {
       if (unknown.cause() == ProviderOutcome.Cause.STORED_FAILURE) {
-        // this key will never yield a link, and a page without one brings no money
+        // This key will never yield a link, and nobody can pay on a page without its link.
         requests.endSpent(attempt);
       }
       throw unknown.thrown();

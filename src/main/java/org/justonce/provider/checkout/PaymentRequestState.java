@@ -4,20 +4,15 @@ import org.justonce.order.value.DueResult;
 import org.justonce.order.value.Refusal;
 import org.justonce.provider.ProviderPayment;
 
-/** How far a payment of one order at one provider is. */
+/** The state of an order's payment request at one provider. */
 public sealed interface PaymentRequestState {
 
-  /** It is open. */
+  /** The provider has opened the payment. */
   record Opened(ProviderPayment payment) implements PaymentRequestState {}
 
-  /**
-   * It is to be opened.
-   *
-   * @param attempt that does it
-   * @param due how the order waits for it
-   */
+  /** The attempt must still be sent to the provider, to open a payment for the amount due. */
   record ToOpen(PaymentAttempt attempt, DueResult.Due due) implements PaymentRequestState {}
 
-  /** The order waits for no payment, or there is no such order. */
+  /** The request is rejected, for example because the order is unknown or no longer payable. */
   record Refused(Refusal refusal) implements PaymentRequestState {}
 }

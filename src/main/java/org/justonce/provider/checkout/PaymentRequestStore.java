@@ -15,8 +15,8 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.provider.ProviderPayment;
 
 /**
- * The rows about payments at providers: attempts, and the payment that is open. All methods join
- * the caller's transaction, and who changes something has locked the order.
+ * Stores payment attempts, and the payments that are open at providers. All methods join the
+ * caller's transaction, which must lock the order before it changes anything.
  */
 @ApplicationScoped
 public class PaymentRequestStore {
@@ -34,7 +34,7 @@ public class PaymentRequestStore {
     this.database = database;
   }
 
-  /** All attempts of an order, the first ones first. */
+  /** All attempts of an order, oldest first. */
   List<PaymentAttempt> attempts(String orderId) {
     return entityManager
         .createQuery(
@@ -44,7 +44,7 @@ public class PaymentRequestStore {
         .getResultList();
   }
 
-  /** Those at one provider by their number: the clocks of nodes differ. */
+  /** The attempts at one provider, sorted by number because the clocks of nodes differ. */
   List<PaymentAttempt> attempts(String orderId, String provider) {
     return attempts(orderId).stream()
         .filter(one -> one.provider().equals(provider))
@@ -57,7 +57,7 @@ public class PaymentRequestStore {
     entityManager.flush();
   }
 
-  /** Notes how an attempt has ended, and forgets the payment that it has opened. */
+  /** Records how an attempt ended, and deletes its open payment. */
   void end(PaymentAttempt attempt, String paymentId, String reason) {
     attempt.end(paymentId, reason, StoredInstant.now());
     entityManager.flush();
@@ -114,7 +114,7 @@ public class PaymentRequestStore {
         .findFirst();
   }
 
-  /** What the order has to wait for by its attempts; null for nothing. */
+  /** Why the order's expiry must wait for a provider; null if no attempt is being watched. */
   ProviderWait providerWait(String orderId) {
     return attempts(orderId).stream()
         .filter(PaymentAttempt::isWatched)

@@ -19,8 +19,8 @@ import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderProblem;
 
 /**
- * The payments that are opened at providers: at most one of an order at each. An attempt opens it
- * and ends with it. Each change is made under the lock of the order's row.
+ * Begins and ends payment attempts. An order has at most one open payment per provider, which
+ * belongs to one attempt and ends with it. Each change is made under the order's row lock.
  */
 @ApplicationScoped
 public class PaymentRequests {
@@ -40,16 +40,16 @@ public class PaymentRequests {
   }
 
   /**
-   * How far the payment is, at this moment. The state of the order decides first. When no attempt
-   * is under way that asks for what is due now, a new one begins.
+   * Returns a rejection if the order is not payable, otherwise the open payment or the attempt to
+   * send. Begins a new attempt unless an active one asks for the amount that is due now.
    *
-   * <p>Transaction: a new one, so that neither a lock nor a connection is kept for what comes next.
+   * <p>Transaction: a new one, so that no lock or connection is held during the provider call.
    *
-   * @param wishes what the caller wants beside it; those of an attempt that is under way count
+   * @param command the options for a new attempt; an active attempt keeps its own
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   PaymentRequestState look(
-      String tenant, String orderId, PaymentProvider provider, RequestPayment wishes) {
+      String tenant, String orderId, PaymentProvider provider, RequestPayment command) {
     DueResult found = orders.lockDue(TenantScope.of(tenant), orderId);
     if (!(found instanceof DueResult.Due due)) {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
@@ -65,17 +65,17 @@ public class PaymentRequests {
       return new PaymentRequestState.Refused(
           new Refusal(OrderProblem.ORDER_STATE_CONFLICT, "A payment of the order is processing."));
     }
-    Current current = current(orderId, provider.name());
-    if (current.isUnderWay() && !current.attempt().asksFor(due.amountMinor())) {
+    Attempts current = loadAttempts(orderId, provider.name());
+    if (current.hasActive() && !current.attempt().asksFor(due.amountMinor())) {
       String reason = "amount-changed";
       orders.note(orderId, current.note(provider.name(), reason));
       store.end(current.attempt(), current.openId(), reason);
-      current = current(orderId, provider.name());
+      current = loadAttempts(orderId, provider.name());
     }
     if (current.open() != null) {
       return new PaymentRequestState.Opened(current.open());
     }
-    if (current.isUnderWay()) {
+    if (current.hasActive()) {
       return new PaymentRequestState.ToOpen(current.attempt(), due);
     }
     int number = current.all().size() + 1;
@@ -85,7 +85,7 @@ public class PaymentRequests {
             provider.name(),
             number,
             provider.key(orderId, number),
-            wishes.body(orderId, due),
+            command.body(orderId, due),
             due.amountMinor(),
             StoredInstant.now());
     store.add(next);
@@ -93,16 +93,15 @@ public class PaymentRequests {
   }
 
   /**
-   * Records an opened payment, if the order still waits for one. Of rivals for one order and
-   * provider the first is recorded, and the others get what it has recorded.
+   * Records an opened payment, if the order still waits for one. Among concurrent requests for one
+   * order and provider the first wins, and the others get its payment.
    *
    * <p>Transaction: required.
    *
-   * @param attempt that has opened it
-   * @param isWatched whether its page can be looked up
-   * @throws ProblemException 502 {@code provider-failed}, and the next request asks anew: when the
-   *     attempt has ended or another amount is due meanwhile, or when the provider has given the id
-   *     to another order
+   * @param isWatched whether the payment page can be looked up
+   * @throws ProblemException 502 {@code provider-failed}, and the next request tries again: when
+   *     the attempt has ended or another amount is due meanwhile, or when the provider has given
+   *     the id to another order
    */
   @Transactional
   PaymentRequestState record(
@@ -115,18 +114,19 @@ public class PaymentRequests {
     if (!(found instanceof DueResult.Due due)) {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
     }
-    Current current = current(orderId, attempt.provider());
-    if (!current.isUnderWay() || !current.attempt().asksFor(due.amountMinor())) {
-      throw changed();
+    Attempts current = loadAttempts(orderId, attempt.provider());
+    if (!current.hasActive() || !current.attempt().asksFor(due.amountMinor())) {
+      throw concurrentChange();
     }
     if (current.open() != null) {
       return new PaymentRequestState.Opened(current.open());
     }
     if (current.attempt().number() != attempt.number()) {
-      throw changed();
+      throw concurrentChange();
     }
     if (current.hasEnded(payment.id())) {
-      // it recognises the order and not our key, and lets the customer try again
+      // The provider deduplicates by order, not by key, and lets the customer retry on the same
+      // page.
       store.end(current.attempt(), payment.id(), "same-payment");
       return new PaymentRequestState.Opened(payment);
     }
@@ -141,7 +141,7 @@ public class PaymentRequests {
     return new PaymentRequestState.Opened(payment);
   }
 
-  private static ProblemException changed() {
+  private static ProblemException concurrentChange() {
     return new ProblemException(
         ProviderProblem.FAILED,
         "While the payment was opened, it was ended, or another amount became due.");
@@ -149,29 +149,29 @@ public class PaymentRequests {
 
   /**
    * Ends the attempt that has opened a payment, so that the next request opens a new one. Money
-   * that comes for the old one all the same counts like any other.
+   * that still arrives for the old payment is booked as usual.
    *
-   * <p>An unknown payment is that of an attempt whose answer was lost.
+   * <p>An unknown payment is attributed to an attempt whose response was lost.
    *
    * <p>Transaction: required.
    *
-   * @param paymentId the provider's, of the payment that has ended
-   * @param note for the order's history, unless it has ended so before
-   * @return false when no attempt can have opened it
+   * @param paymentId the provider's id of the payment that has ended
+   * @param note the entry for the order's history, skipped if the attempt already ended this way
+   * @return false when no attempt can have opened the payment
    */
   @Transactional
   public boolean endPayment(String orderId, String provider, String paymentId, MoneyNote note) {
     orders.lockDue(TenantScope.ALL, orderId);
-    Optional<PaymentAttempt> opener = store.attemptOf(orderId, provider, paymentId);
-    if (opener.filter(PaymentAttempt::isWatched).isPresent()) {
-      opener.get().stopWatching();
+    Optional<PaymentAttempt> pageAttempt = store.attemptOf(orderId, provider, paymentId);
+    if (pageAttempt.filter(PaymentAttempt::isWatched).isPresent()) {
+      pageAttempt.get().stopWatching();
       orders.awaitProvider(orderId, store.providerWait(orderId));
     }
-    if (opener.filter(one -> one.hasEndedBy(note.type())).isEmpty()
+    if (pageAttempt.filter(one -> one.hasEndedBy(note.type())).isEmpty()
         && !orders.note(orderId, note)) {
       return false;
     }
-    Current current = current(orderId, provider);
+    Attempts current = loadAttempts(orderId, provider);
     if (current.hasEnded(paymentId)) {
       return true;
     }
@@ -182,16 +182,16 @@ public class PaymentRequests {
     Optional<PaymentAttempt> uncertain =
         current.all().stream().filter(PaymentAttempt::isUncertain).findFirst();
     uncertain.ifPresent(attempt -> attempt.remember(paymentId));
-    boolean isItsAnswerLost = current.isUnderWay() && current.open() == null;
-    if (isItsAnswerLost) {
-      // which of the two has opened it, nobody knows
+    boolean isResponseLost = current.hasActive() && current.open() == null;
+    if (isResponseLost) {
+      // If an earlier attempt also lost its response, either one may have opened the payment.
       store.end(current.attempt(), uncertain.isPresent() ? null : paymentId, note.type());
     }
-    return isItsAnswerLost || uncertain.isPresent();
+    return isResponseLost || uncertain.isPresent();
   }
 
   /**
-   * Ends an attempt that the provider has refused, unless a rival was given a payment by it.
+   * Ends an attempt that the provider rejected, unless a concurrent request opened its payment.
    *
    * <p>Transaction: a new one, since the caller's is rolled back.
    */
@@ -201,7 +201,8 @@ public class PaymentRequests {
   }
 
   /**
-   * Ends an attempt whose payment nobody can pay, if there is one, unless a rival was given it.
+   * Ends an attempt whose key only replays an error, unless a concurrent request opened its
+   * payment.
    *
    * <p>Transaction: a new one, since the caller's is rolled back.
    */
@@ -212,8 +213,8 @@ public class PaymentRequests {
 
   private void endUnopened(PaymentAttempt attempt, String type, String reason) {
     orders.lockDue(TenantScope.ALL, attempt.orderId());
-    Current current = current(attempt.orderId(), attempt.provider());
-    if (current.is(attempt.number()) && current.open() == null) {
+    Attempts current = loadAttempts(attempt.orderId(), attempt.provider());
+    if (current.isActive(attempt.number()) && current.open() == null) {
       orders.note(
           attempt.orderId(),
           new MoneyNote(type, attempt.provider(), null, reason, Arrival.byApi()));
@@ -222,17 +223,17 @@ public class PaymentRequests {
   }
 
   /**
-   * Ends an attempt by an operator's word, whether or not it has opened a payment.
+   * Ends an attempt at an operator's request, whether or not it has opened a payment.
    *
    * <p>Transaction: required.
    *
-   * @return false when it is not, or no longer, under way
+   * @return false when the attempt is not active
    */
   @Transactional
   boolean endAttempt(String orderId, String provider, int number, Arrival arrival) {
     orders.lockDue(TenantScope.ALL, orderId);
-    Current current = current(orderId, provider);
-    if (!current.is(number)) {
+    Attempts current = loadAttempts(orderId, provider);
+    if (!current.isActive(number)) {
       return false;
     }
     orders.note(orderId, new MoneyNote(ENDED, provider, current.openId(), null, arrival));
@@ -241,19 +242,19 @@ public class PaymentRequests {
   }
 
   /**
-   * How it stands at one provider.
+   * An order's attempts at one provider.
    *
-   * @param all attempts, the first ones first
-   * @param attempt the one that is under way; null for none
-   * @param open the payment that it has opened; null when it has not
+   * @param all every attempt, oldest first
+   * @param attempt the active attempt; null for none
+   * @param open the payment that the active attempt has opened; null for none
    */
-  private record Current(List<PaymentAttempt> all, PaymentAttempt attempt, ProviderPayment open) {
+  private record Attempts(List<PaymentAttempt> all, PaymentAttempt attempt, ProviderPayment open) {
 
-    boolean isUnderWay() {
+    boolean hasActive() {
       return attempt != null;
     }
 
-    boolean is(int number) {
+    boolean isActive(int number) {
       return attempt != null && attempt.number() == number;
     }
 
@@ -271,22 +272,22 @@ public class PaymentRequests {
   }
 
   /**
-   * Nodes of the release before this one know no attempts. A payment that they have opened gets an
-   * attempt here; one that had ended, and that the provider gave them once more, is forgotten.
+   * Loads the attempts, and repairs the rows of older releases, which record none. An open payment
+   * without an attempt gets one, and an open payment that had already ended is deleted.
    */
-  private Current current(String orderId, String provider) {
+  private Attempts loadAttempts(String orderId, String provider) {
     List<PaymentAttempt> all = store.attempts(orderId, provider);
     PaymentAttempt last = all.isEmpty() ? null : all.get(all.size() - 1);
     PaymentAttempt underWay = last == null || last.isEnded() ? null : last;
     ProviderPayment open = store.open(orderId, provider).orElse(null);
     if (open != null && all.stream().anyMatch(one -> one.isOf(open.id()))) {
       store.close(orderId, provider);
-      return new Current(all, underWay, null);
+      return new Attempts(all, underWay, null);
     }
     if (open != null && underWay == null) {
       underWay = PaymentAttempt.ofOldRelease(orderId, provider, all.size() + 1);
       store.add(underWay);
     }
-    return new Current(all, underWay, open);
+    return new Attempts(all, underWay, open);
   }
 }

@@ -18,7 +18,7 @@ import org.justonce.provider.WebAddress;
  * @param provider {@code [a-z0-9-]}, 1 to 32 characters
  * @param returnUrl where the customer goes after paying; null for none
  * @param cancelUrl where the customer goes without having paid; null for none
- * @param locale in which the provider is to speak, such as {@code de-AT}; null for none
+ * @param locale the language of the payment page, such as {@code de-AT}; null for none
  */
 public record RequestPayment(
     @NotNull @Size(min = 1, max = ProviderName.MAX_LENGTH) @ProviderName String provider,
@@ -52,21 +52,21 @@ public record RequestPayment(
     return command;
   }
 
-  /** What the provider is asked. */
+  /** Builds the JSON body of the request to the provider. */
   String body(String orderId, DueResult.Due due) {
     JsonObjectBuilder body =
         JSON.createObjectBuilder()
             .add("orderId", orderId)
             .add("amountMinor", due.amountMinor())
             .add("currency", due.currency());
-    addIfWished(body, "returnUrl", returnUrl);
-    addIfWished(body, "cancelUrl", cancelUrl);
-    addIfWished(body, "locale", locale);
-    addIfWished(body, "capture", due.manualCapture() ? "manual" : null);
+    addIfPresent(body, "returnUrl", returnUrl);
+    addIfPresent(body, "cancelUrl", cancelUrl);
+    addIfPresent(body, "locale", locale);
+    addIfPresent(body, "capture", due.manualCapture() ? "manual" : null);
     return body.build().toString();
   }
 
-  private static void addIfWished(JsonObjectBuilder body, String name, String value) {
+  private static void addIfPresent(JsonObjectBuilder body, String name, String value) {
     if (value != null) {
       body.add(name, value);
     }

@@ -1,2 +1,2 @@
-/** Payment requests: opens a payment page for an order at a provider, in attempts. */
+/** Opens payment pages for orders at providers, and tracks each attempt to do so. */
 package org.justonce.provider.checkout;

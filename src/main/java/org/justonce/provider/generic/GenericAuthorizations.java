@@ -17,7 +17,7 @@ import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.RefusedByProviderException;
 
-/** Capture and release in the generic protocol. */
+/** Captures and releases authorization holds through the generic protocol. */
 record GenericAuthorizations(ProviderSettings provider, ProviderHttp http)
     implements ProviderAuthorizations {
 

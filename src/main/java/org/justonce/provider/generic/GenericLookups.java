@@ -27,12 +27,12 @@ import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
 
-/** The optional calls of the generic protocol. */
+/** Looks up and cancels payments, and lists refunds: the generic protocol's optional calls. */
 final class GenericLookups implements ProviderLookups {
 
   private static final int MAX_BODY_BYTES = 1024 * 1024;
-  private static final int MOST_REFUNDS = 1000;
-  private static final Set<Integer> NO_SUCH_CALL = Set.of(404, 405, 501);
+  private static final int MAX_REFUNDS = 1000;
+  private static final Set<Integer> UNSUPPORTED_STATUSES = Set.of(404, 405, 501);
 
   private final ProviderSettings provider;
   private final ProviderHttp http;
@@ -77,7 +77,7 @@ final class GenericLookups implements ProviderLookups {
     return String.valueOf(response.text("status")).toLowerCase(Locale.ROOT);
   }
 
-  /** The event of the money that a response reports. */
+  /** Builds the {@code payment.settled} event for the payment that a response reports. */
   static Callback.Genuine settled(String orderId, String paymentId, RequestDocument response)
       throws IOException {
     return event("payment.settled", payment(orderId, paymentId, response), response);
@@ -111,7 +111,7 @@ final class GenericLookups implements ProviderLookups {
     try {
       send("POST", paymentId, "/cancel");
     } catch (ProviderStatusException e) {
-      if (NO_SUCH_CALL.contains(e.status())) {
+      if (UNSUPPORTED_STATUSES.contains(e.status())) {
         return false;
       }
       if (e.status() != 409) {
@@ -126,7 +126,7 @@ final class GenericLookups implements ProviderLookups {
       throws IOException, TimeoutException, InterruptedException {
     RequestDocument list = ProviderPayment.document(send("GET", providerRef, "/refunds"));
     List<Callback.Genuine> events = new ArrayList<>();
-    for (RequestDocument item : list.objects("items", MOST_REFUNDS)) {
+    for (RequestDocument item : list.objects("items", MAX_REFUNDS)) {
       ProviderRefund refund =
           new ProviderRefund(
               item.text("id"), ProviderRefund.status(item), item.optionalText("reason"));
@@ -168,11 +168,11 @@ final class GenericLookups implements ProviderLookups {
         JSON.createObjectBuilder().add("type", type).add("data", data).build().toString());
   }
 
-  private byte[] send(String method, String payment, String below)
+  private byte[] send(String method, String payment, String subpath)
       throws IOException, TimeoutException, InterruptedException {
     OutboundRequest request =
         GenericProtocol.request(
-            provider, method, "/payments/" + ProviderHttp.encoded(payment) + below, Map.of(), "");
+            provider, method, "/payments/" + ProviderHttp.encoded(payment) + subpath, Map.of(), "");
     OutboundResponse response = http.send(provider, request, MAX_BODY_BYTES);
     if (response.statusCode() / 100 != 2) {
       throw new ProviderStatusException(response.statusCode(), false);

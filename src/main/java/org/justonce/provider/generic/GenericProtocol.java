@@ -37,8 +37,8 @@ import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RefusedByProviderException;
 
 /**
- * The protocol that our API documents, for providers that speak it or have a translator in front:
- * JSON by HTTP, and callbacks that are signed as Standard Webhooks 1.0 says.
+ * The adapter for the generic protocol, which providers implement directly or through a bridge:
+ * JSON over HTTP, and webhooks that are signed according to Standard Webhooks 1.0.
  */
 @ApplicationScoped
 public class GenericProtocol implements ProviderProtocol {
@@ -132,12 +132,16 @@ public class GenericProtocol implements ProviderProtocol {
             path,
             Map.of("Content-Type", "application/json", "Idempotency-Key", key),
             body);
-    return read(http.send(provider, request, MAX_BODY_BYTES));
+    return successBody(http.send(provider, request, MAX_BODY_BYTES));
   }
 
   static OutboundRequest request(
-      ProviderSettings provider, String method, String path, Map<String, String> own, String body) {
-    Map<String, String> headers = new TreeMap<>(own);
+      ProviderSettings provider,
+      String method,
+      String path,
+      Map<String, String> extraHeaders,
+      String body) {
+    Map<String, String> headers = new TreeMap<>(extraHeaders);
     headers.put("Accept", "application/json");
     CallContext.current().trace().passTo(headers::put);
     provider.apiKey().ifPresent(apiKey -> headers.put("Authorization", "Bearer " + apiKey));
@@ -145,31 +149,31 @@ public class GenericProtocol implements ProviderProtocol {
         method, URI.create(provider.url().orElseThrow() + path), headers, body);
   }
 
-  private static byte[] read(OutboundResponse answer) throws IOException {
-    int status = answer.statusCode();
+  private static byte[] successBody(OutboundResponse response) throws IOException {
+    int status = response.statusCode();
     if (RefusedByProviderException.isMeantBy(status)) {
       throw new RefusedByProviderException(status);
     }
     if (!SUCCESS.contains(status)) {
       throw new ProviderStatusException(status, false);
     }
-    return answer.body();
+    return response.body();
   }
 
   @Override
   public Callback read(String provider, Function<String, List<String>> headers, byte[] body) {
-    Optional<WebhookHeaders> signed = WebhookHeaders.read(headers);
-    if (signed.isEmpty()) {
+    Optional<WebhookHeaders> signature = WebhookHeaders.read(headers);
+    if (signature.isEmpty()) {
       return new Callback.Refused(null);
     }
-    if (verifier.isGenuine(provider, signed.get(), body)) {
-      return Callback.Genuine.of(signed.get().id(), body);
+    if (verifier.isGenuine(provider, signature.get(), body)) {
+      return Callback.Genuine.of(signature.get().id(), body);
     }
     if (!verifier.knows(provider)) {
       return new Callback.Refused(null);
     }
     return new Callback.Refused(
-        verifier.isSigned(provider, signed.get(), body)
+        verifier.isSigned(provider, signature.get(), body)
             ? ProviderEvents.Reason.WRONG_TIME
             : ProviderEvents.Reason.WRONG_SIGNATURE);
   }

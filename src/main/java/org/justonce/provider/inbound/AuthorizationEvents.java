@@ -16,9 +16,7 @@ import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 
-/**
- * What providers' events do to holds. All methods join the transaction of the event's inbox row.
- */
+/** Applies providers' events to authorization holds, in the transaction of the inbox entry. */
 @ApplicationScoped
 public class AuthorizationEvents {
 
@@ -37,66 +35,65 @@ public class AuthorizationEvents {
     this.providers = providers;
   }
 
-  /**
-   * Whether the hold is for an order that asked for one, at a provider that we can have capture it.
-   */
-  private boolean isTaken(PaymentFact money) {
-    return providers.find(money.provider()).filter(PaymentProvider::holds).isPresent()
-        && authorizations.takesHolds(money);
+  /** Whether the order uses manual capture, and the provider supports captures from here. */
+  private boolean isManagedHere(PaymentFact payment) {
+    return providers.find(payment.provider()).filter(PaymentProvider::holds).isPresent()
+        && authorizations.takesHolds(payment);
   }
 
-  /** Returns whether it is about a hold of ours, and has taken effect. */
+  /** Applies the event. Returns false, and changes nothing, if the hold is not managed here. */
   boolean take(PaymentEvent.OfHold event, Arrival arrival) {
-    if (!isTaken(event.fact().money())) {
+    if (!isManagedHere(event.fact().money())) {
       return false;
     }
     if (event instanceof PaymentEvent.AuthorizationEnded ended) {
       authorizations.end(ended.fact(), ended.isCancelled(), arrival);
     } else {
-      begin(event.fact(), arrival);
+      recordHold(event.fact(), arrival);
     }
     return true;
   }
 
-  private void begin(AuthorizationFact fact, Arrival arrival) {
-    PaymentFact money = fact.money();
-    List<String> own = pages.idsOf(money.orderId(), money.provider());
-    String likely =
-        own.contains(money.providerRef())
-            ? money.providerRef()
-            : own.size() == 1 ? own.get(0) : null;
-    authorizations.take(fact, likely, arrival);
-    Optional.ofNullable(fact.pageId() == null ? likely : fact.pageId())
-        .ifPresent(page -> pages.noteAuthorized(money.orderId(), money.provider(), page));
+  private void recordHold(AuthorizationFact fact, Arrival arrival) {
+    PaymentFact payment = fact.money();
+    List<String> pageIds = pages.idsOf(payment.orderId(), payment.provider());
+    String likelyPage =
+        pageIds.contains(payment.providerRef())
+            ? payment.providerRef()
+            : pageIds.size() == 1 ? pageIds.get(0) : null;
+    authorizations.take(fact, likelyPage, arrival);
+    Optional.ofNullable(fact.pageId() == null ? likelyPage : fact.pageId())
+        .ifPresent(page -> pages.noteAuthorized(payment.orderId(), payment.provider(), page));
   }
 
   /**
-   * Before a payment is booked: it may be the capture of a hold if it names its page or the time of
-   * its capture. Others cost no query here.
+   * Links a payment to the hold that it captures, before the payment is booked. Only an event with
+   * a page id or a capture time is considered, so other payments cost no query.
    *
-   * @param hasOurMark whether it is marked as opened by this installation
+   * @param hasOurMark whether the payment is tagged with this installation's id
    */
   void noteCapture(PaymentEvent event, String body, BooleanSupplier hasOurMark) {
     if (event instanceof PaymentEvent.Settled settled
         && (body.contains("paymentId") || body.contains(PaymentEventReader.MADE_AT))
-        && isTaken(settled.fact())) {
-      PaymentFact money = settled.fact();
+        && isManagedHere(settled.fact())) {
+      PaymentFact payment = settled.fact();
       String page = PaymentEventReader.page(body).orElse(null);
-      boolean isOwn =
+      boolean isOwnPage =
           page == null
               ? hasOurMark.getAsBoolean()
-              : pages.idsOf(money.orderId(), money.provider()).contains(page);
-      authorizations.noteCapture(money, page, PaymentEventReader.madeAt(body).orElse(null), isOwn);
+              : pages.idsOf(payment.orderId(), payment.provider()).contains(page);
+      authorizations.noteCapture(
+          payment, page, PaymentEventReader.madeAt(body).orElse(null), isOwnPage);
     }
   }
 
-  /** Whether a refund only stands for what was not captured of a hold. */
+  /** Matches a refund to the release of an uncaptured amount; false for a real refund. */
   boolean isRelease(PaymentReversalFact refund) {
     return authorizations.isRelease(refund);
   }
 
-  /** Whether the money is a hold whose end is not known yet. */
-  boolean isLive(PaymentFact money) {
-    return authorizations.isLive(money);
+  /** Whether the payment's reference belongs to a hold that is not known to have ended. */
+  boolean isLive(PaymentFact payment) {
+    return authorizations.isLive(payment);
   }
 }

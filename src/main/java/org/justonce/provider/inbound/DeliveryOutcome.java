@@ -11,10 +11,9 @@ import org.justonce.order.PaymentResult;
 import org.justonce.order.value.Refusal;
 
 /**
- * How the delivery of a provider's event ended.
+ * The result of processing one delivery of a provider's event.
  *
- * @param kind what it did
- * @param reason the code of why it did not simply settle an order, or of what differs
+ * @param reason a code for why the event settled no order, or for how it differs from the order
  * @param detail names the field that cannot be read; null for none
  */
 record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
@@ -27,19 +26,18 @@ record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
     return new DeliveryOutcome(kind, reason, fault);
   }
 
-  /** What a delivery can do. */
   enum Kind {
-    /** It settled its order. */
+    /** The payment was applied to its order. */
     APPLIED,
-    /** Its order was settled by the same fact before. */
+    /** The same payment had already been applied to the order. */
     ALREADY_PAID,
-    /** It came before and has had its effect. */
+    /** The same delivery was processed before. */
     DUPLICATE_DELIVERY,
-    /** The money is kept for an operator. */
+    /** The payment is stored as unapplied, for an operator to resolve. */
     UNAPPLIED,
-    /** It told of no money, and stands in the history of its order. */
+    /** The event is not a payment, and was recorded in its order's history. */
     NOTED,
-    /** It took no effect, and is kept for an operator unless it told nothing new. */
+    /** The event had no effect. It is stored for an operator unless it was redundant. */
     IGNORED
   }
 
@@ -54,7 +52,6 @@ record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
   static final DeliveryOutcome UNREADABLE_DATA =
       new DeliveryOutcome(Kind.UNAPPLIED, Optional.of("unreadable-data"));
 
-  /** What became of its payment fact. */
   static DeliveryOutcome of(PaymentResult result) {
     return result.map(
         applied -> new DeliveryOutcome(Kind.APPLIED, Optional.empty()),
@@ -67,7 +64,7 @@ record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
     return refusal.problem().code();
   }
 
-  /** As a provider is told. */
+  /** The body of the response to the provider. */
   JsonObject json() {
     JsonObjectBuilder json =
         JSON.createObjectBuilder()

@@ -26,12 +26,12 @@ import org.justonce.provider.ProviderEvents;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.checkout.PaymentRequests;
 
-/** What the delivery of a payment provider's event does, once, whichever way it comes. */
+/** Applies each payment provider's event once, whether it came by webhook, queue or lookup. */
 @ApplicationScoped
 public class PaymentDeliveries {
 
-  /** In place of a provider, for messages whose type says nothing about one. */
-  private static final String OF_MESSAGES = "queue";
+  /** The provider name that is recorded for a queue message of an unknown type. */
+  private static final String QUEUE_SOURCE = "queue";
 
   private Inbox inbox;
   private OrderService orders;
@@ -72,30 +72,32 @@ public class PaymentDeliveries {
   }
 
   /**
-   * Applies a message of the queue.
+   * Applies a message from the queue.
    *
    * <p>Transaction: mandatory, that of the inbox row.
    *
-   * @throws PaymentEventReader.Unreadable when the body cannot be understood: redelivered, then
-   *     dead
+   * @throws PaymentEventReader.Unreadable when the body cannot be parsed: the message is
+   *     redelivered, then dead-lettered
    */
   @Transactional(Transactional.TxType.MANDATORY)
   DeliveryOutcome applyMessage(Delivery delivery) {
-    return apply(OF_MESSAGES, PaymentEventReader.ofMessage(delivery.body()), delivery, Door.QUEUE);
+    return apply(QUEUE_SOURCE, PaymentEventReader.ofMessage(delivery.body()), delivery, Door.QUEUE);
   }
 
-  /** Notes that a message of the queue came once more. Transaction: mandatory. */
+  /** Records that a queue message was delivered again. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   DeliveryOutcome noteDuplicateMessage(Delivery delivery) {
-    return stop(PaymentEventReader.ofMessage(delivery.body()), arrival(delivery, Door.QUEUE));
+    return recordDuplicate(
+        PaymentEventReader.ofMessage(delivery.body()), arrival(delivery, Door.QUEUE));
   }
 
   /**
-   * Takes a callback of the given provider.
+   * Applies a webhook from the given provider.
    *
    * <p>Transaction: a new one, committed when this returns, with inbox row, payment and order.
    *
-   * @throws PaymentEventReader.Unreadable when the body is no event: 400, and the id is still new
+   * @throws PaymentEventReader.Unreadable when the body is not an event: 400, and the id stays
+   *     unused
    * @throws org.justonce.messaging.MessageIdReusedException when the id came with another body: 409
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
@@ -107,18 +109,18 @@ public class PaymentDeliveries {
             () ->
                 accounts
                     .assign(provider, event.get(), delivery.body())
-                    .map(own -> apply(provider, own, delivery, Door.CALLBACK))
+                    .map(assigned -> apply(provider, assigned, delivery, Door.CALLBACK))
                     .orElse(DeliveryOutcome.NOTHING_NEW))
-        .orElseGet(() -> stop(event.get(), arrival(delivery, Door.CALLBACK)));
+        .orElseGet(() -> recordDuplicate(event.get(), arrival(delivery, Door.CALLBACK)));
   }
 
   /**
-   * Takes what was found by asking the provider, through the inbox of its webhooks. What is known
-   * already leaves no trace.
+   * Applies an event that a lookup or poll returned, through the same inbox as webhooks. An event
+   * that is already known is skipped without a record.
    *
    * <p>Transaction: a new one.
    *
-   * @param wasDue whether a webhook should have brought it by now
+   * @param wasDue whether a webhook should have delivered the event by now
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void receiveFound(String provider, Callback.Genuine found, boolean wasDue) {
@@ -131,8 +133,11 @@ public class PaymentDeliveries {
           () ->
               accounts
                   .assign(provider, event, found.event())
-                  .filter(own -> own.equals(event) || !isRecorded(own))
-                  .map(own -> applyFound(provider, own, delivery, wasDue && own.equals(event)))
+                  .filter(assigned -> assigned.equals(event) || !isRecorded(assigned))
+                  .map(
+                      assigned ->
+                          applyLookup(
+                              provider, assigned, delivery, wasDue && assigned.equals(event)))
                   .orElse(DeliveryOutcome.NOTHING_NEW));
     }
   }
@@ -141,7 +146,7 @@ public class PaymentDeliveries {
     return event instanceof PaymentEvent.Settled settled && unapplied.isRecorded(settled.fact());
   }
 
-  private DeliveryOutcome applyFound(
+  private DeliveryOutcome applyLookup(
       String provider, PaymentEvent event, Delivery delivery, boolean wasMissed) {
     DeliveryOutcome outcome = apply(provider, event, delivery, Door.CALLBACK);
     event
@@ -152,38 +157,39 @@ public class PaymentDeliveries {
     return outcome;
   }
 
-  private boolean isOfOtherApplication(String provider, Delivery delivery, Door door) {
-    return door == Door.CALLBACK && accounts.lacksOurMark(provider, delivery.body());
+  private boolean isOfOtherApplication(String provider, Delivery delivery, Door channel) {
+    return channel == Door.CALLBACK && accounts.lacksOurMark(provider, delivery.body());
   }
 
-  private static Arrival arrival(Delivery delivery, Door door) {
-    return new Arrival(door, delivery.messageId(), delivery.body());
+  private static Arrival arrival(Delivery delivery, Door channel) {
+    return new Arrival(channel, delivery.messageId(), delivery.body());
   }
 
-  private DeliveryOutcome apply(String provider, PaymentEvent event, Delivery delivery, Door door) {
-    Arrival arrival = arrival(delivery, door);
+  private DeliveryOutcome apply(
+      String provider, PaymentEvent event, Delivery delivery, Door channel) {
+    Arrival arrival = arrival(delivery, channel);
     if (event instanceof PaymentEvent.Settled settled) {
       holds.noteCapture(
           event, delivery.body(), () -> accounts.hasOurMark(provider, delivery.body()));
-      return settle(settled.fact(), isOfOtherApplication(provider, delivery, door), arrival);
+      return settle(settled.fact(), isOfOtherApplication(provider, delivery, channel), arrival);
     }
     if (event instanceof PaymentEvent.OfHold hold) {
-      return takeHold(hold, delivery, arrival.withoutEvent());
+      return applyHold(hold, delivery, arrival.withoutEvent());
     }
     if (event instanceof PaymentEvent.Incomplete incomplete) {
       orders.keepUnreadable(incomplete.provider(), incomplete.claimedOrderId(), arrival);
       return DeliveryOutcome.UNREADABLE_DATA.because(incomplete.reason());
     }
     if (event instanceof PaymentEvent.Ended ended) {
-      return end(ended, delivery, arrival);
+      return endAttempt(ended, delivery, arrival);
     }
     if (event instanceof PaymentEvent.Processing processing) {
       return pages.noteProcessing(processing, arrival.withoutEvent())
           ? DeliveryOutcome.NOTED
-          : keepUnknownPage(processing.provider(), "payment.processing", delivery, door);
+          : recordUnknownPage(processing.provider(), "payment.processing", delivery, channel);
     }
-    if (event instanceof PaymentEvent.GivenBack back) {
-      return giveBack(back.fact(), delivery, arrival.withoutEvent());
+    if (event instanceof PaymentEvent.GivenBack reversal) {
+      return applyReversal(reversal.fact(), delivery, arrival.withoutEvent());
     }
     PaymentEvent.Unknown unknown = (PaymentEvent.Unknown) event;
     events.keep(
@@ -219,17 +225,17 @@ public class PaymentDeliveries {
     return DeliveryOutcome.of(result);
   }
 
-  /** A hold without our mark is left to whoever has opened it, even if it names an order here. */
-  private DeliveryOutcome takeHold(PaymentEvent.OfHold event, Delivery delivery, Arrival arrival) {
+  /** A new hold without this installation's id is ignored, even if it names an order here. */
+  private DeliveryOutcome applyHold(PaymentEvent.OfHold event, Delivery delivery, Arrival arrival) {
     PaymentFact money = event.fact().money();
     boolean isOurs =
         !isOfOtherApplication(money.provider(), delivery, arrival.door()) || holds.isLive(money);
     return isOurs && holds.take(event, arrival)
         ? DeliveryOutcome.NOTED
-        : keepUnknownPage(money.provider(), event.type(), delivery, arrival.door());
+        : recordUnknownPage(money.provider(), event.type(), delivery, arrival.door());
   }
 
-  private DeliveryOutcome end(PaymentEvent.Ended ended, Delivery delivery, Arrival arrival) {
+  private DeliveryOutcome endAttempt(PaymentEvent.Ended ended, Delivery delivery, Arrival arrival) {
     MoneyNote note =
         new MoneyNote(
             ended.type().replace('.', '-'),
@@ -240,40 +246,40 @@ public class PaymentDeliveries {
     if (requests.endPayment(ended.orderId(), ended.provider(), ended.providerRef(), note)) {
       return DeliveryOutcome.NOTED;
     }
-    return keepUnknownPage(ended.provider(), ended.type(), delivery, arrival.door());
+    return recordUnknownPage(ended.provider(), ended.type(), delivery, arrival.door());
   }
 
-  private DeliveryOutcome keepUnknownPage(
-      String provider, String type, Delivery delivery, Door door) {
-    if (isOfOtherApplication(provider, delivery, door)) {
+  private DeliveryOutcome recordUnknownPage(
+      String provider, String type, Delivery delivery, Door channel) {
+    if (isOfOtherApplication(provider, delivery, channel)) {
       return DeliveryOutcome.NOTHING_NEW;
     }
     events.keep(provider, delivery, ProviderEvents.Reason.UNKNOWN_SUBJECT, type);
     return DeliveryOutcome.IGNORED;
   }
 
-  private DeliveryOutcome giveBack(PaymentReversalFact fact, Delivery delivery, Arrival arrival) {
+  private DeliveryOutcome applyReversal(
+      PaymentReversalFact fact, Delivery delivery, Arrival arrival) {
     if (holds.isRelease(fact)) {
       return DeliveryOutcome.NOTHING_NEW;
     }
-    ProviderEvents.Reason doubt =
+    ProviderEvents.Reason anomaly =
         switch (reversals.take(fact, arrival)) {
           case TAKEN -> null;
           case DOUBLED -> ProviderEvents.Reason.REFUND_DOUBLED;
-          // it may have overtaken the end of its hold, which will explain it
+          // The release of a hold may be reported as a refund before the hold's end is reported.
           case UNKNOWN_SUBJECT ->
               holds.isLive(fact.payment()) ? null : ProviderEvents.Reason.UNKNOWN_SUBJECT;
           case OTHER_AMOUNT -> ProviderEvents.Reason.OTHER_AMOUNT;
         };
-    if (doubt == null) {
+    if (anomaly == null) {
       return DeliveryOutcome.NOTED;
     }
-    events.keep(fact.payment().provider(), delivery, doubt, fact.change().type());
+    events.keep(fact.payment().provider(), delivery, anomaly, fact.change().type());
     return DeliveryOutcome.IGNORED;
   }
 
-  /** The same body has been read when it came first. */
-  private DeliveryOutcome stop(PaymentEvent event, Arrival arrival) {
+  private DeliveryOutcome recordDuplicate(PaymentEvent event, Arrival arrival) {
     if (event instanceof PaymentEvent.Settled settled) {
       orders.noteDuplicate(settled.fact(), arrival);
     }

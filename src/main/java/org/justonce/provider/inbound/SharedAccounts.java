@@ -16,9 +16,9 @@ import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccounts;
 
 /**
- * Tells whose an event is, where other applications and several of our providers may share one
- * account, as at Stripe. Each of them hears of all payments, and a payment's reference is the same
- * for all. It belongs to the provider that has opened it, else to the first that has reported it.
+ * Decides who owns an event when other applications, or several configured providers, share one
+ * account, as at Stripe. Each of them receives all events, with the same payment references. A
+ * payment belongs to the provider that opened it, or otherwise to the first that reported it.
  *
  * <p>Transaction: the caller's.
  */
@@ -45,89 +45,91 @@ public class SharedAccounts {
     this.database = database;
   }
 
-  /** Whether the provider marks our payments, and that of this webhook lacks our mark. */
+  /** Whether the provider marks payments with the installation's id, and this event lacks it. */
   boolean lacksOurMark(String provider, String body) {
-    return marking().contains(provider)
+    return markingProviders().contains(provider)
         && !PaymentEventReader.installation(body)
             .equals(Optional.of(accounts.installation(provider)));
   }
 
   boolean hasOurMark(String provider, String body) {
-    return marking().contains(provider) && !lacksOurMark(provider, body);
+    return markingProviders().contains(provider) && !lacksOurMark(provider, body);
   }
 
   /**
-   * The webhook's event as it is to be booked. Money goes to the provider that has its payment.
+   * Returns the event to book, assigned to the provider that owns its payment.
    *
-   * @return empty for another provider's payment or page, of which that one hears itself
+   * @return empty if another provider opened the payment; that provider gets its own webhook
    */
   Optional<PaymentEvent> assign(String provider, PaymentEvent event, String body) {
-    List<String> all = marking();
-    if (all.size() < 2 || !all.contains(provider)) {
+    List<String> candidates = markingProviders();
+    if (candidates.size() < 2 || !candidates.contains(provider)) {
       return Optional.of(event);
     }
-    if (event instanceof PaymentEvent.GivenBack back) {
-      return Optional.of(new PaymentEvent.GivenBack(assign(back.fact(), all)));
+    if (event instanceof PaymentEvent.GivenBack reversal) {
+      return Optional.of(new PaymentEvent.GivenBack(assign(reversal.fact(), candidates)));
     }
     Optional<String> opener =
         PaymentEventReader.installation(body)
             .flatMap(
                 mark ->
-                    all.stream()
+                    candidates.stream()
                         .filter(one -> accounts.installation(one).equals(mark))
                         .findFirst());
     if (!opener.orElse(provider).equals(provider)) {
       return Optional.empty();
     }
     if (event instanceof PaymentEvent.OfHold hold && opener.isPresent()) {
-      takeTurns(all);
-      gather(hold.fact().money().providerRef(), provider, all);
+      lockOwnership(candidates);
+      moveReversals(hold.fact().money().providerRef(), provider, candidates);
     }
     if (event instanceof PaymentEvent.Settled settled) {
       String ref = settled.fact().providerRef();
       if (opener.isEmpty()) {
-        takeTurns(all);
+        lockOwnership(candidates);
       }
       String owner =
-          holder(ref, all).filter(other -> !takeOver(ref, other, provider)).orElse(provider);
-      gather(ref, owner, all);
+          bookedProvider(ref, candidates)
+              .filter(other -> !tryTakeOver(ref, other, provider))
+              .orElse(provider);
+      moveReversals(ref, owner, candidates);
       return Optional.of(new PaymentEvent.Settled(settled.fact().at(owner)));
     }
     return Optional.of(event);
   }
 
-  private PaymentReversalFact assign(PaymentReversalFact fact, List<String> all) {
+  private PaymentReversalFact assign(PaymentReversalFact fact, List<String> candidates) {
     String ref = fact.payment().providerRef();
-    if (holder(ref, all).isEmpty()) {
-      takeTurns(all);
+    if (bookedProvider(ref, candidates).isEmpty()) {
+      lockOwnership(candidates);
     }
     String owner =
-        holder(ref, all)
+        bookedProvider(ref, candidates)
             .or(
                 () ->
-                    all.stream()
+                    candidates.stream()
                         .filter(one -> holds.orderOf(fact.payment().at(one)).isPresent())
                         .findFirst())
-            .or(() -> all.stream().filter(one -> hasRefunds(one, ref)).findFirst())
+            .or(() -> candidates.stream().filter(one -> hasRefunds(one, ref)).findFirst())
             .orElse(fact.payment().provider());
-    gather(ref, owner, all);
-    // its event's id has the provider, so its order hears of it only when the payment tells that
-    return (holder(ref, all).isEmpty() ? fact.withoutOrder() : fact).at(owner, ref);
+    moveReversals(ref, owner, candidates);
+    // The order's event id includes the provider, so name no order until the owner is certain.
+    return (bookedProvider(ref, candidates).isEmpty() ? fact.withoutOrder() : fact).at(owner, ref);
   }
 
-  private List<String> marking() {
+  private List<String> markingProviders() {
     return providers.all().stream()
         .filter(PaymentProvider::marksPayments)
         .map(PaymentProvider::name)
         .toList();
   }
 
-  /** Of providers that report an unknown reference at once, the second sees what the first did. */
-  private void takeTurns(List<String> all) {
-    accounts.lock(all.get(0));
+  /** Serializes providers that report the same unknown reference concurrently. */
+  private void lockOwnership(List<String> candidates) {
+    accounts.lock(candidates.get(0));
   }
 
-  private Optional<String> holder(String ref, List<String> all) {
+  private Optional<String> bookedProvider(String ref, List<String> candidates) {
     return database
         .read(
             new SqlQuery<>(
@@ -135,15 +137,16 @@ public class SharedAccounts {
                 row -> row.getString(1)),
             ref)
         .stream()
-        .filter(all::contains)
+        .filter(candidates::contains)
         .findFirst();
   }
 
   /**
-   * A payment that waits because its provider is not for the order's tenant is dismissed when
-   * another provider reports it for the first time.
+   * Dismisses a payment that is unapplied because its provider is not allowed for the order's
+   * tenant, if another provider now reports it for the first time. Returns whether it was
+   * dismissed.
    */
-  private boolean takeOver(String ref, String holder, String provider) {
+  private boolean tryTakeOver(String ref, String holder, String provider) {
     return database.execute(
             """
             UPDATE payment SET status = 'DISMISSED', resolved_at = %s, resolved_by = ?, resolution_note = ?
@@ -177,9 +180,9 @@ public class SharedAccounts {
         .isEmpty();
   }
 
-  /** Gives the owner the refunds and disputes that others have reported before the payment. */
-  private void gather(String ref, String owner, List<String> all) {
-    for (String other : all) {
+  /** Gives the owner the refunds and disputes that other providers reported before the payment. */
+  private void moveReversals(String ref, String owner, List<String> candidates) {
+    for (String other : candidates) {
       if (!other.equals(owner) && hasRefunds(other, ref)) {
         for (String table : List.of("money_back", "pending_refund")) {
           database.execute(

@@ -1,5 +1,5 @@
 /**
- * What providers report, by webhook or queue. {@link
+ * Receives providers' events by webhook or queue. {@link
  * org.justonce.provider.inbound.PaymentDeliveries} passes each event through the inbox to the
  * order.
  */

@@ -21,21 +21,21 @@ import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.provider.inbound.PaymentDeliveries;
 
 /**
- * Makes one attempt at the holds of an order: looks them up, then captures or releases them. What
- * the provider says goes through the inbox, so captured money enters by {@code markPaid}.
+ * Makes one attempt to process an order's authorization holds: looks them up, then captures or
+ * releases them. Results go through the inbox, so a capture is booked by {@code markPaid}.
  *
  * <p>Transaction: none is held during a call.
  */
 @ApplicationScoped
 class AuthorizationSender {
 
-  private static final Duration LONGEST_CHECK = Duration.ofHours(1);
+  private static final Duration MAX_CHECK_INTERVAL = Duration.ofHours(1);
 
-  /** So long after its lapse, a release is given up: the webhooks of a capture are over too. */
-  private static final Duration AFTER_LAPSE = Duration.ofDays(3);
+  /** A release is abandoned this long after the hold lapsed, when no webhook is retried either. */
+  private static final Duration RELEASE_TIMEOUT = Duration.ofDays(3);
 
-  /** A hold is looked up again after this part of its age. */
-  private static final int AGE_PER_CHECK = 10;
+  /** A hold is looked up again after its age divided by this number. */
+  private static final int AGE_DIVISOR = 10;
 
   private CaptureService captures;
   private PaymentDeliveries deliveries;
@@ -50,26 +50,28 @@ class AuthorizationSender {
   }
 
   /**
-   * All are looked up first: if the order's own hold has ended unnoticed, a second one takes its
-   * place instead of being released.
+   * Looks up all holds before acting on any. If the order's current hold has ended unnoticed, a
+   * second hold then replaces it instead of being released.
    *
-   * @return done unless it is to be retried
+   * @return done, unless the attempt must be retried
    */
   ProviderOutcome<?> attempt(PaymentProvider provider, String orderId) {
-    Map<String, ProviderOutcome<ProviderLookups.Page>> found = new HashMap<>();
+    Map<String, ProviderOutcome<ProviderLookups.Page>> lookup = new HashMap<>();
     captures
         .live(orderId, provider.name())
-        .forEach(hold -> found.put(hold.id(), lookUp(provider, hold)));
+        .forEach(hold -> lookup.put(hold.id(), lookUp(provider, hold)));
     ProviderOutcome<?> result = ProviderOutcome.finished();
     for (AuthorizationRequest hold : captures.live(orderId, provider.name())) {
       ProviderOutcome<?> outcome =
-          found.containsKey(hold.id()) ? act(provider, hold, found.get(hold.id())) : result;
+          lookup.containsKey(hold.id())
+              ? captureOrRelease(provider, hold, lookup.get(hold.id()))
+              : result;
       result = outcome.done().isPresent() ? result : outcome;
     }
     return result;
   }
 
-  /** Asks without sending anything; returns the first lookup that has failed, if one has. */
+  /** Looks up an order's holds without capturing or releasing; returns the first failure. */
   ProviderOutcome<?> lookUp(PaymentProvider provider, String orderId) {
     List<ProviderOutcome<ProviderLookups.Page>> all =
         captures.live(orderId, provider.name()).stream()
@@ -84,44 +86,44 @@ class AuthorizationSender {
 
   private ProviderOutcome<ProviderLookups.Page> lookUp(
       PaymentProvider provider, AuthorizationRequest hold) {
-    ProviderOutcome<ProviderLookups.Page> found = provider.authorization(hold);
-    found
+    ProviderOutcome<ProviderLookups.Page> lookup = provider.authorization(hold);
+    lookup
         .done()
         .flatMap(ProviderLookups.Page::event)
         .ifPresent(
             event ->
                 deliveries.receiveFound(
                     provider.name(), event, hold.status() == AuthorizationStatus.HELD));
-    return found;
+    return lookup;
   }
 
-  private static boolean is(PageState state, ProviderOutcome<ProviderLookups.Page> found) {
-    return found.done().filter(page -> page.state() == state).isPresent();
+  private static boolean hasState(PageState state, ProviderOutcome<ProviderLookups.Page> lookup) {
+    return lookup.done().filter(page -> page.state() == state).isPresent();
   }
 
-  /** A lookup that fails keeps nothing from being sent: the key protects a capture. */
-  private ProviderOutcome<?> act(
+  /** A failed lookup does not prevent a capture, which its idempotency key makes safe. */
+  private ProviderOutcome<?> captureOrRelease(
       PaymentProvider provider,
-      AuthorizationRequest seen,
-      ProviderOutcome<ProviderLookups.Page> found) {
-    if (is(PageState.PAID, found) || is(PageState.ENDED, found)) {
+      AuthorizationRequest snapshot,
+      ProviderOutcome<ProviderLookups.Page> lookup) {
+    if (hasState(PageState.PAID, lookup) || hasState(PageState.ENDED, lookup)) {
       return unknown("reports an end of the hold that cannot be booked");
     }
-    if (is(PageState.PROCESSING, found)) {
-      return checkAgain(seen, provider.pollInterval());
+    if (hasState(PageState.PROCESSING, lookup)) {
+      return checkAgain(snapshot, provider.pollInterval());
     }
-    if (found instanceof ProviderOutcome.Unknown<?> failed
+    if (lookup instanceof ProviderOutcome.Unknown<?> failed
         && failed.cause() == Cause.RATE_LIMITED) {
-      return found;
+      return lookup;
     }
-    boolean isHeld = is(PageState.AUTHORIZED, found);
-    AuthorizationRequest hold = captures.beginSending(seen, isHeld);
+    boolean isHeld = hasState(PageState.AUTHORIZED, lookup);
+    AuthorizationRequest hold = captures.beginSending(snapshot, isHeld);
     return switch (hold.status()) {
       case CAPTURING -> capture(provider, hold, isHeld);
       case RELEASING -> release(provider, hold);
       case HELD ->
-          found instanceof ProviderOutcome.Unknown
-              ? found
+          lookup instanceof ProviderOutcome.Unknown
+              ? lookup
               : checkAgain(hold, interval(provider, hold));
       default -> ProviderOutcome.finished();
     };
@@ -129,15 +131,15 @@ class AuthorizationSender {
 
   private static Duration interval(PaymentProvider provider, AuthorizationRequest hold) {
     Duration byAge =
-        Duration.between(hold.recordedAt(), StoredInstant.now()).dividedBy(AGE_PER_CHECK);
+        Duration.between(hold.recordedAt(), StoredInstant.now()).dividedBy(AGE_DIVISOR);
     return provider.showsEvents() || !provider.canBeAsked()
-        ? LONGEST_CHECK
+        ? MAX_CHECK_INTERVAL
         : Collections.max(
-            List.of(provider.pollInterval(), Collections.min(List.of(byAge, LONGEST_CHECK))));
+            List.of(provider.pollInterval(), Collections.min(List.of(byAge, MAX_CHECK_INTERVAL))));
   }
 
-  private ProviderOutcome<?> checkAgain(AuthorizationRequest hold, Duration after) {
-    captures.checkAgain(hold, after);
+  private ProviderOutcome<?> checkAgain(AuthorizationRequest hold, Duration delay) {
+    captures.checkAgain(hold, delay);
     return ProviderOutcome.finished();
   }
 
@@ -146,47 +148,49 @@ class AuthorizationSender {
     if (!isHeld && provider.mayHaveForgotten(hold.sentAt())) {
       return unknown("has not said whether it has captured, and may have forgotten the key");
     }
-    ProviderOutcome<Optional<Callback.Genuine>> sent = provider.capture(hold);
-    if (sent instanceof ProviderOutcome.Done<Optional<Callback.Genuine>> done) {
+    ProviderOutcome<Optional<Callback.Genuine>> response = provider.capture(hold);
+    if (response instanceof ProviderOutcome.Done<Optional<Callback.Genuine>> done) {
       done.result().ifPresent(money -> deliveries.receiveFound(provider.name(), money, false));
       return checkAgain(hold, provider.pollInterval());
     }
-    boolean isStored =
-        sent instanceof ProviderOutcome.Unknown<?> failed && failed.cause() == Cause.STORED_FAILURE;
-    if (sent instanceof ProviderOutcome.Unknown<?> failed && failed.cause() == Cause.RATE_LIMITED) {
-      return sent;
+    boolean isStoredFailure =
+        response instanceof ProviderOutcome.Unknown<?> failed
+            && failed.cause() == Cause.STORED_FAILURE;
+    if (response instanceof ProviderOutcome.Unknown<?> failed
+        && failed.cause() == Cause.RATE_LIMITED) {
+      return response;
     }
     ProviderOutcome<ProviderLookups.Page> after = lookUp(provider, hold);
-    if (is(PageState.PAID, after)
-        || is(PageState.ENDED, after)
-        || is(PageState.PROCESSING, after)) {
+    if (hasState(PageState.PAID, after)
+        || hasState(PageState.ENDED, after)
+        || hasState(PageState.PROCESSING, after)) {
       return checkAgain(hold, provider.pollInterval());
     }
-    if (sent instanceof ProviderOutcome.NotDone<?> rejected) {
+    if (response instanceof ProviderOutcome.NotDone<?> rejected) {
       if (after instanceof ProviderOutcome.Unknown) {
         return after;
       }
       captures.fail(hold, rejected.reason());
       return ProviderOutcome.finished();
     }
-    if (isStored && is(PageState.AUTHORIZED, after)) {
+    if (isStoredFailure && hasState(PageState.AUTHORIZED, after)) {
       captures.changeKey(hold);
     }
-    return sent;
+    return response;
   }
 
-  /** Where the provider can be asked, only a lookup tells a release from a capture just before. */
+  /** Releases a hold, then looks it up if possible, since it may have been captured just before. */
   private ProviderOutcome<?> release(PaymentProvider provider, AuthorizationRequest hold) {
-    ProviderOutcome<Boolean> sent = provider.release(hold);
+    ProviderOutcome<Boolean> response = provider.release(hold);
     ProviderOutcome<ProviderLookups.Page> after = lookUp(provider, hold);
-    boolean isReleased = after instanceof ProviderOutcome.NotDone && sent.done().isPresent();
+    boolean isReleased = after instanceof ProviderOutcome.NotDone && response.done().isPresent();
     if (isReleased
         || (after.done().isEmpty()
-            && hold.lapsesAt().plus(AFTER_LAPSE).isBefore(StoredInstant.now()))) {
+            && hold.lapsesAt().plus(RELEASE_TIMEOUT).isBefore(StoredInstant.now()))) {
       deliveries.receiveFound(provider.name(), Callback.Genuine.ended(hold, true), false);
-    } else if (!is(PageState.PAID, after) && !is(PageState.ENDED, after)) {
-      return sent.done().isEmpty()
-          ? sent
+    } else if (!hasState(PageState.PAID, after) && !hasState(PageState.ENDED, after)) {
+      return response.done().isEmpty()
+          ? response
           : after.done().isEmpty() ? after : unknown("has not released the hold");
     }
     return checkAgain(hold, provider.pollInterval());

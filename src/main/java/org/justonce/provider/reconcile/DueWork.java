@@ -13,8 +13,8 @@ import org.justonce.provider.ProviderAccounts;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 
 /**
- * Finds what is to be done at a provider, and stores it as {@link WorkItems}. It follows from
- * orders, pages, holds and refunds, so nothing that changes these has to remember it.
+ * Finds the work that is due at a provider, and stores it in {@link WorkItems}. The work is derived
+ * from orders, payment pages, holds and refunds, so code that changes them need not schedule it.
  *
  * <p>Transaction: a new one.
  */
@@ -22,23 +22,23 @@ import org.justonce.provider.checkout.CheckoutSessionStore;
 @Transactional(Transactional.TxType.REQUIRES_NEW)
 class DueWork {
 
-  /** The lane of refunds whose providers take none from here. No provider can have this name. */
+  /** The lane for refunds at providers that cannot be called. No provider can have this name. */
   static final String MANUAL = "(manual)";
 
-  /** Where events are read, looking up single pages and refunds is only a safety net. */
-  private static final Duration BESIDE_EVENTS = Duration.ofHours(1);
+  /** When events are polled, looking up single pages and refunds is only a safety net. */
+  private static final Duration SAFETY_NET_INTERVAL = Duration.ofHours(1);
 
-  /** While there is no payment page and no hold, events are read in every so many intervals. */
+  /** Without payment pages or holds, events are polled only once in this many poll intervals. */
   private static final int IDLE_INTERVALS = 8;
 
-  private static final String TO_SEND =
+  private static final String REFUNDS_TO_SEND =
       "SELECT 'REFUND', id FROM refund WHERE due_at <= CURRENT_TIMESTAMP AND provider ";
 
-  /** With the condition for their {@code due_at}. */
+  /** The placeholder is the condition on {@code due_at}. */
   private static final String HOLDS =
       "SELECT 'AUTHORIZATION', order_id FROM payment_authorization WHERE due_at %s AND provider = ?";
 
-  /** With: for how long nothing has been looked up; since when an idle provider is due. */
+  /** Placeholders: cut-off of the last lookup, cut-off of an idle poll, unwanted-page condition. */
   private static final String TO_LOOK_UP =
       """
       SELECT 'REFUND', id FROM refund
@@ -68,7 +68,7 @@ class DueWork {
   }
 
   /**
-   * Of a provider that opens payments.
+   * Stores the due work of a provider that opens payments.
    *
    * @param isUrgent whether an operator wants everything looked up now
    */
@@ -76,27 +76,33 @@ class DueWork {
     String name = provider.name();
     String due = "<= CURRENT_TIMESTAMP";
     if (!provider.canBeAsked()) {
-      items.add(name, TO_SEND + "= ? UNION " + HOLDS.formatted(due), name, name);
+      items.add(name, REFUNDS_TO_SEND + "= ? UNION " + HOLDS.formatted(due), name, name);
       return;
     }
     Duration interval = provider.pollInterval();
-    boolean eventsTellAll = accounts.read(name).failure() == null && provider.showsEvents();
-    Duration unchecked = eventsTellAll ? BESIDE_EVENTS : isUrgent ? Duration.ZERO : interval;
-    Duration idle =
-        Collections.min(List.of(interval.multipliedBy(IDLE_INTERVALS - 1), BESIDE_EVENTS));
+    boolean isPolling = accounts.read(name).failure() == null && provider.showsEvents();
+    Duration lookupInterval = isPolling ? SAFETY_NET_INTERVAL : isUrgent ? Duration.ZERO : interval;
+    Duration idleDelay =
+        Collections.min(List.of(interval.multipliedBy(IDLE_INTERVALS - 1), SAFETY_NET_INTERVAL));
     String toLookUp =
         TO_LOOK_UP.formatted(
-            database.nowPlus(unchecked.negated()),
-            database.nowPlus(provider.listsEvents() ? idle.negated() : Duration.ZERO),
+            database.nowPlus(lookupInterval.negated()),
+            database.nowPlus(provider.listsEvents() ? idleDelay.negated() : Duration.ZERO),
             CheckoutSessionStore.UNWANTED);
-    String holds = HOLDS.formatted(isUrgent && !eventsTellAll ? "IS NOT NULL" : due);
+    String holds = HOLDS.formatted(isUrgent && !isPolling ? "IS NOT NULL" : due);
     items.add(
-        name, TO_SEND + "= ? UNION " + holds + " UNION " + toLookUp, name, name, name, name, name);
+        name,
+        REFUNDS_TO_SEND + "= ? UNION " + holds + " UNION " + toLookUp,
+        name,
+        name,
+        name,
+        name,
+        name);
   }
 
-  /** The refunds of all providers but these. */
+  /** Stores the due refunds of all providers except the given ones in the manual lane. */
   void findManual(List<String> providers) {
-    String others = providers.stream().map(name -> ", ?").collect(Collectors.joining());
-    items.add(MANUAL, TO_SEND + "NOT IN (''" + others + ")", providers.toArray());
+    String placeholders = providers.stream().map(name -> ", ?").collect(Collectors.joining());
+    items.add(MANUAL, REFUNDS_TO_SEND + "NOT IN (''" + placeholders + ")", providers.toArray());
   }
 }

@@ -8,26 +8,26 @@ import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
 
 /**
- * The threads of this node that work for one provider, so that no provider waits for another. At
- * most half of them retry, so that items which fail slowly leave room for new ones.
+ * The worker threads of one provider on this node, so that no provider waits for another. At most
+ * half of them run retries, so that items which fail slowly leave room for new ones.
  */
 final class Lane {
 
   private static final Log LOG = Log.of(Lane.class);
 
-  /** How many items are worked on at once. */
+  /** The maximum number of items that are processed concurrently. */
   static final int WIDTH = 16;
 
-  /** What a lane does. */
+  /** The source and processor of a lane's work items. */
   interface Work {
 
-    /** Stores what has become due. */
+    /** Stores the items that have become due, and returns the lane's backlog. */
     WorkItems.Backlog findDue(String lane);
 
-    /** As {@link WorkItems#claim}. */
+    /** Claims the next due item; see {@link WorkItems#claim}. */
     Optional<WorkItem> claim(String lane, boolean mayRetry);
 
-    /** Makes the attempt, and ends its claim. */
+    /** Makes one attempt at the item, and releases its claim. */
     void attempt(WorkItem item);
   }
 
@@ -43,14 +43,14 @@ final class Lane {
     this.threads = threads;
   }
 
-  /** Starts threads for what is due, and does not wait for them. */
+  /** Starts workers for the due items, and does not wait for them. */
   WorkItems.Backlog run() {
     WorkItems.Backlog backlog = work.findDue(name);
     for (long i = 0; i < Math.min(backlog.due(), WIDTH) && workers.tryAcquire(); i++) {
       try {
         threads.execute(this::workWhileDue);
       } catch (RejectedExecutionException e) {
-        // the application stops
+        // The application is stopping.
         workers.release();
       }
     }
@@ -64,7 +64,7 @@ final class Lane {
         hasWorked = attemptNext();
       }
     } catch (RuntimeException e) {
-      // the database has failed, which the next run reports; the claim runs out
+      // The database failed. The next run reports that, and the item's claim expires.
       LOG.trace("A thread of lane " + name + " has failed", e);
     } finally {
       workers.release();

@@ -20,14 +20,14 @@ import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 
 /**
- * What operators have a provider asked at once.
+ * Runs the provider lookups that operators request on demand.
  *
  * <p>Transaction: the caller holds no lock and no connection.
  */
 @ApplicationScoped
 public class OperatorInquiries {
 
-  private static final int MOST_PAYMENTS = 100;
+  private static final int MAX_PAYMENTS = 100;
 
   private PaymentProviders providers;
   private ProviderChecks checks;
@@ -59,49 +59,50 @@ public class OperatorInquiries {
   }
 
   /**
-   * Looks up the payment pages and holds of an order and the refunds of its payments, and books
-   * what is new.
+   * Looks up the payment pages and holds of an order and the refunds of its payments, and books any
+   * changes.
    *
-   * @return a sentence for each lookup without a result
+   * @return an error message for each lookup that failed
    */
   public Set<String> askAbout(String orderId) {
-    Set<String> faults = new TreeSet<>();
+    Set<String> errors = new TreeSet<>();
     for (CheckoutSessionStore.Page page : pages.ofOrder(orderId)) {
-      ask(page.provider(), provider -> checks.page(provider, page)).ifPresent(faults::add);
+      lookUp(page.provider(), provider -> checks.page(provider, page)).ifPresent(errors::add);
     }
     for (PaymentProvider one : providers.all()) {
-      ask(one.name(), provider -> holds.lookUp(provider, orderId)).ifPresent(faults::add);
+      lookUp(one.name(), provider -> holds.lookUp(provider, orderId)).ifPresent(errors::add);
     }
     for (JsonObject payment :
-        payments.ofOrder(orderId, MOST_PAYMENTS).stream()
+        payments.ofOrder(orderId, MAX_PAYMENTS).stream()
             .map(PaymentView::json)
             .filter(one -> orderId.equals(one.getString("orderId", null)))
             .toList()) {
-      ask(
+      lookUp(
               payment.getString("provider"),
               provider -> checks.refunds(provider, payment.getString("providerRef")))
-          .ifPresent(faults::add);
+          .ifPresent(errors::add);
     }
-    return faults;
+    return errors;
   }
 
-  private Optional<String> ask(String name, Function<PaymentProvider, ProviderOutcome<?>> lookup) {
+  private Optional<String> lookUp(
+      String name, Function<PaymentProvider, ProviderOutcome<?>> lookup) {
     return providers
         .find(name)
         .filter(PaymentProvider::canBeAsked)
         .flatMap(provider -> lookup.apply(provider).failure(name));
   }
 
-  /** Has a provider polled, and its failed items retried, within seconds. */
+  /** Schedules an immediate poll of a provider, and a retry of its failed work items. */
   public void checkNow(String provider) {
     providers.find(provider).ifPresent(reconciliation::hurry);
   }
 
   /**
-   * Whether its provider says that it is working on the refund. Then it must not be marked as
-   * failed: the next one would go out beside it.
+   * Whether the provider reports the refund as pending. Such a refund must not be marked as failed,
+   * because a replacement would refund the customer twice.
    *
-   * @throws ProblemException 502 or 504 when the provider can be asked and does not say
+   * @throws ProblemException 502 or 504 when the provider supports the lookup, but the lookup fails
    */
   public boolean isPendingAtProvider(String refundId) {
     return refundOutcomes.pending(refundId).filter(this::isPendingAtProvider).isPresent();

@@ -18,17 +18,17 @@ import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.inbound.PaymentDeliveries;
 
 /**
- * Asks a provider about one page or payment, and takes what it says through the inbox.
+ * Looks up a payment page or a payment's refunds, and applies the results through the inbox.
  *
- * <p>Transaction: none is held during a call; each finding has its own.
+ * <p>Transaction: none is held during a call; each result is applied in its own.
  */
 @ApplicationScoped
 class ProviderChecks {
 
   private static final Log LOG = Log.of(ProviderChecks.class);
 
-  /** After this the page of an order that has ended is given up: its webhooks are over too. */
-  private static final Duration LONGEST_FAILURE = Duration.ofDays(3);
+  /** An unwanted page is dropped after failing this long, when no webhook is retried either. */
+  private static final Duration MAX_FAILURE_TIME = Duration.ofDays(3);
 
   private PaymentDeliveries deliveries;
   private CheckoutSessionStore pages;
@@ -45,10 +45,10 @@ class ProviderChecks {
   /**
    * Looks up the watched pages of an order, and returns a failure if there is one.
    *
-   * @param failsAlone whether the provider works otherwise
+   * @param isIsolatedFailure whether this lookup has been failing while the provider is healthy
    */
   ProviderOutcome<?> pages(
-      PaymentProvider provider, String orderId, Duration failingFor, boolean failsAlone) {
+      PaymentProvider provider, String orderId, Duration failingFor, boolean isIsolatedFailure) {
     ProviderOutcome<?> result = ProviderOutcome.finished();
     for (CheckoutSessionStore.Page page : pages.watched(orderId, provider.name())) {
       ProviderOutcome<?> outcome = page(provider, page);
@@ -58,8 +58,9 @@ class ProviderChecks {
       boolean isDenied =
           outcome instanceof ProviderOutcome.NotDone<?> rejected
               && rejected.reason().equals(PaymentProvider.DENIED);
-      Duration longest = failsAlone && !isDenied ? LONGEST_FAILURE : CheckoutSessionStore.LONGEST;
-      if (page.isWanted() || failingFor.compareTo(longest) < 0) {
+      Duration limit =
+          isIsolatedFailure && !isDenied ? MAX_FAILURE_TIME : CheckoutSessionStore.LONGEST;
+      if (page.isWanted() || failingFor.compareTo(limit) < 0) {
         result = outcome;
       } else {
         LOG.warn(
@@ -70,22 +71,22 @@ class ProviderChecks {
     return result;
   }
 
-  /** Looks a page up, and ends it if it is open and no longer wanted. */
+  /** Looks up a page, and cancels it if it is open but its order no longer needs the payment. */
   ProviderOutcome<?> page(PaymentProvider provider, CheckoutSessionStore.Page page) {
-    ProviderOutcome<ProviderLookups.Page> found = provider.page(page.orderId(), page.paymentId());
-    if (!page.isWanted() && isOpen(found)) {
+    ProviderOutcome<ProviderLookups.Page> lookup = provider.page(page.orderId(), page.paymentId());
+    if (!page.isWanted() && isOpen(lookup)) {
       ProviderOutcome<Boolean> cancelled = provider.cancel(page.paymentId());
       if (!cancelled.done().orElse(false)) {
         cancelled.done().ifPresent(unsupported -> pages.giveUp(page));
         return cancelled;
       }
-      found = provider.page(page.orderId(), page.paymentId());
-      if (isOpen(found)) {
+      lookup = provider.page(page.orderId(), page.paymentId());
+      if (isOpen(lookup)) {
         return new ProviderOutcome.Unknown<>(
             ProviderOutcome.Cause.OF_ITEM, "has not ended a page that was cancelled");
       }
     }
-    if (found instanceof ProviderOutcome.Done<ProviderLookups.Page> done) {
+    if (lookup instanceof ProviderOutcome.Done<ProviderLookups.Page> done) {
       done.result()
           .event()
           .ifPresent(event -> deliveries.receiveFound(provider.name(), event, true));
@@ -97,23 +98,23 @@ class ProviderChecks {
       }
       pages.checked(page, done.result().state());
     }
-    return found;
+    return lookup;
   }
 
-  private static boolean isOpen(ProviderOutcome<ProviderLookups.Page> found) {
-    return found.done().filter(page -> page.state() == PageState.OPEN).isPresent();
+  private static boolean isOpen(ProviderOutcome<ProviderLookups.Page> lookup) {
+    return lookup.done().filter(page -> page.state() == PageState.OPEN).isPresent();
   }
 
   /** Books all refunds that a payment has at its provider, and returns them. */
   ProviderOutcome<List<PaymentReversalFact>> refunds(PaymentProvider provider, String providerRef) {
-    ProviderOutcome<List<Callback.Genuine>> listed = provider.refunds(providerRef);
-    if (listed instanceof ProviderOutcome.NotDone<?> rejected) {
+    ProviderOutcome<List<Callback.Genuine>> listing = provider.refunds(providerRef);
+    if (listing instanceof ProviderOutcome.NotDone<?> rejected) {
       return new ProviderOutcome.NotDone<>(rejected.reason(), rejected.detail());
     }
-    if (listed instanceof ProviderOutcome.Unknown<?> unknown) {
+    if (listing instanceof ProviderOutcome.Unknown<?> unknown) {
       return new ProviderOutcome.Unknown<>(unknown.cause(), unknown.detail());
     }
-    List<Callback.Genuine> events = listed.done().orElseThrow();
+    List<Callback.Genuine> events = listing.done().orElseThrow();
     List<PaymentReversalFact> refunds = new ArrayList<>();
     for (Callback.Genuine event : events) {
       deliveries.receiveFound(provider.name(), event, false);

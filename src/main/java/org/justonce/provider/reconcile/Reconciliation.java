@@ -16,8 +16,8 @@ import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.provider.inbound.PaymentDeliveries;
 
 /**
- * Does the work of a lane: sends refunds, captures and releases, and asks the provider for what its
- * webhooks may not have brought. A failure delays only its item; a rate limit pauses the lane.
+ * Processes the work items of a {@link Lane}: sends refunds, captures and releases, and polls for
+ * events that webhooks missed. A failure delays only its item; a rate limit pauses the lane.
  *
  * <p>Transaction: none.
  */
@@ -26,11 +26,11 @@ class Reconciliation implements Lane.Work {
 
   private static final Log LOG = Log.of(Reconciliation.class);
 
-  private static final int MOST_PAGES_OF_EVENTS = 10;
+  private static final int MAX_EVENT_BATCHES = 10;
 
   private PaymentProviders providers;
   private ProviderAccounts accounts;
-  private DueWork due;
+  private DueWork dueWork;
   private WorkItems items;
   private ProviderChecks checks;
   private PaymentDeliveries deliveries;
@@ -44,7 +44,7 @@ class Reconciliation implements Lane.Work {
   Reconciliation(
       PaymentProviders providers,
       ProviderAccounts accounts,
-      DueWork due,
+      DueWork dueWork,
       WorkItems items,
       ProviderChecks checks,
       PaymentDeliveries deliveries,
@@ -53,7 +53,7 @@ class Reconciliation implements Lane.Work {
     this.holds = holds;
     this.providers = providers;
     this.accounts = accounts;
-    this.due = due;
+    this.dueWork = dueWork;
     this.items = items;
     this.checks = checks;
     this.deliveries = deliveries;
@@ -65,9 +65,9 @@ class Reconciliation implements Lane.Work {
     providers
         .find(lane)
         .ifPresentOrElse(
-            provider -> due.find(provider, false),
+            provider -> dueWork.find(provider, false),
             () ->
-                due.findManual(
+                dueWork.findManual(
                     providers.all().stream()
                         .filter(PaymentProvider::opensPayments)
                         .map(PaymentProvider::name)
@@ -75,11 +75,11 @@ class Reconciliation implements Lane.Work {
     return items.backlog(lane);
   }
 
-  /** Has everything looked up and retried within seconds. */
+  /** Makes the provider's poll, lookups and retries due immediately. */
   void hurry(PaymentProvider provider) {
     accounts.pollNow(provider.name());
     items.retryNow(provider.name());
-    due.find(provider, true);
+    dueWork.find(provider, true);
   }
 
   @Override
@@ -96,27 +96,29 @@ class Reconciliation implements Lane.Work {
     ProviderOutcome<?> outcome;
     try {
       outcome =
-          provider.isEmpty() ? refunds.leaveToOperator(item.subject()) : work(provider.get(), item);
+          provider.isEmpty()
+              ? refunds.leaveToOperator(item.subject())
+              : process(provider.get(), item);
     } catch (RuntimeException e) {
       LOG.trace("An attempt has failed", e);
       outcome =
           new ProviderOutcome.Unknown<>(Cause.OF_ITEM, "reported what could not be stored: " + e);
     }
     if (Thread.currentThread().isInterrupted()) {
-      // the application stops, and the claim runs out
+      // The application is stopping. The item's claim will expire.
       return;
     }
     Optional<String> failure = outcome.failure(item.lane());
     if (failure.isPresent() && item.failure() == null) {
-      LOG.warn("%s %s will be retried. %s".formatted(nounOf(item), item.subject(), failure.get()));
+      LOG.warn("%s %s will be retried. %s".formatted(labelOf(item), item.subject(), failure.get()));
     }
-    failure.ifPresentOrElse(why -> items.fail(item, why), () -> items.complete(item));
+    failure.ifPresentOrElse(reason -> items.fail(item, reason), () -> items.complete(item));
     if (provider.isPresent()) {
-      noteHealth(provider.get(), item, outcome);
+      recordHealth(provider.get(), item, outcome);
     }
   }
 
-  private static String nounOf(WorkItem item) {
+  private static String labelOf(WorkItem item) {
     return switch (item.kind()) {
       case EVENTS -> "Reconciliation with payment provider";
       case PAGE -> "The lookup of the payment page of order";
@@ -125,7 +127,7 @@ class Reconciliation implements Lane.Work {
     };
   }
 
-  private ProviderOutcome<?> work(PaymentProvider provider, WorkItem item) {
+  private ProviderOutcome<?> process(PaymentProvider provider, WorkItem item) {
     return switch (item.kind()) {
       case EVENTS -> poll(provider);
       case PAGE ->
@@ -139,42 +141,43 @@ class Reconciliation implements Lane.Work {
     };
   }
 
-  /** Where events are read, the poll tells whether the provider works; elsewhere each lookup. */
-  private void noteHealth(PaymentProvider provider, WorkItem item, ProviderOutcome<?> outcome) {
+  /** A provider's health is judged by the event poll if it has one, otherwise by each lookup. */
+  private void recordHealth(PaymentProvider provider, WorkItem item, ProviderOutcome<?> outcome) {
     boolean isPoll = item.kind() == WorkItem.Kind.EVENTS;
-    boolean tells = provider.canBeAsked() && isPoll == provider.showsEvents();
+    boolean showsHealth = provider.canBeAsked() && isPoll == provider.showsEvents();
     if (outcome instanceof ProviderOutcome.Unknown<?> unknown) {
       boolean isLimited = unknown.cause() == Cause.RATE_LIMITED;
-      if (isLimited || isPoll || (tells && unknown.cause() != Cause.OF_ITEM)) {
+      if (isLimited || isPoll || (showsHealth && unknown.cause() != Cause.OF_ITEM)) {
         accounts.noteFailure(provider.name(), unknown.detail(), isLimited);
       }
     } else if (outcome.done().isPresent()
-        && (tells || ((isPoll || !provider.canBeAsked()) && !items.hasFailures(item.lane())))) {
+        && (showsHealth
+            || ((isPoll || !provider.canBeAsked()) && !items.hasFailures(item.lane())))) {
       accounts.noteWorking(provider.name());
     }
   }
 
-  /** The cursor moves after a page is taken, so a crash repeats events and loses none. */
+  /** The cursor moves after a batch is applied, so a crash repeats events and loses none. */
   private ProviderOutcome<?> poll(PaymentProvider provider) {
     Instant until = StoredInstant.now().minus(provider.pollInterval().dividedBy(2));
     String cursor = accounts.of(provider.name()).eventCursor();
     boolean hasMore = provider.listsEvents();
-    for (int i = 0; i < MOST_PAGES_OF_EVENTS && hasMore; i++) {
-      ProviderOutcome<ProviderLookups.Events> read = provider.events(cursor, until);
-      if (read instanceof ProviderOutcome.Done<ProviderLookups.Events> done) {
+    for (int i = 0; i < MAX_EVENT_BATCHES && hasMore; i++) {
+      ProviderOutcome<ProviderLookups.Events> batch = provider.events(cursor, until);
+      if (batch instanceof ProviderOutcome.Done<ProviderLookups.Events> done) {
         done.result().events().forEach(one -> deliveries.receiveFound(provider.name(), one, true));
         cursor = done.result().cursor();
         accounts.advance(provider.name(), cursor);
         hasMore = done.result().hasMore();
-      } else if (read instanceof ProviderOutcome.NotDone<?> rejected) {
+      } else if (batch instanceof ProviderOutcome.NotDone<?> rejected) {
         if (provider.showsEvents()) {
           return new ProviderOutcome.Unknown<>(
               Cause.FAILURE, "does not list its events: " + rejected.detail());
         }
-        // the key may not read them, so pages and refunds are looked up instead
+        // The API key may not read events, so pages and refunds are looked up instead.
         hasMore = false;
       } else {
-        return read;
+        return batch;
       }
     }
     if (!hasMore) {

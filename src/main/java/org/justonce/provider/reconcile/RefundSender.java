@@ -14,8 +14,8 @@ import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderRefund;
 
 /**
- * Makes one attempt to have a refund made. A refund keeps its key for ever: a provider that has
- * failed may still make it later, so not finding it there proves nothing. When the provider may
+ * Makes one attempt to send a refund. Its idempotency key never changes, because a failed call may
+ * still take effect later, even if the provider does not list the refund yet. When the provider may
  * have forgotten the key, an operator decides.
  *
  * <p>Source: Stripe, "Advanced error handling".
@@ -38,9 +38,9 @@ class RefundSender {
   }
 
   /**
-   * Sends a refund, or asks how one stands that is not to be sent. Transaction: none.
+   * Sends a refund, or only looks up its status if it is no longer to be sent. Transaction: none.
    *
-   * @return done unless it is to be retried
+   * @return done, unless the attempt must be retried
    */
   ProviderOutcome<?> attempt(PaymentProvider provider, String refundId) {
     RefundRequest refund = refundOutcomes.pending(refundId).orElse(null);
@@ -50,31 +50,32 @@ class RefundSender {
     if (refund.orderId() != null) {
       CallContext.current().order(refund.orderId());
     }
-    boolean wasListing = provider.listsRefunds();
-    ProviderOutcome<List<PaymentReversalFact>> listed =
+    boolean couldListRefunds = provider.listsRefunds();
+    ProviderOutcome<List<PaymentReversalFact>> listing =
         checks.refunds(provider, refund.providerRef());
-    if (wasListing && !provider.listsRefunds()) {
-      // only a second 403 shows that the key lacks the right, and that we must do without the list
-      return listed;
+    if (couldListRefunds && !provider.listsRefunds()) {
+      // Retry first: only a second 403 shows that the API key may not list refunds.
+      return listing;
     }
     if (refund.isToBeSent()) {
-      return takeIfListed(refund, listed) ? listed : send(provider, refund, listed);
+      return recordIfListed(refund, listing) ? listing : send(provider, refund, listing);
     }
-    listed.done().ifPresent(all -> refundOutcomes.noteChecked(refundId));
-    return provider.canBeAsked() ? listed : ProviderOutcome.finished();
+    listing.done().ifPresent(all -> refundOutcomes.noteChecked(refundId));
+    return provider.canBeAsked() ? listing : ProviderOutcome.finished();
   }
 
   private ProviderOutcome<?> send(
-      PaymentProvider provider, RefundRequest refund, ProviderOutcome<?> listed) {
-    if (provider.mayHaveForgotten(refund.keyUsedSince(listed.done().isPresent()))
+      PaymentProvider provider, RefundRequest refund, ProviderOutcome<?> listing) {
+    if (provider.mayHaveForgotten(refund.keyUsedSince(listing.done().isPresent()))
         || refundOutcomes.mayRepeatALostOne(refund)) {
       return leaveToOperator(refund.id());
     }
-    if (listed instanceof ProviderOutcome.Unknown) {
-      return listed;
+    if (listing instanceof ProviderOutcome.Unknown) {
+      return listing;
     }
     if (refund.keyNumber() > 0) {
-      // its current key does not protect from what its earlier ones may make
+      // An older release sent this refund under other keys, so the current key prevents no
+      // duplicate.
       return new ProviderOutcome.Unknown<>(
           ProviderOutcome.Cause.OF_ITEM, "may still make it under an earlier key");
     }
@@ -84,43 +85,47 @@ class RefundSender {
     ProviderOutcome<ProviderRefund> outcome = provider.refund(refund);
     outcome
         .done()
-        .ifPresent(made -> refundOutcomes.take(refund, made.id(), made.status(), made.failure()));
+        .ifPresent(
+            result -> refundOutcomes.take(refund, result.id(), result.status(), result.failure()));
     return outcome instanceof ProviderOutcome.NotDone<?> rejected
         ? failUnlessMade(provider, refund, rejected.reason())
         : outcome;
   }
 
-  /** A rejection does not count when an earlier request has made the refund meanwhile. */
+  /** Fails a rejected refund, unless an earlier request has meanwhile succeeded. */
   private ProviderOutcome<?> failUnlessMade(
       PaymentProvider provider, RefundRequest refund, String reason) {
-    ProviderOutcome<List<PaymentReversalFact>> listed =
+    ProviderOutcome<List<PaymentReversalFact>> listing =
         checks.refunds(provider, refund.providerRef());
-    if (listed instanceof ProviderOutcome.Unknown) {
-      return listed;
+    if (listing instanceof ProviderOutcome.Unknown) {
+      return listing;
     }
-    if (!takeIfListed(refund, listed)) {
+    if (!recordIfListed(refund, listing)) {
       refundOutcomes.refuse(refund, reason);
     }
     return ProviderOutcome.finished();
   }
 
-  private boolean takeIfListed(
-      RefundRequest refund, ProviderOutcome<List<PaymentReversalFact>> listed) {
-    Optional<PaymentReversalFact> own =
-        listed.done().orElse(List.of()).stream().filter(refund::isReportedBy).findFirst();
-    own.ifPresent(
-        made -> {
-          if (made.payment().amountMinor() == refund.amountMinor()) {
+  private boolean recordIfListed(
+      RefundRequest refund, ProviderOutcome<List<PaymentReversalFact>> listing) {
+    Optional<PaymentReversalFact> match =
+        listing.done().orElse(List.of()).stream().filter(refund::isReportedBy).findFirst();
+    match.ifPresent(
+        result -> {
+          if (result.payment().amountMinor() == refund.amountMinor()) {
             refundOutcomes.take(
-                refund, made.reference(), made.change().refundStatus(), made.details().reason());
+                refund,
+                result.reference(),
+                result.change().refundStatus(),
+                result.details().reason());
           } else {
             leaveToOperator(refund.id());
           }
         });
-    return own.isPresent();
+    return match.isPresent();
   }
 
-  /** It is not sent any more. Transaction: a new one. */
+  /** Stops sending the refund, so that an operator decides. Transaction: a new one. */
   ProviderOutcome<?> leaveToOperator(String refundId) {
     LOG.warn("Refund " + refundId + " needs an operator");
     refundOutcomes.leaveToOperator(refundId);

@@ -5,13 +5,13 @@ import java.time.Instant;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Something that is to be done at a provider.
+ * A unit of background work at a provider.
  *
  * @param lane the provider's name
- * @param owner the token of the claim; null while it has none
- * @param attempts that were begun, the current one included
- * @param failingSince null until an attempt fails, as the failure
- * @param dueAt of the next attempt; during one, the end of its claim
+ * @param owner the token of the claim; null while the item is unclaimed
+ * @param attempts the number of attempts begun, including the current one
+ * @param failingSince null until an attempt fails, as is {@code failure}
+ * @param dueAt when the next attempt is due; during an attempt, when its claim expires
  */
 public record WorkItem(
     String lane,
@@ -23,19 +23,19 @@ public record WorkItem(
     String failure,
     Instant dueAt) {
 
-  /** What is to be done, and what the subject is. */
+  /** The type of work, which determines whether the subject is a provider, order or refund. */
   public enum Kind {
-    /** Read the events of the provider that is the subject. */
+    /** Poll the events of a provider. */
     EVENTS,
-    /** Look up the payment pages of an order, and end those that it no longer wants. */
+    /** Look up the payment pages of an order, and cancel the pages that it no longer needs. */
     PAGE,
-    /** Send a refund, or ask how it stands. */
+    /** Send a refund, or look up its status. */
     REFUND,
     /** Look up the holds of an order, and capture or release them. */
     AUTHORIZATION
   }
 
-  /** Zero until an attempt fails. */
+  /** How long the item has been failing; zero until an attempt fails. */
   Duration failingFor() {
     return failingSince == null
         ? Duration.ZERO

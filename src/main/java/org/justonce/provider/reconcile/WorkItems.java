@@ -19,8 +19,9 @@ import org.justonce.provider.Backoff;
 import org.justonce.setting.Setting;
 
 /**
- * The stored work of all nodes. Each item has its own claim, attempts and backoff, and is deleted
- * when it is done. An item may run twice, as when its claim runs out, so its work must allow that.
+ * The queue of provider work that all nodes share. Each item has its own claim, attempts and
+ * backoff, and is deleted when it is done. An item may run twice, for example when its claim
+ * expires, so its work must be idempotent.
  *
  * <p>Transaction: a new one.
  *
@@ -31,15 +32,15 @@ import org.justonce.setting.Setting;
 public class WorkItems {
 
   /** An item that has failed for longer is shown to operators. */
-  private static final Duration STUCK = Duration.ofMinutes(5);
+  private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
 
-  /** As long as the three calls of an attempt may take. */
-  private static final Duration CLAIM =
+  /** A claim lasts as long as the three provider calls of an attempt may take. */
+  private static final Duration CLAIM_TIME =
       Duration.parse(Setting.LONGEST_PROVIDER_TIMEOUT).multipliedBy(3);
 
-  private static final int MOST_ADDED = 2000;
+  private static final int MAX_INSERTS = 2000;
 
-  /** So many of the first items are tried, since other threads claim some of them meanwhile. */
+  /** A claim tries this many of the oldest items, since other threads compete for them. */
   private static final int CANDIDATES = 32;
 
   private static final String KEY = "provider = ? AND kind = ? AND subject = ?";
@@ -55,35 +56,35 @@ public class WorkItems {
   }
 
   /**
-   * How a lane stands.
+   * The backlog of a lane, which is one provider's share of the queue.
    *
-   * @param due items that wait for a thread
-   * @param oldestWait of those; zero for none
-   * @param stuck items that have failed for five minutes
-   * @param stuckSince null for none
+   * @param due the number of items that wait for a thread
+   * @param oldestWait how long the oldest due item has waited; zero for none
+   * @param stuck the number of items that have been failing for five minutes
+   * @param stuckSince when the oldest stuck item began to fail; null for none
    */
   public record Backlog(long due, Duration oldestWait, long stuck, Instant stuckSince) {}
 
   /**
    * Stores the items that the lane does not have yet.
    *
-   * @param wanted SQL for their kind and subject
+   * @param dueQuery a query that selects the kind and subject of each item
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  void add(String lane, String wanted, Object... values) {
+  void add(String lane, String dueQuery, Object... values) {
     String query =
         """
         SELECT d.kind, d.subject FROM (%s) d (kind, subject) WHERE NOT EXISTS (
           SELECT 1 FROM work_item w WHERE w.provider = ? AND w.kind = d.kind AND w.subject = d.subject)"""
-                .formatted(wanted)
-            + database.firstRows(MOST_ADDED)
+                .formatted(dueQuery)
+            + database.firstRows(MAX_INSERTS)
             + database.withoutWaiting();
-    Object[] all = Arrays.copyOf(values, values.length + 1);
-    all[values.length] = lane;
+    Object[] parameters = Arrays.copyOf(values, values.length + 1);
+    parameters[values.length] = lane;
     SqlQuery<List<String>> missing =
         new SqlQuery<>(query, row -> List.of(row.getString(1).strip(), row.getString(2)));
-    // in one order on all nodes, whose inserts wait for each other
-    database.read(missing, all).stream()
+    // All nodes insert in the same order, to avoid deadlocks.
+    database.read(missing, parameters).stream()
         .sorted(Comparator.comparing(List::toString))
         .forEach(
             item ->
@@ -96,11 +97,11 @@ public class WorkItems {
   }
 
   /**
-   * Claims the item that has waited longest, unless the provider is paused. Of threads that want an
-   * item, one gets it. An account with an owner is not paused, but leased by a node of release
-   * 1.0.0.
+   * Claims the item that has waited longest, unless the provider is paused. Exactly one of several
+   * concurrent threads wins an item. An account with an owner is not paused, but leased by a node
+   * of release 1.0.0.
    *
-   * @param mayRetry false for an item's first attempt only
+   * @param mayRetry false to claim only an item that was never attempted
    */
   Optional<WorkItem> claim(String lane, boolean mayRetry) {
     String now = database.now();
@@ -117,30 +118,30 @@ public class WorkItems {
     String update =
         "UPDATE work_item SET owner = ?, attempts = attempts + 1, due_at = %s WHERE %s"
             .formatted(
-                database.nowPlus(CLAIM),
+                database.nowPlus(CLAIM_TIME),
                 database.unlocked(
                     "work_item",
                     "provider, kind, subject",
                     KEY + " AND attempts = ? AND due_at <= " + now));
-    for (WorkItem one : due) {
-      if (database.execute(update, owner, lane, one.kind().name(), one.subject(), one.attempts())
+    for (WorkItem item : due) {
+      if (database.execute(update, owner, lane, item.kind().name(), item.subject(), item.attempts())
           == 1) {
         return Optional.of(
             new WorkItem(
                 lane,
-                one.kind(),
-                one.subject(),
+                item.kind(),
+                item.subject(),
                 owner,
-                one.attempts() + 1,
-                one.failingSince(),
-                one.failure(),
-                one.dueAt()));
+                item.attempts() + 1,
+                item.failingSince(),
+                item.failure(),
+                item.dueAt()));
       }
     }
     return Optional.empty();
   }
 
-  /** Does nothing when another thread has taken the claim over. */
+  /** Deletes a finished item, unless another thread has taken over the claim. */
   void complete(WorkItem item) {
     database.execute(
         "DELETE FROM work_item WHERE " + KEY + " AND owner = ?",
@@ -150,7 +151,7 @@ public class WorkItems {
         item.owner());
   }
 
-  /** Has it retried after its backoff, unless another thread has taken the claim over. */
+  /** Schedules a retry after the backoff, unless another thread has taken over the claim. */
   void fail(WorkItem item, String failure) {
     database.execute(
         """
@@ -186,7 +187,7 @@ public class WorkItems {
           MIN(CASE WHEN failing_since <= %2$s THEN failing_since END)
         FROM work_item WHERE provider = ?%3$s"""
             .formatted(
-                database.now(), database.nowPlus(STUCK.negated()), database.withoutWaiting());
+                database.now(), database.nowPlus(STUCK_AFTER.negated()), database.withoutWaiting());
     SqlQuery<Backlog> counts =
         new SqlQuery<>(
             query,
@@ -200,15 +201,15 @@ public class WorkItems {
   }
 
   private static Duration since(Timestamp time) {
-    Duration passed = Duration.between(time.toInstant(), StoredInstant.now());
-    return passed.isNegative() ? Duration.ZERO : passed;
+    Duration elapsed = Duration.between(time.toInstant(), StoredInstant.now());
+    return elapsed.isNegative() ? Duration.ZERO : elapsed;
   }
 
-  /** Those that have failed longest first. Transaction: required. */
+  /** The stuck items, longest failing first. Transaction: required. */
   @Transactional
   public List<WorkItem> stuck(String lane, int limit) {
     return read(
-        "failing_since <= " + database.nowPlus(STUCK.negated()) + " ORDER BY failing_since",
+        "failing_since <= " + database.nowPlus(STUCK_AFTER.negated()) + " ORDER BY failing_since",
         lane,
         limit);
   }

@@ -1,2 +1,2 @@
-/** Background work at providers: sends refunds, and asks for what webhooks have missed. */
+/** Background work at providers: refunds, captures, releases, and polls for missed webhooks. */
 package org.justonce.provider.reconcile;

@@ -34,9 +34,9 @@ final class StripeAccounts {
   private final ProviderSettings provider;
   private final Supplier<Optional<String>> lastSession;
   private final Map<OpenOn, StripeClient> clients = new EnumMap<>(OpenOn.class);
-  private final StripeClient ofExisting;
+  private final StripeClient existingPaymentsClient;
 
-  /** Empty until the settings or the last payment have decided it. */
+  /** The account for new payments; empty until the settings or the last payment decide it. */
   private volatile Optional<OpenOn> openOn;
 
   /** {@code lastSession} reads the id of the Checkout Session that the provider opened last. */
@@ -46,7 +46,7 @@ final class StripeAccounts {
     this.lastSession = lastSession;
     openOn = provider.account().isEmpty() ? Optional.of(OpenOn.PLATFORM) : provider.openOn();
     searchOrder().forEach(account -> clients.put(account, client(http, () -> List.of(account))));
-    ofExisting = client(http, this::searchOrder);
+    existingPaymentsClient = client(http, this::searchOrder);
     if (openOn.isEmpty()) {
       LOG.warn(
           "The payment provider %s opens payments where its last one was opened: on the platform, as in 1.0.0, or otherwise on %s. To choose, set %s to platform or account"
@@ -75,13 +75,13 @@ final class StripeAccounts {
         : List.of(OpenOn.PLATFORM, OpenOn.ACCOUNT);
   }
 
-  /** For calls that name a session, payment intent or charge, on whichever account it is. */
+  /** The client for an existing session, payment intent or charge. It tries both accounts. */
   StripeClient ofExistingPayments() {
-    return ofExisting;
+    return existingPaymentsClient;
   }
 
   /**
-   * The account on which payments are opened, and whose events are polled.
+   * The client for the account on which payments are opened, and whose events are polled.
    *
    * @throws IOException when Stripe does not say where the last payment is; the next call asks
    *     again
@@ -101,7 +101,7 @@ final class StripeAccounts {
     return clients.get(searchOrder().get(0));
   }
 
-  /** The account that has the object at this path, and so its events. */
+  /** The client for the account that owns the object at this path, and that object's events. */
   StripeClient of(String path) throws IOException, TimeoutException, InterruptedException {
     return clients.get(provider.account().isEmpty() ? OpenOn.PLATFORM : accountOf(path));
   }

@@ -6,8 +6,8 @@ import java.util.Set;
 import org.justonce.provider.RefusedByProviderException;
 
 /**
- * Amounts as Stripe writes them. It counts most currencies in hundredths, also some that ISO 4217
- * gives no minor unit, such as ISK and UGX.
+ * Converts amounts to and from Stripe's units. Stripe counts most currencies in hundredths, also
+ * some that ISO 4217 gives no minor unit, such as ISK and UGX.
  *
  * <p>Source: Stripe, "Supported currencies", with its special cases.
  */
@@ -23,35 +23,31 @@ final class StripeAmount {
   private StripeAmount() {}
 
   /**
-   * What Stripe is asked for.
+   * Converts an amount in ISO 4217 minor units to Stripe's units.
    *
-   * @param amountMinor in minor units of ISO 4217
-   * @throws RefusedByProviderException when Stripe cannot take this amount: the last of three
-   *     digits must be 0, and MGA has none
+   * @throws RefusedByProviderException when Stripe cannot represent the amount: a third decimal
+   *     place must be 0, and MGA has no decimal places
    */
   static long of(long amountMinor, String currency) {
     BigDecimal amount = BigDecimal.valueOf(amountMinor, isoDigits(currency));
-    int digits = IN_THOUSANDTHS.contains(currency) ? 2 : digits(currency);
+    int digits = IN_THOUSANDTHS.contains(currency) ? 2 : stripeDigits(currency);
     if (amount.stripTrailingZeros().scale() > digits) {
       throw new RefusedByProviderException(
           "amount-not-possible",
           "Stripe takes %s with at most %d decimal places, not %s."
               .formatted(currency, digits, amount.toPlainString()));
     }
-    return amount.movePointRight(digits(currency)).longValueExact();
+    return amount.movePointRight(stripeDigits(currency)).longValueExact();
   }
 
-  /**
-   * What Stripe has told, in minor units of ISO 4217; with decimal places if it is no whole number
-   * of them.
-   */
+  /** Converts Stripe's units to ISO 4217 minor units. The result may have a fraction. */
   static BigDecimal toMinor(long amount, String currency) {
     BigDecimal minor =
-        BigDecimal.valueOf(amount, digits(currency)).movePointRight(isoDigits(currency));
+        BigDecimal.valueOf(amount, stripeDigits(currency)).movePointRight(isoDigits(currency));
     return minor.stripTrailingZeros().scale() <= 0 ? minor.setScale(0) : minor;
   }
 
-  private static int digits(String currency) {
+  private static int stripeDigits(String currency) {
     if (WITHOUT_MINOR_UNIT.contains(currency)) {
       return 0;
     }
@@ -62,8 +58,8 @@ final class StripeAmount {
     try {
       return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
     } catch (IllegalArgumentException e) {
-      // whoever reads the event refuses the currency
-      return digits(currency);
+      // The event's reader rejects the unknown currency later.
+      return stripeDigits(currency);
     }
   }
 }

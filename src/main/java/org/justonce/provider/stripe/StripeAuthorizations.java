@@ -24,23 +24,23 @@ import org.justonce.provider.RefusedByProviderException;
 record StripeAuthorizations(StripeClient client, ProviderSettings provider)
     implements ProviderAuthorizations {
 
-  /** The intent is captured or cancelled already. Only its status tells which. */
+  /** Stripe's error code for an intent that is already captured or cancelled. */
   private static final String UNEXPECTED_STATE = "payment_intent_unexpected_state";
 
   @Override
   public Optional<Callback.Genuine> capture(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException {
-    PaymentIntentCaptureParams wish =
+    PaymentIntentCaptureParams params =
         PaymentIntentCaptureParams.builder()
             .setAmountToCapture(StripeAmount.of(hold.captureMinor(), hold.currency()))
             .build();
     RequestOptions options =
         RequestOptions.builder().setIdempotencyKey(provider.keys().ofCapture(hold)).build();
     try {
-      PaymentIntent made =
+      PaymentIntent response =
           StripeHttp.answer(
-              () -> client.v1().paymentIntents().capture(hold.providerRef(), wish, options));
-      JsonObject intent = StrictJson.object(made.getLastResponse().body());
+              () -> client.v1().paymentIntents().capture(hold.providerRef(), params, options));
+      JsonObject intent = StrictJson.object(response.getLastResponse().body());
       return Optional.of(intent)
           .filter(one -> one.getString("status").equals("succeeded"))
           .map(

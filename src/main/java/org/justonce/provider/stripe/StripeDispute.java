@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.justonce.order.value.PaymentReversalFact;
 
 /**
- * A dispute at Stripe, by the money that it has moved. That differs from its amount when a part was
- * refunded before, or is won back.
+ * A Stripe dispute, with the amount actually withdrawn. That differs from the disputed amount when
+ * a part was refunded before, or is won back.
  *
  * <p>Source: Stripe, API reference, the dispute's {@code balance_transactions}.
  *
@@ -18,7 +18,7 @@ import org.justonce.order.value.PaymentReversalFact;
  */
 record StripeDispute(PaymentReversalFact.Change change, long amount) {
 
-  /** Empty when it has no amount, or a status that is not known here. */
+  /** Parses a dispute; empty when it has no amount, or an unknown status. */
   static Optional<StripeDispute> read(JsonObject dispute) {
     PaymentReversalFact.Change change =
         switch (dispute.getString("status", "")) {
@@ -27,54 +27,57 @@ record StripeDispute(PaymentReversalFact.Change change, long amount) {
           case "needs_response", "under_review" -> PaymentReversalFact.Change.DISPUTED;
           case "lost" -> PaymentReversalFact.Change.DISPUTE_LOST;
           case "won" -> PaymentReversalFact.Change.DISPUTE_WON;
-          // it was blocked, or resolved by a refund, or by a withdrawal of its own
+          // A prevented dispute was blocked, or resolved by a refund, or resolved by a withdrawal.
           case "prevented" ->
-              movements(dispute).isEmpty()
+              balanceTransactions(dispute).isEmpty()
                   ? PaymentReversalFact.Change.DISPUTE_WON
                   : PaymentReversalFact.Change.DISPUTE_LOST;
           default -> null;
         };
     return change != null && dispute.get("amount") instanceof JsonNumber amount
-        ? Optional.of(new StripeDispute(change, amount.longValue()).asMoved(dispute))
+        ? Optional.of(new StripeDispute(change, amount.longValue()).withNetWithdrawal(dispute))
         : Optional.empty();
   }
 
   /**
-   * Orders the events of one second, in milliseconds. Without it the books would take the
-   * withdrawal of a prevented dispute for older than its verdict.
+   * Milliseconds to add to an event's time, to order the events of one second. Otherwise the
+   * withdrawal of a prevented dispute would count as older than its verdict, and be ignored.
    */
   static int rank(JsonObject dispute) {
-    return dispute.getString("status", "").equals("prevented") ? movements(dispute).size() : 0;
+    return dispute.getString("status", "").equals("prevented")
+        ? balanceTransactions(dispute).size()
+        : 0;
   }
 
-  private static JsonArray movements(JsonObject dispute) {
+  private static JsonArray balanceTransactions(JsonObject dispute) {
     return dispute.get("balance_transactions") instanceof JsonArray all
         ? all
         : JsonValue.EMPTY_JSON_ARRAY;
   }
 
-  private StripeDispute asMoved(JsonObject dispute) {
+  private StripeDispute withNetWithdrawal(JsonObject dispute) {
     long withdrawn = 0;
     long reinstated = 0;
     boolean isConverted = false;
-    for (JsonValue item : movements(dispute)) {
-      if (item instanceof JsonObject moved && moved.get("amount") instanceof JsonNumber sum) {
+    for (JsonValue item : balanceTransactions(dispute)) {
+      if (item instanceof JsonObject entry && entry.get("amount") instanceof JsonNumber sum) {
         withdrawn += Math.max(0, -sum.longValue());
         reinstated += Math.max(0, sum.longValue());
-        isConverted |= !Objects.equals(moved.get("currency"), dispute.get("currency"));
+        isConverted |= !Objects.equals(entry.get("currency"), dispute.get("currency"));
       }
     }
     boolean isWon = change == PaymentReversalFact.Change.DISPUTE_WON;
-    // the money of a won dispute may return after the verdict, and at another exchange rate
+    // The money of a won dispute may return after the verdict, and at another exchange rate.
     if (withdrawn == 0 || (isWon && (reinstated == 0 || isConverted))) {
       return this;
     }
-    long gone =
+    long netWithdrawn =
         isConverted
             ? Math.round((double) amount * (withdrawn - reinstated) / withdrawn)
             : withdrawn - reinstated;
-    if (gone > 0) {
-      return new StripeDispute(isWon ? PaymentReversalFact.Change.DISPUTE_LOST : change, gone);
+    if (netWithdrawn > 0) {
+      return new StripeDispute(
+          isWon ? PaymentReversalFact.Change.DISPUTE_LOST : change, netWithdrawn);
     }
     return change == PaymentReversalFact.Change.DISPUTE_LOST
         ? new StripeDispute(PaymentReversalFact.Change.DISPUTE_WON, amount)

@@ -27,8 +27,8 @@ import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderSettings;
 
 /**
- * Translates Stripe's events. The same event comes in several versions, since it says how many
- * deliveries are still to be made; the translation holds only what stays the same.
+ * Translates Stripe's events into the generic protocol. Deliveries of one event differ in their
+ * {@code pending_webhooks} count, so the translation contains only the stable fields.
  */
 final class StripeEvent {
 
@@ -36,14 +36,14 @@ final class StripeEvent {
   static final String CAPTURABLE = "payment_intent.amount_capturable_updated";
   private static final String CANCELED = "payment_intent.canceled";
 
-  /** No type of Stripe's: a lookup has found the intent of a session unfinished. */
+  /** Our own event type, for a lookup that found a session's payment intent unfinished. */
   static final String PROCESSING = "lookup.processing";
 
   static final String COMPLETED = "checkout.session.completed";
   static final String EXPIRED = "checkout.session.expired";
   static final String FAILED = "checkout.session.async_payment_failed";
 
-  /** The types that reconciliation reads; together they tell everything. */
+  /** The event types that reconciliation polls. Together they cover every relevant change. */
   static final List<String> POLLED =
       List.of(
           SUCCEEDED,
@@ -61,8 +61,8 @@ final class StripeEvent {
           "charge.dispute.funds_withdrawn",
           "charge.dispute.funds_reinstated");
 
-  /** What these tell, one of the events that are translated tells too. */
-  private static final Set<String> NOTHING_NEW =
+  /** These event types add nothing to the types that are translated. */
+  private static final Set<String> REDUNDANT_TYPES =
       Set.of(
           "charge.captured",
           "charge.expired",
@@ -79,11 +79,11 @@ final class StripeEvent {
   private final JsonObject event;
   private final JsonObject subject;
 
-  /** Fields of the translation that a lookup knows and the object lacks. */
-  private final Map<String, String> known;
+  /** Fields that a lookup adds to the translation, because Stripe's object lacks them. */
+  private final Map<String, String> extraFields;
 
-  private StripeEvent(JsonObject event, Map<String, String> known) {
-    this.known = known;
+  private StripeEvent(JsonObject event, Map<String, String> extraFields) {
+    this.extraFields = extraFields;
     this.event = event;
     this.subject = object(object(event, "data"), "object");
   }
@@ -97,48 +97,48 @@ final class StripeEvent {
     }
   }
 
-  /** One of another mode or account than the provider's is handed on untranslated. */
+  /** An event from another account or mode (test or live) is passed on untranslated. */
   static Callback read(JsonObject event, ProviderSettings provider) {
-    StripeEvent read = new StripeEvent(event, Map.of());
-    Callback translated = read.read();
-    return translated instanceof Callback.Genuine && !read.isOf(provider)
-        ? read.genuine(
+    StripeEvent translator = new StripeEvent(event, Map.of());
+    Callback translated = translator.translate();
+    return translated instanceof Callback.Genuine && !translator.belongsTo(provider)
+        ? translator.verified(
             JSON.createObjectBuilder()
                 .add("type", PaymentEventReader.OF_OTHER_ACCOUNT)
-                .add("event", read.lasting())
+                .add("event", translator.stableFields())
                 .build())
         : translated;
   }
 
-  /** What an event of this type would say about an object that was looked up. */
+  /** Translates an object from a lookup as if it had arrived in an event of this type. */
   static Callback.Genuine found(String type, JsonObject subject) {
     return found(type, subject, Map.of());
   }
 
-  /** The same with more fields in its data. */
-  static Callback.Genuine found(String type, JsonObject subject, Map<String, String> known) {
+  /** Translates an object from a lookup, and adds fields to the event's data. */
+  static Callback.Genuine found(String type, JsonObject subject, Map<String, String> extraFields) {
     JsonObject event =
         JSON.createObjectBuilder()
             .add("type", type)
             .add("data", JSON.createObjectBuilder().add("object", subject))
             .build();
-    if (new StripeEvent(event, known).read() instanceof Callback.Genuine translated) {
+    if (new StripeEvent(event, extraFields).translate() instanceof Callback.Genuine translated) {
       return Callback.Genuine.found(translated.event());
     }
     throw new IllegalArgumentException("It names no order.");
   }
 
-  private boolean isOf(ProviderSettings provider) {
+  private boolean belongsTo(ProviderSettings provider) {
     String account = text(event, "account");
-    boolean isOfMode =
+    boolean isSameMode =
         StripeProtocol.modeOfKey(provider)
             .map("live"::equals)
             .map(isLive -> event.getBoolean("livemode", isLive) == isLive)
             .orElse(true);
-    return isOfMode && (account == null || provider.account().equals(Optional.of(account)));
+    return isSameMode && (account == null || provider.account().equals(Optional.of(account)));
   }
 
-  private Callback read() {
+  private Callback translate() {
     String type = Objects.requireNonNullElse(text(event, "type"), "");
     return switch (type) {
       case CAPTURABLE ->
@@ -148,9 +148,9 @@ final class StripeEvent {
       case CANCELED -> hold(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
       case SUCCEEDED -> settled(text(subject, "id"), "amount_received");
       case COMPLETED, "checkout.session.async_payment_succeeded" -> completed();
-      case PROCESSING -> end("payment.processing");
-      case EXPIRED -> end("payment.expired");
-      case FAILED -> end("payment.failed");
+      case PROCESSING -> sessionEvent("payment.processing");
+      case EXPIRED -> sessionEvent("payment.expired");
+      case FAILED -> sessionEvent("payment.failed");
       case "refund.created", "refund.updated", "refund.failed", "charge.refund.updated" ->
           isOfLapse(subject) ? new Callback.NothingNew() : refund();
       case "charge.dispute.created",
@@ -159,24 +159,24 @@ final class StripeEvent {
           "charge.dispute.funds_reinstated",
           "charge.dispute.closed" ->
           dispute();
-      default -> NOTHING_NEW.contains(type) ? new Callback.NothingNew() : unknown();
+      default -> REDUNDANT_TYPES.contains(type) ? new Callback.NothingNew() : unknown();
     };
   }
 
-  /** The session of a hold is complete and unpaid, like that of a debit; its intent tells. */
+  /** Ignores a hold's session, which looks like an unpaid debit; its intent has its own events. */
   private Callback completed() {
     if (orderId() == null || metadata(StripeSession.MANUAL) != null) {
       return new Callback.NothingNew();
     }
     return "paid".equals(text(subject, "payment_status"))
-        ? settled(payment(), "amount_total")
-        : end("payment.processing");
+        ? settled(paymentRef(), "amount_total")
+        : sessionEvent("payment.processing");
   }
 
   private Callback settled(String intent, String amountName) {
-    JsonObjectBuilder data = money(intent, subject.get(amountName));
+    JsonObjectBuilder data = paymentData(intent, subject.get(amountName));
     add(data, PaymentEventReader.MADE_AT, isManual() ? time(event, "created", 0) : null);
-    return tell("payment.settled", data);
+    return genericEvent("payment.settled", data);
   }
 
   private boolean isManual() {
@@ -187,30 +187,30 @@ final class StripeEvent {
     if (orderId() == null || !isManual()) {
       return new Callback.NothingNew();
     }
-    JsonObjectBuilder data = money(text(subject, "id"), subject.get(amountName));
-    return tell(
+    JsonObjectBuilder data = paymentData(text(subject, "id"), subject.get(amountName));
+    return genericEvent(
         type,
         type.equals(PaymentEventReader.AUTHORIZED)
             ? data
             : data.add("reason", hasLapsed(subject) ? "expired" : "cancelled"));
   }
 
-  /** A session of somebody else has no order, and has brought no money. */
-  private Callback end(String type) {
+  /** Ignores a session without an order id, which belongs to another application. */
+  private Callback sessionEvent(String type) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
     add(data, "providerRef", text(subject, "id"));
-    return orderId() == null ? new Callback.NothingNew() : tell(type, data);
+    return orderId() == null ? new Callback.NothingNew() : genericEvent(type, data);
   }
 
   private Callback refund() {
-    JsonObjectBuilder data = money(payment(), subject.get("amount"));
+    JsonObjectBuilder data = paymentData(paymentRef(), subject.get("amount"));
     add(data, "refundRef", text(subject, "id"));
     add(data, StripeProtocol.REFUND_ID, metadata(StripeProtocol.REFUND_ID));
     add(data, "reason", text(subject, "failure_reason"));
     if (metadata(StripeProtocol.REFUND_ID) == null) {
       add(data, PaymentEventReader.MADE_AT, time(subject, "created", 0));
     }
-    return tell(
+    return genericEvent(
         PaymentReversalFact.Change.to(StripeProtocol.refundStatus(text(subject, "status"))).type(),
         data);
   }
@@ -220,23 +220,23 @@ final class StripeEvent {
   }
 
   private Callback dispute(StripeDispute dispute) {
-    JsonObjectBuilder data = money(payment(), JSON.createValue(dispute.amount()));
+    JsonObjectBuilder data = paymentData(paymentRef(), JSON.createValue(dispute.amount()));
     add(data, "disputeRef", text(subject, "id"));
     add(data, "reason", text(subject, "reason"));
     add(data, "dueBy", time(object(subject, "evidence_details"), "due_by", 0));
     add(data, StripeProtocol.ORDER_ID, orderId());
-    JsonObjectBuilder told = JSON.createObjectBuilder().add("type", dispute.change().type());
-    add(told, "timestamp", time(event, "created", StripeDispute.rank(subject)));
-    return genuine(told.add("data", data).build());
+    JsonObjectBuilder translation = JSON.createObjectBuilder().add("type", dispute.change().type());
+    add(translation, "timestamp", time(event, "created", StripeDispute.rank(subject)));
+    return verified(translation.add("data", data).build());
   }
 
-  /** The payment that a refund or dispute is about; old ones have a charge only. */
-  private String payment() {
+  /** The payment intent that the object refers to, or its charge if it is too old to have one. */
+  private String paymentRef() {
     String intent = text(subject, "payment_intent");
     return intent == null ? text(subject, "charge") : intent;
   }
 
-  private JsonObjectBuilder money(String providerRef, JsonValue value) {
+  private JsonObjectBuilder paymentData(String providerRef, JsonValue value) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
     add(data, "providerRef", providerRef);
     String currency = text(subject, "currency");
@@ -250,23 +250,23 @@ final class StripeEvent {
     return data;
   }
 
-  private Callback tell(String type, JsonObjectBuilder data) {
+  private Callback genericEvent(String type, JsonObjectBuilder data) {
     add(data, StripeProtocol.ORDER_ID, orderId());
     add(data, StripeProtocol.INSTALLATION, metadata(StripeProtocol.INSTALLATION));
-    new TreeMap<>(known).forEach(data::add);
-    return genuine(JSON.createObjectBuilder().add("type", type).add("data", data).build());
+    new TreeMap<>(extraFields).forEach(data::add);
+    return verified(JSON.createObjectBuilder().add("type", type).add("data", data).build());
   }
 
   private Callback unknown() {
-    return genuine(lasting());
+    return verified(stableFields());
   }
 
-  private JsonObject lasting() {
+  private JsonObject stableFields() {
     return JSON.createObjectBuilder(event).remove("pending_webhooks").build();
   }
 
-  private Callback genuine(JsonObject told) {
-    String body = told.toString();
+  private Callback verified(JsonObject translation) {
+    String body = translation.toString();
     String id = text(event, "id");
     boolean hasId = id != null && !id.isEmpty() && id.length() <= Delivery.MAX_ID_LENGTH;
     return new Callback.Genuine(hasId ? id : Sha256.hex(body), body, true);

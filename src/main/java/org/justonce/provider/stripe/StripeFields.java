@@ -12,31 +12,31 @@ final class StripeFields {
 
   private StripeFields() {}
 
-  /** Empty when there is none. */
+  /** Returns a nested object, or an empty object if it is absent. */
   static JsonObject object(JsonObject parent, String name) {
     return parent.get(name) instanceof JsonObject child ? child : JsonValue.EMPTY_JSON_OBJECT;
   }
 
-  /** Null when there is none. */
+  /** Returns a string field, or null if it is absent. */
   static String text(JsonObject parent, String name) {
     return parent.get(name) instanceof JsonString text ? text.getString() : null;
   }
 
-  /** Stripe writes 0 for a time that there is not. */
-  static String time(JsonObject parent, String name, int moreMs) {
+  /** Converts epoch seconds to ISO 8601; null if absent, which Stripe may also write as 0. */
+  static String time(JsonObject parent, String name, int offsetMs) {
     return parent.get(name) instanceof JsonNumber second
             && second.longValue() > 0
             && second.longValue() < Instant.MAX.getEpochSecond()
-        ? Instant.ofEpochSecond(second.longValue()).plusMillis(moreMs).toString()
+        ? Instant.ofEpochSecond(second.longValue()).plusMillis(offsetMs).toString()
         : null;
   }
 
-  /** Of an intent that is cancelled. API versions differ in the word. */
+  /** Whether a cancelled intent expired by itself. API versions name this reason differently. */
   static boolean hasLapsed(JsonObject intent) {
     return Set.of("automatic", "expired").contains(intent.getString("cancellation_reason", ""));
   }
 
-  /** Whether a refund object only stands for a hold that has lapsed. */
+  /** Whether a refund object only represents the release of an expired hold. */
   static boolean isOfLapse(JsonObject refund) {
     return "expired_uncaptured_charge".equals(text(refund, "reason"));
   }

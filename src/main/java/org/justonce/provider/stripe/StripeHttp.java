@@ -26,16 +26,16 @@ import org.justonce.provider.ProviderSettings.OpenOn;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RefusedByProviderException;
 
-/** Sends the requests of Stripe's library as those to other providers are sent. */
+/** The HTTP client for Stripe's library, which sends through {@link ProviderHttp}. */
 final class StripeHttp extends HttpClient {
 
   /** The error code for an object that the account does not have. */
   static final String MISSING = "resource_missing";
 
   private static final int FORBIDDEN = 403;
-  private static final int LONGEST_REASON = 300;
+  private static final int MAX_MESSAGE_LENGTH = 300;
 
-  /** A page of events is the longest. */
+  /** The largest response is a page of events. */
   private static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
   private final ProviderHttp http;
@@ -53,7 +53,7 @@ final class StripeHttp extends HttpClient {
   /**
    * Sends a request.
    *
-   * @throws ApiConnectionException when there is no answer; its cause says why
+   * @throws ApiConnectionException when there is no response; its cause says why
    */
   @Override
   public StripeResponse request(StripeRequest request) throws ApiConnectionException {
@@ -67,10 +67,10 @@ final class StripeHttp extends HttpClient {
     headers.put("User-Agent", buildUserAgentString(request));
     URI uri = URI.create(request.url().toString());
     try {
-      OutboundResponse answer =
+      OutboundResponse response =
           send(new OutboundRequest(request.method().name(), uri, headers, body));
       return new StripeResponse(
-          answer.statusCode(), HttpHeaders.of(answer.headers()), body(answer));
+          response.statusCode(), HttpHeaders.of(response.headers()), body(response));
     } catch (IOException | TimeoutException | InterruptedException e) {
       throw new ApiConnectionException("no answer", e);
     }
@@ -79,13 +79,13 @@ final class StripeHttp extends HttpClient {
   /** An object counts as missing only if each account says so. */
   private OutboundResponse send(OutboundRequest request)
       throws IOException, TimeoutException, InterruptedException {
-    List<OpenOn> order = accounts.get();
-    OutboundResponse first = sendTo(order.get(0), request);
+    List<OpenOn> searchOrder = accounts.get();
+    OutboundResponse first = sendTo(searchOrder.get(0), request);
     boolean mayBeElsewhere = isMissing(first) || first.statusCode() == FORBIDDEN;
-    if (order.size() == 1 || !mayBeElsewhere) {
+    if (searchOrder.size() == 1 || !mayBeElsewhere) {
       return first;
     }
-    OutboundResponse second = sendTo(order.get(1), request);
+    OutboundResponse second = sendTo(searchOrder.get(1), request);
     return isMissing(second) ? first : second;
   }
 
@@ -106,16 +106,16 @@ final class StripeHttp extends HttpClient {
     return response.statusCode() / 100 == 4 && body(response).contains("\"" + MISSING + "\"");
   }
 
-  /** The library fails on an error that is not in Stripe's form, as when a proxy has answered. */
-  private static String body(OutboundResponse answer) {
+  /** Replaces an error body that Stripe's library cannot parse, such as a proxy's error page. */
+  private static String body(OutboundResponse response) {
 
-    if (answer.statusCode() >= 300 && !isStripes(answer.body())) {
+    if (response.statusCode() >= 300 && !isStripeError(response.body())) {
       return "{\"error\":{}}";
     }
-    return new String(answer.body(), StandardCharsets.UTF_8);
+    return new String(response.body(), StandardCharsets.UTF_8);
   }
 
-  private static boolean isStripes(byte[] error) {
+  private static boolean isStripeError(byte[] error) {
     try {
       return StrictJson.object(error).get("error") instanceof JsonObject;
     } catch (StrictJson.Malformed e) {
@@ -124,15 +124,17 @@ final class StripeHttp extends HttpClient {
   }
 
   /** A call of Stripe's library. */
-  interface Question<T> {
-    T ask() throws StripeException;
+  interface StripeCall<T> {
+    T run() throws StripeException;
   }
 
-  /** Its result; its failure is thrown as {@link org.justonce.provider.ProviderProtocol} says. */
-  static <T> T answer(Question<T> question)
+  /**
+   * Runs a call, and maps its exceptions as {@link org.justonce.provider.ProviderProtocol} says.
+   */
+  static <T> T answer(StripeCall<T> call)
       throws IOException, TimeoutException, InterruptedException {
     try {
-      return question.ask();
+      return call.run();
     } catch (ApiConnectionException e) {
       if (e.getCause() instanceof TimeoutException timeout) {
         throw timeout;
@@ -140,32 +142,33 @@ final class StripeHttp extends HttpClient {
       if (e.getCause() instanceof InterruptedException interruption) {
         throw interruption;
       }
-      throw e.getCause() instanceof IOException lost ? lost : new IOException(e);
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
     } catch (StripeException e) {
-      throw judge(e);
+      throw classify(e);
     }
   }
 
-  /** What an answer means that is no success. */
-  private static IOException judge(StripeException answer) {
-    int status = answer.getStatusCode() == null ? 0 : answer.getStatusCode();
-    String code = answer.getCode();
-    if (status >= 500 || answer instanceof IdempotencyException) {
+  /** Throws for a definitive rejection, and returns the exception for an unknown outcome. */
+  private static IOException classify(StripeException response) {
+    int status = response.getStatusCode() == null ? 0 : response.getStatusCode();
+    String code = response.getCode();
+    if (status >= 500 || response instanceof IdempotencyException) {
       return new ProviderStatusException(status, true);
     }
-    // a wrong address says 404 too, but not this
+    // A wrong base URL also returns 404, but without this error code.
     if (RefusedByProviderException.isMeantBy(status) || MISSING.equals(code)) {
       throw new RefusedByProviderException(
-          code == null ? "http-" + status : code, "Stripe refused: " + words(answer));
+          code == null ? "http-" + status : code, "Stripe refused: " + errorMessage(response));
     }
     return new ProviderStatusException(status, false);
   }
 
-  /** Its sentence, as far as a line of a log goes. */
-  private static String words(StripeException answer) {
-    String said = answer.getStripeError() == null ? null : answer.getStripeError().getMessage();
-    String text = Objects.requireNonNullElse(said, "HTTP status " + answer.getStatusCode());
-    return (text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON))
+  /** Stripe's error message, shortened to fit one log line. */
+  private static String errorMessage(StripeException response) {
+    String message =
+        response.getStripeError() == null ? null : response.getStripeError().getMessage();
+    String text = Objects.requireNonNullElse(message, "HTTP status " + response.getStatusCode());
+    return (text.length() <= MAX_MESSAGE_LENGTH ? text : text.substring(0, MAX_MESSAGE_LENGTH))
         .replaceAll("\\p{Cntrl}", " ");
   }
 }

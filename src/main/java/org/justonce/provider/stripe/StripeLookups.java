@@ -25,14 +25,14 @@ import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RefusedByProviderException;
 
 /**
- * Asks Stripe about pages, holds, refunds and events.
+ * Looks up payment pages, holds, refunds and events at Stripe.
  *
  * <p>Source: Stripe, "Process undelivered webhook events", and the API reference of Checkout
  * Sessions.
  */
 final class StripeLookups implements ProviderLookups {
 
-  /** Read again each time: clocks differ, and an event may be listed later than it is dated. */
+  /** Polls overlap by this time, because clocks differ and Stripe may list an event late. */
   private static final Duration OVERLAP = Duration.ofMinutes(5);
 
   static final String SESSIONS = "/v1/checkout/sessions/";
@@ -57,13 +57,13 @@ final class StripeLookups implements ProviderLookups {
       case "expired" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
       case "complete" ->
           StripeFields.object(session, "metadata").containsKey(StripeSession.MANUAL)
-              ? held(paymentId, session)
-              : completed(session);
+              ? manualCapturePage(paymentId, session)
+              : completedPage(session);
       default -> throw new IOException("The session has an unknown status.");
     };
   }
 
-  private Page completed(JsonObject session)
+  private Page completedPage(JsonObject session)
       throws IOException, TimeoutException, InterruptedException {
     boolean isPaid = session.getString("payment_status").equals("paid");
     return !isPaid && hasFailed(session.getString("payment_intent"))
@@ -73,13 +73,13 @@ final class StripeLookups implements ProviderLookups {
             StripeEvent.found(StripeEvent.COMPLETED, session));
   }
 
-  /** By its intent alone: neither the session's status nor its total tells what was captured. */
-  private Page held(String page, JsonObject session)
+  /** Uses the payment intent, because the session does not show what was captured. */
+  private Page manualCapturePage(String page, JsonObject session)
       throws IOException, TimeoutException, InterruptedException {
     JsonObject intent =
         stripe.get(INTENTS + ProviderHttp.encoded(session.getString("payment_intent")));
     return switch (intent.getString("status")) {
-      case "requires_capture", "succeeded" -> money(intent, page, false);
+      case "requires_capture", "succeeded" -> heldOrPaidPage(intent, page, false);
       case "canceled" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
       case "requires_payment_method" ->
           new Page(PageState.ENDED, StripeEvent.found(StripeEvent.FAILED, session));
@@ -93,28 +93,31 @@ final class StripeLookups implements ProviderLookups {
     JsonObject intent = stripe.get(INTENTS + ProviderHttp.encoded(hold.providerRef()));
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" ->
-          money(intent, hold.paymentId(), hold.hold().captureBefore() == null);
+          heldOrPaidPage(intent, hold.paymentId(), hold.hold().captureBefore() == null);
       case "canceled" ->
           new Page(PageState.ENDED, Callback.Genuine.ended(hold, !StripeFields.hasLapsed(intent)));
       default -> Page.PENDING;
     };
   }
 
-  private Page money(JsonObject intent, String paymentId, boolean needsDeadline)
+  private Page heldOrPaidPage(JsonObject intent, String paymentId, boolean needsDeadline)
       throws IOException, TimeoutException, InterruptedException {
-    Map<String, String> known = new HashMap<>(Map.of("paymentId", paymentId));
+    Map<String, String> extraFields = new HashMap<>(Map.of("paymentId", paymentId));
     if (intent.getString("status").equals("succeeded")) {
-      timeOfCapture(intent).ifPresent(time -> known.put(PaymentEventReader.MADE_AT, time));
-      return new Page(PageState.PAID, StripeEvent.found(StripeEvent.SUCCEEDED, intent, known));
+      timeOfCapture(intent).ifPresent(time -> extraFields.put(PaymentEventReader.MADE_AT, time));
+      return new Page(
+          PageState.PAID, StripeEvent.found(StripeEvent.SUCCEEDED, intent, extraFields));
     }
     if (needsDeadline) {
-      ifPermitted(() -> deadline(intent)).ifPresent(time -> known.put("captureBefore", time));
+      ifPermitted(() -> captureDeadline(intent))
+          .ifPresent(time -> extraFields.put("captureBefore", time));
     }
-    return new Page(PageState.AUTHORIZED, StripeEvent.found(StripeEvent.CAPTURABLE, intent, known));
+    return new Page(
+        PageState.AUTHORIZED, StripeEvent.found(StripeEvent.CAPTURABLE, intent, extraFields));
   }
 
-  /** It stands on the charge, and only for cards. */
-  private Optional<String> deadline(JsonObject intent)
+  /** Reads the capture deadline from the charge. Only card payments have one. */
+  private Optional<String> captureDeadline(JsonObject intent)
       throws IOException, TimeoutException, InterruptedException {
     if (!(intent.get("latest_charge") instanceof JsonString charge)) {
       return Optional.empty();
@@ -128,30 +131,30 @@ final class StripeLookups implements ProviderLookups {
   }
 
   /**
-   * Only an event has it. It matters if a refund has just the amount that was not captured, and
-   * could be real: then its event is sought beside that refund. If it is not there, the capture was
-   * earlier.
+   * Finds the capture time when it is needed to tell a real refund from the release of the
+   * uncaptured amount. Only the capture's event has this time, so events near the refund are
+   * searched. If none matches, the capture was earlier, and the intent's creation time is used.
    */
   private Optional<String> timeOfCapture(JsonObject intent)
       throws IOException, TimeoutException, InterruptedException {
     long received = intent.getJsonNumber("amount_received").longValue();
-    long rest = intent.getJsonNumber("amount").longValue() - received;
+    long uncaptured = intent.getJsonNumber("amount").longValue() - received;
     List<JsonObject> refunds =
-        rest == 0 || rest > received ? List.of() : refundsOf(intent.getString("id"));
-    if (refunds.isEmpty() || refunds.get(0).getJsonNumber("amount").longValue() != rest) {
+        uncaptured == 0 || uncaptured > received ? List.of() : refundsOf(intent.getString("id"));
+    if (refunds.isEmpty() || refunds.get(0).getJsonNumber("amount").longValue() != uncaptured) {
       return Optional.empty();
     }
-    long made = refunds.get(0).getJsonNumber("created").longValue();
-    String around =
+    long refundedAt = refunds.get(0).getJsonNumber("created").longValue();
+    String nearbyEvents =
         "/v1/events?types%%5B%%5D=%s&created%%5Bgte%%5D=%d&created%%5Blte%%5D=%d"
             .formatted(
                 StripeEvent.SUCCEEDED,
-                made - AuthorizationStore.AT_ONCE.toSeconds(),
-                made + AuthorizationStore.AT_ONCE.toSeconds());
+                refundedAt - AuthorizationStore.AT_ONCE.toSeconds(),
+                refundedAt + AuthorizationStore.AT_ONCE.toSeconds());
     StripeReader owner =
         new StripeReader(accounts.of(INTENTS + ProviderHttp.encoded(intent.getString("id"))));
-    JsonObject timed =
-        owner.all(around).stream()
+    JsonObject timeSource =
+        owner.all(nearbyEvents).stream()
             .filter(
                 event ->
                     intent
@@ -161,18 +164,18 @@ final class StripeLookups implements ProviderLookups {
                                 .get("id")))
             .findFirst()
             .orElse(intent);
-    return Optional.ofNullable(StripeFields.time(timed, "created", 0));
+    return Optional.ofNullable(StripeFields.time(timeSource, "created", 0));
   }
 
-  private interface Detail {
-    Optional<String> ask() throws IOException, TimeoutException, InterruptedException;
+  private interface FieldLookup {
+    Optional<String> run() throws IOException, TimeoutException, InterruptedException;
   }
 
-  /** Empty if the API key may not read it. */
-  private static Optional<String> ifPermitted(Detail detail)
+  /** Runs the lookup; empty if the API key lacks the permission. */
+  private static Optional<String> ifPermitted(FieldLookup lookup)
       throws IOException, TimeoutException, InterruptedException {
     try {
-      return detail.ask();
+      return lookup.run();
     } catch (ProviderStatusException e) {
       if (e.isForbidden()) {
         return Optional.empty();
@@ -181,7 +184,7 @@ final class StripeLookups implements ProviderLookups {
     }
   }
 
-  /** A session whose debit has failed looks like one whose debit is on its way. */
+  /** Checks the payment intent, because a session looks the same for a failed or pending debit. */
   private boolean hasFailed(String intent)
       throws IOException, TimeoutException, InterruptedException {
     return ifPermitted(
@@ -197,7 +200,7 @@ final class StripeLookups implements ProviderLookups {
     try {
       StripeHttp.answer(() -> stripe.client().v1().checkout().sessions().expire(paymentId));
     } catch (RefusedByProviderException e) {
-      // it is no longer open, and the caller looks up what it is
+      // The session is no longer open. The caller looks up its status.
     }
     return true;
   }
@@ -223,7 +226,7 @@ final class StripeLookups implements ProviderLookups {
 
   /**
    * The cursor is a time, since Stripe forgets the ids of old events. Stripe lists the newest
-   * first; until a span of time is read whole, its end and the last id follow.
+   * first, so while a time window is only partly read, the cursor is {@code "from to lastEventId"}.
    */
   @Override
   public Events events(String cursor, Instant until)
@@ -235,9 +238,9 @@ final class StripeLookups implements ProviderLookups {
         StripeEvent.POLLED.stream()
             .map(type -> "&types%5B%5D=" + type)
             .collect(Collectors.joining());
-    StripeReader polled = new StripeReader(accounts.ofNewPayments());
+    StripeReader reader = new StripeReader(accounts.ofNewPayments());
     JsonObject page =
-        polled.list(
+        reader.list(
             "/v1/events?created%5Bgte%5D="
                 + (Math.min(from, to) - OVERLAP.toSeconds())
                 + "&created%5Blte%5D="

@@ -38,8 +38,9 @@ import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
 
 /**
- * Stripe. A payment request opens a Checkout Session, a page at Stripe where the customer pays. The
- * money is known by its payment intent, which later refunds and disputes name too.
+ * The adapter for Stripe. A payment request opens a Checkout Session, a page at Stripe where the
+ * customer pays. A payment's reference is the id of its payment intent, to which refunds and
+ * disputes also refer.
  *
  * <p>Source: Stripe, "API Reference", "Idempotent requests" and "Receive Stripe events in your
  * webhook endpoint".
@@ -47,7 +48,7 @@ import org.justonce.provider.ProviderSettings;
 @ApplicationScoped
 public class StripeProtocol implements ProviderProtocol {
 
-  /** What the metadata of Stripe's objects call our order and our refund. */
+  /** The metadata keys under which Stripe's objects carry our ids. */
   static final String ORDER_ID = "orderId";
 
   static final String REFUND_ID = "refundId";
@@ -59,19 +60,19 @@ public class StripeProtocol implements ProviderProtocol {
   private static final String PUBLIC_KEY_PREFIX = "pk_";
 
   private final Map<String, StripeAccounts> clients = new TreeMap<>();
-  private final Map<String, ProviderSettings> accounts = new TreeMap<>();
+  private final Map<String, ProviderSettings> settings = new TreeMap<>();
   private long toleranceSeconds;
 
   private ProviderHttp http;
-  private ProviderAccounts stored;
+  private ProviderAccounts accountStore;
 
   /** For the container. */
   StripeProtocol() {}
 
   @Inject
-  public StripeProtocol(ProviderHttp http, ProviderAccounts stored) {
+  public StripeProtocol(ProviderHttp http, ProviderAccounts accountStore) {
     this.http = http;
-    this.stored = stored;
+    this.accountStore = accountStore;
   }
 
   @Override
@@ -84,11 +85,11 @@ public class StripeProtocol implements ProviderProtocol {
     toleranceSeconds = tolerance.toSeconds();
     for (ProviderSettings provider : providers) {
       check(provider);
-      accounts.put(provider.name(), provider);
+      settings.put(provider.name(), provider);
       if (provider.apiKey().isPresent()) {
         clients.put(
             provider.name(),
-            new StripeAccounts(http, provider, () -> stored.lastOpened(provider.name())));
+            new StripeAccounts(http, provider, () -> accountStore.lastOpened(provider.name())));
       }
     }
   }
@@ -134,11 +135,11 @@ public class StripeProtocol implements ProviderProtocol {
   @Override
   public ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException {
-    SessionCreateParams wish = StripeSession.of(request);
+    SessionCreateParams params = StripeSession.of(request);
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(request.key()).build();
     StripeClient client = clients.get(provider.name()).ofNewPayments();
     Session session =
-        StripeHttp.answer(() -> client.v1().checkout().sessions().create(wish, options));
+        StripeHttp.answer(() -> client.v1().checkout().sessions().create(params, options));
     return ProviderPayment.read(session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
   }
 
@@ -177,24 +178,25 @@ public class StripeProtocol implements ProviderProtocol {
   public ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException {
     StripeClient client = clients.get(provider.name()).ofExistingPayments();
-    RefundCreateParams.Builder wish =
+    RefundCreateParams.Builder params =
         RefundCreateParams.builder()
             .setPaymentIntent(refund.providerRef())
             .setAmount(StripeAmount.of(refund.amountMinor(), refund.currency()))
             .putMetadata(REFUND_ID, refund.id());
     if (refund.orderId() != null) {
-      wish.putMetadata(ORDER_ID, refund.orderId());
+      params.putMetadata(ORDER_ID, refund.orderId());
     }
     String key = provider.keys().ofRefund(refund.id());
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(key).build();
-    Refund made = StripeHttp.answer(() -> client.v1().refunds().create(wish.build(), options));
+    Refund response =
+        StripeHttp.answer(() -> client.v1().refunds().create(params.build(), options));
     return new ProviderRefund(
-        Objects.requireNonNull(made.getId(), "the refund has no id"),
-        refundStatus(made.getStatus()),
-        made.getFailureReason());
+        Objects.requireNonNull(response.getId(), "the refund has no id"),
+        refundStatus(response.getStatus()),
+        response.getFailureReason());
   }
 
-  /** How a refund stands, by Stripe's word for it. */
+  /** Maps Stripe's refund status to ours. */
   static RefundStatus refundStatus(String status) {
     return switch (status == null ? "" : status) {
       case "succeeded" -> RefundStatus.DONE;
@@ -217,21 +219,21 @@ public class StripeProtocol implements ProviderProtocol {
     if (!isSigned(provider, event, signed, toleranceSeconds)) {
       return new Callback.Refused(ProviderEvents.Reason.WRONG_TIME);
     }
-    return StripeEvent.read(event, accounts.get(provider));
+    return StripeEvent.read(event, settings.get(provider));
   }
 
   /**
    * Whether one of the provider's secrets has signed the event.
    *
-   * @param seconds how old the signature may be; 0 for any age
+   * @param maxAgeSeconds how old the signature may be; 0 for any age
    */
-  private boolean isSigned(String provider, String event, String signature, long seconds) {
+  private boolean isSigned(String provider, String event, String signature, long maxAgeSeconds) {
     boolean signed = false;
-    for (String secret : accounts.get(provider).webhookSecrets()) {
+    for (String secret : settings.get(provider).webhookSecrets()) {
       try {
-        signed |= Webhook.Signature.verifyHeader(event, signature, secret, seconds);
+        signed |= Webhook.Signature.verifyHeader(event, signature, secret, maxAgeSeconds);
       } catch (SignatureVerificationException | RuntimeException e) {
-        // another secret may have signed it; of a malformed header the library throws anything
+        // Another secret may match. The library throws unchecked exceptions for a malformed header.
       }
     }
     return signed;

@@ -11,7 +11,7 @@ import org.justonce.platform.StrictJson;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.RefusedByProviderException;
 
-/** Reads Stripe's objects and paginated lists as JSON, like its webhooks. */
+/** Reads Stripe's objects and paginated lists as raw JSON, the form that webhooks also have. */
 record StripeReader(StripeClient client) {
 
   /** The items of all pages, the oldest first. */
@@ -26,7 +26,7 @@ record StripeReader(StripeClient client) {
     return all;
   }
 
-  /** Begins again when Stripe has forgotten the item after which to go on. */
+  /** Reads one page. Restarts at the first page if Stripe no longer has the event {@code after}. */
   JsonObject list(String query, String after)
       throws IOException, TimeoutException, InterruptedException {
     try {
@@ -46,7 +46,7 @@ record StripeReader(StripeClient client) {
     return page.getJsonArray("data").getValuesAs(JsonObject.class);
   }
 
-  /** The id after which the next page begins; empty on the last. */
+  /** The id after which the next page begins; empty on the last page. */
   static String next(JsonObject page) {
     List<JsonObject> items = items(page);
     return page.getBoolean("has_more") ? items.get(items.size() - 1).getString("id") : "";

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.justonce.provider.CheckoutRequest;
 
-/** The Checkout Session that Stripe is asked for. */
+/** Builds the parameters that create a Stripe Checkout Session. */
 final class StripeSession {
 
-  /** In the metadata of a session whose money is only held; nothing else in it says so. */
+  /** The metadata key that marks manual capture, which no other field of a session shows. */
   static final String MANUAL = "justonceCapture";
 
-  /** Stripe takes 30 minutes to 24 hours from the moment in which it gets the request. */
+  /** Stripe requires an expiry 30 minutes to 24 hours after it receives the request. */
   private static final Duration SHORTEST_SESSION = Duration.ofMinutes(35);
 
   private static final Duration LONGEST_SESSION = Duration.ofHours(23);
@@ -25,22 +25,22 @@ final class StripeSession {
   private StripeSession() {}
 
   static SessionCreateParams of(CheckoutRequest request) {
-    JsonObject wish = request.json();
-    String orderId = wish.getString("orderId");
+    JsonObject body = request.json();
+    String orderId = body.getString("orderId");
     String name = "Order " + Objects.requireNonNullElse(request.orderReference(), orderId);
-    String currency = wish.getString("currency");
-    long amount = StripeAmount.of(wish.getJsonNumber("amountMinor").longValueExact(), currency);
+    String currency = body.getString("currency");
+    long amount = StripeAmount.of(body.getJsonNumber("amountMinor").longValueExact(), currency);
     Map<String, String> metadata =
         Map.of(
             StripeProtocol.ORDER_ID, orderId, StripeProtocol.INSTALLATION, request.installation());
-    boolean isManual = wish.containsKey("capture");
+    boolean isManual = body.containsKey("capture");
     return SessionCreateParams.builder()
         .setMode(SessionCreateParams.Mode.PAYMENT)
         .addLineItem(line(name, amount, currency))
-        .setExpiresAt(end(request.begunAt(), request.orderExpiresAt()).getEpochSecond())
-        // the order takes its own currency only
+        .setExpiresAt(sessionExpiry(request.begunAt(), request.orderExpiresAt()).getEpochSecond())
+        // The order accepts only its own currency.
         .setAdaptivePricing(SessionCreateParams.AdaptivePricing.builder().setEnabled(false).build())
-        // else Stripe is the seller, and demands a tax code
+        // With managed payments, Stripe would be the seller and would require a tax code.
         .setManagedPayments(SessionCreateParams.ManagedPayments.builder().setEnabled(false).build())
         .setClientReferenceId(orderId)
         .putAllMetadata(metadata)
@@ -52,18 +52,18 @@ final class StripeSession {
                     isManual ? SessionCreateParams.PaymentIntentData.CaptureMethod.MANUAL : null)
                 .putAllMetadata(metadata)
                 .build())
-        .setSuccessUrl(wish.getString("returnUrl", null))
-        .setCancelUrl(wish.getString("cancelUrl", null))
-        .setLocale(locale(wish.getString("locale", null)))
+        .setSuccessUrl(body.getString("returnUrl", null))
+        .setCancelUrl(body.getString("cancelUrl", null))
+        .setLocale(locale(body.getString("locale", null)))
         .build();
   }
 
-  /** With the order, as near as Stripe lets it: nobody should pay what has expired. */
-  private static Instant end(Instant begun, Instant orderExpiresAt) {
-    Instant first = begun.plus(SHORTEST_SESSION);
-    Instant last = begun.plus(LONGEST_SESSION);
-    Instant end = orderExpiresAt.isBefore(first) ? first : orderExpiresAt;
-    return end.isAfter(last) ? last : end;
+  /** The order's expiry, clamped to Stripe's limits, so that nobody pays for an expired order. */
+  private static Instant sessionExpiry(Instant begunAt, Instant orderExpiresAt) {
+    Instant earliest = begunAt.plus(SHORTEST_SESSION);
+    Instant latest = begunAt.plus(LONGEST_SESSION);
+    Instant end = orderExpiresAt.isBefore(earliest) ? earliest : orderExpiresAt;
+    return end.isAfter(latest) ? latest : end;
   }
 
   private static SessionCreateParams.LineItem line(String name, long amount, String currency) {
@@ -81,7 +81,7 @@ final class StripeSession {
         .build();
   }
 
-  /** The closest one that Stripe speaks; null for the browser's. */
+  /** The closest locale that Stripe supports; null to use the browser's. */
   static SessionCreateParams.Locale locale(String tag) {
     if (tag == null) {
       return null;
