@@ -8,35 +8,35 @@ import org.justonce.order.OrderView;
 import org.justonce.platform.Problem;
 import org.justonce.reply.Answer;
 
-/** How the result of a cancellation, capture or extension is answered. */
+/** Maps the result of a cancellation, capture or extension to an HTTP response or JMS reply. */
 public final class Changes {
 
   private Changes() {}
 
   /**
-   * By HTTP; a repeat gets 200.
+   * Builds the HTTP response. A repeated command gets 200.
    *
-   * @param json what the caller may see of the order
+   * @param json renders the fields of the order that the caller may see
    */
   public static Response toResponse(
-      ChangeResult result, Response.Status done, Function<OrderView, JsonObject> json) {
+      ChangeResult result, Response.Status success, Function<OrderView, JsonObject> json) {
     return result instanceof ChangeResult.Changed changed
-        ? Response.status(status(changed, done))
+        ? Response.status(status(changed, success))
             .entity(json.apply(changed.order()))
             .tag(changed.order().version())
             .build()
         : problem(result).toResponse();
   }
 
-  /** By message, with the same status and body. */
-  static Answer toReply(ChangeResult result, Response.Status done) {
+  /** Builds the JMS reply, with the same status and body as the HTTP response. */
+  static Answer toReply(ChangeResult result, Response.Status success) {
     return result instanceof ChangeResult.Changed changed
-        ? new Answer.Done(status(changed, done).getStatusCode(), changed.order().json())
+        ? new Answer.Done(status(changed, success).getStatusCode(), changed.order().json())
         : new Answer.Refused(problem(result));
   }
 
-  private static Response.Status status(ChangeResult.Changed changed, Response.Status done) {
-    return changed.isRepeat() ? Response.Status.OK : done;
+  private static Response.Status status(ChangeResult.Changed changed, Response.Status success) {
+    return changed.isRepeat() ? Response.Status.OK : success;
   }
 
   private static Problem problem(ChangeResult result) {

@@ -14,15 +14,15 @@ import org.justonce.platform.PageLimit;
 import org.justonce.platform.ProblemException;
 
 /**
- * A page of an order's history, as it is asked for and answered.
+ * A request for one page of an order's history.
  *
  * @param limit 1 to 200
- * @param after the last entry of the page before; null for the first page
+ * @param after the id of the previous page's last entry; null for the first page
  */
 public record HistoryPage(int limit, String after) {
 
-  /** Tells the place behind the first item, which has no id, from no place. */
-  private static final String MARK = "h";
+  /** The first entry has an empty id. This prefix distinguishes its cursor from no cursor. */
+  private static final String CURSOR_PREFIX = "h";
 
   /**
    * Reads the query parameters; an empty one counts as absent.
@@ -36,15 +36,12 @@ public record HistoryPage(int limit, String after) {
 
   private static Optional<String> decode(String cursor) {
     return TextCursor.decode(cursor)
-        .filter(id -> id.startsWith(MARK))
-        .map(id -> id.substring(MARK.length()))
+        .filter(id -> id.startsWith(CURSOR_PREFIX))
+        .map(id -> id.substring(CURSOR_PREFIX.length()))
         .filter(id -> id.isEmpty() || Identifiers.isWellFormed(id));
   }
 
-  /**
-   * The answer: 200 with the items, and a Link to the next page if there is more; 404 {@code
-   * order-not-found}.
-   */
+  /** Returns 200 with the items and a Link to any next page, or 404 {@code order-not-found}. */
   public Response answer(OrderQueries queries, TenantScope tenant, String orderId, UriInfo uri) {
     return queries
         .history(tenant, orderId, after, limit + 1)
@@ -52,8 +49,8 @@ public record HistoryPage(int limit, String after) {
         .orElseGet(() -> Refusals.orderNotFound(orderId));
   }
 
-  /** The cursor of the page behind the entry, as {@link #read} takes it. */
+  /** The cursor of the page after this entry, in the form that {@link #read} accepts. */
   public static String cursor(HistoryView last) {
-    return TextCursor.encode(MARK + last.entryId());
+    return TextCursor.encode(CURSOR_PREFIX + last.entryId());
   }
 }

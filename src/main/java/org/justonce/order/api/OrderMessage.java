@@ -8,18 +8,15 @@ import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.StoredText;
 
-/**
- * A command on the queue of orders. It names its tenant, since the queue does not know its
- * senders'.
- */
+/** A command on the orders queue. It names its tenant, because a queue identifies no sender. */
 sealed interface OrderMessage {
 
-  int LONGEST_TENANT = 64;
+  int MAX_TENANT_LENGTH = 64;
 
-  /** 1 to 64 characters. */
+  /** The tenant's name, 1 to 64 characters. */
   String tenant();
 
-  /** With a reference, which tells a repetition from another order. */
+  /** Places an order. Its reference is required, so that a repeated order is recognized. */
   record Place(String tenant, PlaceOrder command) implements OrderMessage {}
 
   record Capture(String tenant, String orderId, CapturePayment command) implements OrderMessage {}
@@ -29,8 +26,8 @@ sealed interface OrderMessage {
   record Cancel(String tenant, String orderId) implements OrderMessage {}
 
   /**
-   * Reads it. Its {@code type} is the last part of the path that the API has for it; without one it
-   * places an order.
+   * Parses a message. Its {@code type} is the last path segment of the equivalent HTTP route. A
+   * message without a type places an order.
    *
    * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
    */
@@ -74,7 +71,7 @@ sealed interface OrderMessage {
 
   private static boolean isTenant(String name) {
     return !name.isBlank()
-        && name.length() <= LONGEST_TENANT
+        && name.length() <= MAX_TENANT_LENGTH
         && StoredText.FORM.matcher(name).matches()
         && !CallerTenant.isReserved(name);
   }

@@ -58,7 +58,7 @@ public class OrderResource {
   @Inject private DeadlineService deadlines;
   @Inject private ApprovalThresholds thresholds;
   @Inject private OrderQueries queries;
-  @Inject private OrderReader committed;
+  @Inject private OrderReader reader;
 
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
@@ -98,16 +98,18 @@ public class OrderResource {
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id, @Context Request conditions) {
-    return committed
+    return reader
         .find(CallerTenant.require(request), id)
-        .map(order -> unlessKnown(order, conditions))
+        .map(order -> conditionalResponse(order, conditions))
         .orElseGet(() -> Refusals.orderNotFound(id));
   }
 
-  private static Response unlessKnown(OrderView order, Request conditions) {
-    Response.ResponseBuilder known =
+  private static Response conditionalResponse(OrderView order, Request conditions) {
+    Response.ResponseBuilder notModified =
         conditions.evaluatePreconditions(new EntityTag(order.version()));
-    return known != null ? known.build() : Response.ok(order.json()).tag(order.version()).build();
+    return notModified != null
+        ? notModified.build()
+        : Response.ok(order.json()).tag(order.version()).build();
   }
 
   /** 200 with a page of orders, newest first; the Link header leads to the next page. */
@@ -132,7 +134,7 @@ public class OrderResource {
     return ListAnswer.of(uri, found, page.limit(), OrderView::json, last -> last.cursor().encode());
   }
 
-  /** Without host and scheme: what a caller says of them is not to be stored and repeated. */
+  /** The path omits host and scheme, which the caller controls and a replay must not repeat. */
   private String path() {
     return request.getContextPath() + "/api/v1/orders";
   }
@@ -142,9 +144,9 @@ public class OrderResource {
   @Path("{id}/cancellation")
   @Idempotent
   public Response cancel(@PathParam("id") String id, byte[] body) {
-    RequestDocument nothing = RequestDocumentReader.optional(body);
-    nothing.refuseUnknownMembers();
-    nothing.throwIfInvalid();
+    RequestDocument emptyBody = RequestDocumentReader.optional(body);
+    emptyBody.refuseUnknownMembers();
+    emptyBody.throwIfInvalid();
     if (thresholds.isOn() && queries.isBilledLater(id)) {
       thresholds.keepOperatorsOut();
     }
@@ -160,7 +162,7 @@ public class OrderResource {
   public Response extend(@PathParam("id") String id, byte[] body) {
     TenantScope tenant = tenant();
     ExtendOrder command = ExtendOrder.read(RequestDocumentReader.required(body));
-    // an early expiry would cancel the order
+    // An earlier expiry would cancel the order without an approval.
     thresholds.keepOperatorsOut();
     return Changes.toResponse(
         deadlines.extend(tenant, id, command, Arrival.byApi()),
@@ -168,7 +170,7 @@ public class OrderResource {
         OrderView::json);
   }
 
-  /** 202 with the order, whose provider is asked next; 200 for a repeat; 400, 404, 409, 422. */
+  /** 202 with the order; the capture is sent after commit. 200 for a repeat; 400, 404, 409, 422. */
   @POST
   @Path("{id}/capture")
   @Idempotent

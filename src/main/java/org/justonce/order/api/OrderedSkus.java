@@ -10,29 +10,29 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The skus in the lines of an order or refund request, as a hint for admission. The request is
- * validated later, so whatever cannot be read is passed over.
+ * Extracts the SKUs from an order or refund request, as a hint for admission control. The request
+ * is validated later, so unreadable content is skipped.
  */
 public final class OrderedSkus {
 
-  private static final int LIMIT = 100;
+  private static final int MAX_SKUS = 100;
 
-  /** Of a line's fields: in the request, a list, and the line. */
+  /** The nesting depth of a line's fields: request object, array, line object. */
   private static final int LINE_DEPTH = 3;
 
-  /** Parsers fail in their own ways at far greater depths. */
+  /** Parsing stops here, because JSON parsers fail in different ways on very deep nesting. */
   private static final int MAX_DEPTH = 32;
 
   private OrderedSkus() {}
 
-  /** Leaves the body, which must be in memory, to be read again. */
+  /** Reads the SKUs from an in-memory body, and resets the stream so that it can be read again. */
   public static Set<String> in(InputStream body) {
     Set<String> skus = new HashSet<>();
     if (body instanceof ByteArrayInputStream bytes && bytes.available() > 0) {
       try (JsonParser parser = JSON.createParser(bytes)) {
         collect(parser, skus);
       } catch (JsonException e) {
-        // the resource rejects it
+        // The resource rejects the malformed body later.
       } finally {
         bytes.reset();
       }
@@ -43,7 +43,7 @@ public final class OrderedSkus {
   private static void collect(JsonParser parser, Set<String> skus) {
     int depth = 0;
     boolean isSku = false;
-    while (parser.hasNext() && skus.size() < LIMIT && depth <= MAX_DEPTH) {
+    while (parser.hasNext() && skus.size() < MAX_SKUS && depth <= MAX_DEPTH) {
       JsonParser.Event event = parser.next();
       switch (event) {
         case START_OBJECT, START_ARRAY -> depth++;

@@ -56,20 +56,20 @@ public class RefundResource {
   @Context private HttpServletRequest request;
 
   /**
-   * 201 with the refund, for which the provider is asked next; 200 when one with this reference was
-   * asked for before; 404, 409, 422 when nothing was changed.
+   * 201 with the refund, which is sent to the provider after commit; 200 when a refund with this
+   * reference was requested before; 404, 409, 422 when nothing was changed.
    */
   @POST
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response ask(@PathParam("id") String orderId, RequestDocument body) {
+  public Response create(@PathParam("id") String orderId, RequestDocument body) {
     String tenant = CallerTenant.require(request);
     thresholds.keepOperatorsOut();
     AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
     RefundResult result = refunds.ask(TenantScope.of(tenant), orderId, command, Arrival.byApi());
-    if (result instanceof RefundResult.Asked asked) {
+    if (result instanceof RefundResult.Asked accepted) {
       String order = Identifiers.inSmallLetters(orderId);
-      String currency = asked.parts().get(0).json().getString("currency");
+      String currency = accepted.parts().get(0).json().getString("currency");
       audit.noteMoney(
           CurrentCaller.get().name(),
           AuditAction.ORDER_REFUNDED,
@@ -81,24 +81,24 @@ public class RefundResource {
   }
 
   /**
-   * How a command about a refund is answered.
+   * Maps the result of a refund command to a response.
    *
-   * @param done for what this command has done
-   * @param json what the caller may see of it
+   * @param success the status when the command has changed something
+   * @param json renders the fields of a refund that the caller may see
    */
   public static Response toResponse(
-      RefundResult result, Response.Status done, Function<Refund, JsonObject> json) {
-    if (result instanceof RefundResult.Asked asked) {
-      return Response.status(done).entity(whole(asked.parts(), json)).build();
+      RefundResult result, Response.Status success, Function<Refund, JsonObject> json) {
+    if (result instanceof RefundResult.Asked accepted) {
+      return Response.status(success).entity(combinedJson(accepted.parts(), json)).build();
     }
     if (result instanceof RefundResult.DoneBefore known) {
-      return Response.ok(whole(known.parts(), json)).build();
+      return Response.ok(combinedJson(known.parts(), json)).build();
     }
     return Refusals.toResponse(((RefundResult.Refused) result).refusal());
   }
 
-  /** The first part; of several, with the amount and status of all together. */
-  private static JsonObject whole(List<Refund> parts, Function<Refund, JsonObject> json) {
+  /** Renders the first part. Several parts are listed, with their total and overall status. */
+  private static JsonObject combinedJson(List<Refund> parts, Function<Refund, JsonObject> json) {
     JsonObject first = json.apply(parts.get(0));
     if (parts.size() == 1) {
       return first;
@@ -115,7 +115,7 @@ public class RefundResource {
         .build();
   }
 
-  /** 200 with all refunds that were asked for here, the first ones first; 404. */
+  /** 200 with all refunds that were requested here, oldest first; 404. */
   @GET
   @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response list(@PathParam("id") String orderId) {
@@ -126,10 +126,10 @@ public class RefundResource {
   }
 
   /**
-   * How the refunds of an order are shown.
+   * Builds the response that lists an order's refunds.
    *
    * @param found empty when there is no such order
-   * @param json what the caller may see of each
+   * @param json renders the fields of a refund that the caller may see
    */
   public static Response listOf(
       Optional<List<Refund>> found, String orderId, Function<Refund, JsonObject> json) {

@@ -17,13 +17,11 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
-/**
- * The authorization rows. All methods join the caller's transaction, which has locked the order.
- */
+/** Stores authorization holds in the caller's transaction, which must have locked the order. */
 @ApplicationScoped
 public class AuthorizationStore {
 
-  /** How far apart a capture and the release of its rest may be dated. */
+  /** The maximum time between a capture and the release of the uncaptured amount. */
   public static final Duration AT_ONCE = Duration.ofSeconds(30);
 
   @PersistenceContext(unitName = "justonce")
@@ -39,13 +37,13 @@ public class AuthorizationStore {
     this.database = database;
   }
 
-  /** The same after a restore, so that a capture has its old idempotency key. */
+  /** The id is the same after a database restore, so a capture keeps its idempotency key. */
   private static String idOf(PaymentFact money) {
     String name = money.provider() + "\n" + money.providerRef();
     return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
-  /** Records it as held. */
+  /** Stores a new authorization with the status {@code HELD}. */
   public PaymentAuthorization add(AuthorizationFact fact, Instant now) {
     PaymentAuthorization added = new PaymentAuthorization(idOf(fact.money()), fact, now);
     entityManager.persist(added);
@@ -53,7 +51,7 @@ public class AuthorizationStore {
     return added;
   }
 
-  /** The first ones first. */
+  /** The authorizations of an order, oldest first. */
   public List<PaymentAuthorization> ofOrder(String orderId) {
     return entityManager
         .createQuery(
@@ -72,26 +70,28 @@ public class AuthorizationStore {
   }
 
   /**
-   * Whether a refund only stands for the part of an ended hold that was not captured. Before API
-   * version 2025-03-31, Stripe makes one for that part, at the moment when the hold ends.
+   * Records a refund as the release of an ended hold's uncaptured amount, if it matches, and
+   * returns whether it is that release. Before API version 2025-03-31, Stripe reports releases as
+   * refunds.
    */
   public boolean isRelease(PaymentAuthorization hold, PaymentReversalFact refund) {
-    take(hold, refund.reference(), refund.payment().amountMinor(), refund.details().occurredAt());
+    matchRelease(
+        hold, refund.reference(), refund.payment().amountMinor(), refund.details().occurredAt());
     return refund.reference().equals(hold.releaseRef());
   }
 
-  /** A refund of more than was captured cannot be real, whenever it was made. */
-  private static void take(
-      PaymentAuthorization hold, String reference, long minor, Instant madeAt) {
-    boolean isRest = hold.releaseRef() == null && minor == hold.releasedMinor();
-    if (isRest
-        && (minor > hold.money().amountMinor() - minor
+  /** Matches by amount and time. A refund above the captured amount matches at any time. */
+  private static void matchRelease(
+      PaymentAuthorization hold, String reference, long amountMinor, Instant madeAt) {
+    boolean isUncapturedAmount = hold.releaseRef() == null && amountMinor == hold.releasedMinor();
+    if (isUncapturedAmount
+        && (amountMinor > hold.money().amountMinor() - amountMinor
             || Duration.between(madeAt, hold.endedAt()).abs().compareTo(AT_ONCE) <= 0)) {
       hold.isReleasedAs(reference);
     }
   }
 
-  /** Deletes such a refund if it came before the end of its hold, and so belongs to no order. */
+  /** Deletes a release that was stored as a refund because it arrived before the hold's end. */
   public void forgetRelease(PaymentAuthorization hold) {
     PaymentFact money = hold.money();
     String early =
@@ -108,7 +108,9 @@ public class AuthorizationStore {
                         row.getString(1), row.getLong(2), StoredInstant.of(row.getTimestamp(3)))),
             money.provider(),
             money.providerRef())
-        .forEach(refund -> take(hold, refund.reference(), refund.minor(), refund.madeAt()));
+        .forEach(
+            refund ->
+                matchRelease(hold, refund.reference(), refund.amountMinor(), refund.madeAt()));
     for (String table :
         hold.releaseRef() == null ? List.<String>of() : List.of("money_back", "pending_refund")) {
       database.execute(
@@ -119,5 +121,5 @@ public class AuthorizationStore {
     }
   }
 
-  private record EarlyRefund(String reference, long minor, Instant madeAt) {}
+  private record EarlyRefund(String reference, long amountMinor, Instant madeAt) {}
 }

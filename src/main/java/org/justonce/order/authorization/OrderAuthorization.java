@@ -18,14 +18,14 @@ import org.justonce.application.json.NullableText;
 import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.order.value.AuthorizationStatus;
 
-/** How an order is captured, and a copy of the hold that it shows, in the order's own row. */
+/** An order's capture mode and a copy of its current authorization hold, in the order's row. */
 @Embeddable
 public class OrderAuthorization {
 
   @Column(name = "manual_capture")
   private int manualCapture;
 
-  /** Null for none, as its JSON. */
+  /** Null while the order has no hold, as is {@code json}. */
   @Column(name = "authorization_status")
   @Enumerated(EnumType.STRING)
   private AuthorizationStatus status;
@@ -36,12 +36,11 @@ public class OrderAuthorization {
   /** For JPA. */
   protected OrderAuthorization() {}
 
-  /** Of a new order. */
   public OrderAuthorization(boolean isManual) {
     manualCapture = isManual ? 1 : 0;
   }
 
-  /** As the row of its order has it, for reading only. */
+  /** Reads the fields from an order's row. The result must not be persisted. */
   public OrderAuthorization(ResultSet row) throws SQLException {
     manualCapture = row.getInt("manual_capture");
     json = row.getString("authorization_json");
@@ -73,7 +72,7 @@ public class OrderAuthorization {
             .allMatch(field -> shown.get(field).equals(jsonOf(hold).get(field)));
   }
 
-  /** As the API shows a hold. */
+  /** Renders a hold as the API shows it. */
   public static JsonObject jsonOf(PaymentAuthorization hold) {
     AuthorizationRequest state = hold.request();
     long captureMinor = state.captureMinor();
@@ -88,7 +87,7 @@ public class OrderAuthorization {
         .build();
   }
 
-  /** JSON's null for none. */
+  /** The copy of the current hold; JSON null if there is none. */
   public JsonValue json() {
     if (json == null) {
       return JsonValue.NULL;

@@ -17,8 +17,9 @@ import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.PaymentFact;
 
 /**
- * Money that a provider holds for an order. It is captured once, released, or lapses. A capture
- * that fails leaves it held, and the provider's report of captured money counts in any status.
+ * An authorization hold: money that a provider holds for an order. It is captured once, released,
+ * or lapses. A capture that fails leaves it held, and the provider's report of captured money
+ * counts in any status.
  *
  * <p>It is changed under the lock of its order.
  */
@@ -26,17 +27,17 @@ import org.justonce.order.value.PaymentFact;
 @Table(name = "payment_authorization")
 public class PaymentAuthorization {
 
-  /** Why it is released: its time is over. */
+  /** The release reason when the hold's capture deadline has passed. */
   public static final String EXPIRED = "expired";
 
-  /** Why it is released: its order has another one. */
+  /** The release reason when the order already has another hold. */
   public static final String SECOND = "second-authorization";
 
   /** No provider is known to hold money for longer. */
-  private static final Duration LONGEST = Duration.ofDays(31);
+  private static final Duration MAX_HOLD_TIME = Duration.ofDays(31);
 
-  /** Due by any clock. */
-  private static final Instant AT_ONCE = Instant.EPOCH;
+  /** A due time that is in the past on every node's clock. */
+  private static final Instant IMMEDIATELY = Instant.EPOCH;
 
   @Id private String id;
 
@@ -95,7 +96,7 @@ public class PaymentAuthorization {
   /** For JPA. */
   protected PaymentAuthorization() {}
 
-  /** One that is held. Without a deadline it is looked up at once. */
+  /** Creates a hold with the status {@code HELD}, whose first lookup is due immediately. */
   PaymentAuthorization(String id, AuthorizationFact fact, Instant now) {
     this.id = id;
     orderId = fact.money().orderId();
@@ -108,16 +109,16 @@ public class PaymentAuthorization {
     captureBefore = fact.captureBefore();
     recordedAt = now;
     status = AuthorizationStatus.HELD;
-    dueAt = AT_ONCE;
+    dueAt = IMMEDIATELY;
   }
 
-  /** Takes the page and the deadline, where a later report has them. */
+  /** Copies the page id and the capture deadline from a later report, if it has them. */
   public void learn(AuthorizationFact fact) {
     pageId = pageId == null ? fact.pageId() : pageId;
     captureBefore = fact.captureBefore() == null ? captureBefore : fact.captureBefore();
   }
 
-  /** Makes it its order's own, of which subscribers hear. */
+  /** Marks the hold as its order's current one, about which events are published. */
   public void announce() {
     announced = 1;
     begin(AuthorizationStatus.HELD, null, null);
@@ -127,29 +128,29 @@ public class PaymentAuthorization {
     begin(AuthorizationStatus.CAPTURING, minor, null);
   }
 
-  /** The provider has proved that nothing was captured, so a next capture has a new key. */
-  public void failCapture(String why) {
+  /** Records the provider's proof that nothing was captured. The next capture gets a new key. */
+  public void failCapture(String reasonCode) {
     failedCaptures++;
     keyNumber++;
-    begin(AuthorizationStatus.HELD, null, why);
+    begin(AuthorizationStatus.HELD, null, reasonCode);
   }
 
-  public void beginRelease(String why) {
-    begin(AuthorizationStatus.RELEASING, null, why);
+  public void beginRelease(String reasonCode) {
+    begin(AuthorizationStatus.RELEASING, null, reasonCode);
   }
 
-  private void begin(AuthorizationStatus next, Long minor, String why) {
+  private void begin(AuthorizationStatus next, Long minor, String reasonCode) {
     if (!status.isLive()) {
       throw new IllegalStateException("it is " + status);
     }
     status = next;
     captureMinor = minor;
-    reason = why;
+    reason = reasonCode;
     sentAt = null;
-    dueAt = AT_ONCE;
+    dueAt = IMMEDIATELY;
   }
 
-  /** Gives up a key for which the provider only repeats an error. */
+  /** Replaces an idempotency key for which the provider only replays an error. */
   public void changeKey() {
     keyNumber++;
     sentAt = null;
@@ -159,12 +160,12 @@ public class PaymentAuthorization {
     sentAt = sentAt == null ? now : sentAt;
   }
 
-  /** Has its provider asked again then, or when it lapses. */
+  /** Schedules the next lookup for this time, or for the hold's lapse if that is earlier. */
   public void checkAt(Instant time) {
     dueAt = is(AuthorizationStatus.HELD) && lapsesAt().isBefore(time) ? lapsesAt() : time;
   }
 
-  /** Some providers give captured money a reference of its own. The time is null if unknown. */
+  /** Sets the capture's reference, which may differ from the hold's, and its time or null. */
   public void isPaidAs(String reference, Instant capturedAt) {
     paymentRef = reference;
     endedAt = capturedAt;
@@ -175,16 +176,20 @@ public class PaymentAuthorization {
     end(AuthorizationStatus.CAPTURED, null, Objects.requireNonNullElse(endedAt, now));
   }
 
-  /** Without money. A release that was begun keeps its reason. */
+  /** Ends the hold without a capture. A release that was begun keeps its reason. */
   public void end(boolean isCancelled, Instant now) {
-    String why = is(AuthorizationStatus.RELEASING) ? reason : isCancelled ? "cancelled" : EXPIRED;
+    String reasonCode =
+        is(AuthorizationStatus.RELEASING) ? reason : isCancelled ? "cancelled" : EXPIRED;
     captureMinor = null;
-    end(why.equals(EXPIRED) ? AuthorizationStatus.LAPSED : AuthorizationStatus.RELEASED, why, now);
+    end(
+        reasonCode.equals(EXPIRED) ? AuthorizationStatus.LAPSED : AuthorizationStatus.RELEASED,
+        reasonCode,
+        now);
   }
 
-  private void end(AuthorizationStatus end, String why, Instant now) {
+  private void end(AuthorizationStatus end, String reasonCode, Instant now) {
     status = end;
-    reason = why;
+    reason = reasonCode;
     dueAt = null;
     endedAt = now;
   }
@@ -193,13 +198,13 @@ public class PaymentAuthorization {
     return status == wanted;
   }
 
-  /** Whether the money is its own. */
+  /** Whether the payment has the reference of this hold or of its capture. */
   public boolean isOf(PaymentFact money) {
     return provider.equals(money.provider())
         && (providerRef.equals(money.providerRef()) || paymentRef.equals(money.providerRef()));
   }
 
-  /** Whether its provider knows it by this id; false for null. */
+  /** Whether the provider knows this hold by the given page id; false for null. */
   public boolean isOnPage(String someProvider, String page) {
     return provider.equals(someProvider)
         && page != null
@@ -210,17 +215,17 @@ public class PaymentAuthorization {
     return amountMinor == totalMinor && currency.equals(inCurrency);
   }
 
-  /** Whether it is being captured, or was captured, with this amount. */
+  /** Whether the hold is being captured, or was captured, with this amount. */
   public boolean hasCapture(long minor) {
     return captureMinor != null && captureMinor == minor;
   }
 
-  /** Whether it waits to be released only because its order had another one. */
+  /** Whether the hold waits to be released only because its order had another hold. */
   public boolean isSpare() {
     return SECOND.equals(reason) && is(AuthorizationStatus.RELEASING) && sentAt == null;
   }
 
-  /** Whether no other work has been begun since the request was made. */
+  /** Whether the status and idempotency key are the same as in this snapshot. */
   public boolean isAsIn(AuthorizationRequest request) {
     return is(request.status()) && keyNumber == request.keyNumber();
   }
@@ -229,16 +234,16 @@ public class PaymentAuthorization {
     return announced == 1;
   }
 
-  /** Whether the provider may have captured it by now. */
+  /** Whether a capture was sent, so that the provider may have taken the money. */
   public boolean isCaptureSent() {
     return is(AuthorizationStatus.CAPTURING) && sentAt != null;
   }
 
   public Instant lapsesAt() {
-    return captureBefore == null ? recordedAt.plus(LONGEST) : captureBefore;
+    return captureBefore == null ? recordedAt.plus(MAX_HOLD_TIME) : captureBefore;
   }
 
-  /** What was given back to the card when it ended; 0 before. */
+  /** The uncaptured amount that was released when the hold ended; 0 until then. */
   long releasedMinor() {
     return status.isLive() ? 0 : amountMinor - Objects.requireNonNullElse(captureMinor, 0L);
   }
@@ -247,7 +252,7 @@ public class PaymentAuthorization {
     return endedAt;
   }
 
-  /** Null when no refund object is known to stand for what was released. */
+  /** The id of the provider's refund object that represents the release; null if none is known. */
   String releaseRef() {
     return releaseRef;
   }
@@ -287,13 +292,13 @@ public class PaymentAuthorization {
         lapsesAt());
   }
 
-  /** For its order's history, with the amount of its capture if it has one. */
-  public MoneyNote note(String type, String why, Arrival arrival) {
+  /** An entry for the order's history, with the capture's amount or otherwise the hold's. */
+  public MoneyNote note(String type, String reasonCode, Arrival arrival) {
     long minor = Objects.requireNonNullElse(captureMinor, amountMinor);
-    return new MoneyNote(type, provider, providerRef, minor, currency, why, arrival);
+    return new MoneyNote(type, provider, providerRef, minor, currency, reasonCode, arrival);
   }
 
-  /** Why it is released, or why its last capture has failed; null for neither. */
+  /** Why the hold is released, or why its last capture failed; otherwise null. */
   public String reason() {
     return reason;
   }

@@ -19,17 +19,17 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StrictJson;
 
 /**
- * Removes personal data from the stored copies of what providers have sent about an order. Nobody
- * knows in which fields a provider puts such data, so only the fields about the money are kept.
+ * Removes personal data from the stored copies of providers' events about an order. A provider may
+ * put such data in any field, so only the fields about the money are kept.
  *
  * <p>Transaction: the caller's, which has locked the order.
  */
 public final class ProviderEventErasure {
 
-  /** The objects in which those fields stand, in our events and in Stripe's. */
+  /** The nested objects that contain the kept fields, in generic events and in Stripe's. */
   private static final Set<String> CONTAINERS = Set.of("data", "event", "object", "metadata");
 
-  private static final Pattern KEPT =
+  private static final Pattern KEPT_FIELDS =
       Pattern.compile(
           "type|id|object|timestamp|created|status|currency|amount(Minor|_total|_received|_refunded)?|captureBefore"
               + "|provider|(provider|refund|dispute)Ref|(order|payment|refund)Id|payment_intent|charge");
@@ -41,11 +41,11 @@ public final class ProviderEventErasure {
   private static final List<String> ORDER_REFERENCES =
       List.of("orderId", "orderReference", "reference", "client_reference_id");
 
-  /** The sources of events that name their provider themselves. */
+  /** The queue sources, whose events name their provider in the body. */
   private static final Set<String> QUEUES = Set.of("queue", "payment-results");
 
-  /** What names the order o by its reference counts only if no other tenant has that reference. */
-  private static final String HAS_REFERENCE_ALONE =
+  /** A match on the reference of order o counts only if no other tenant uses that reference. */
+  private static final String REFERENCE_IS_UNIQUE =
       "NOT EXISTS (SELECT 1 FROM order_reference r WHERE r.reference = o.reference AND r.tenant <> o.tenant)";
 
   private static final String PAYMENTS =
@@ -56,7 +56,7 @@ public final class ProviderEventErasure {
       UNION SELECT p.split_id FROM payment p WHERE p.claimed_order_id = ? AND p.split_id IS NOT NULL
       UNION SELECT p.id FROM customer_order o, payment p
         WHERE o.id = ? AND p.claimed_order_id = o.reference AND p.order_id IS NULL AND\s"""
-          + HAS_REFERENCE_ALONE;
+          + REFERENCE_IS_UNIQUE;
 
   private static final String OTHER_REFERENCES =
       """
@@ -65,7 +65,7 @@ public final class ProviderEventErasure {
       UNION SELECT provider, provider_ref FROM payment_authorization WHERE order_id = ?
       UNION SELECT provider, back_ref FROM money_back WHERE order_id = ?
       UNION SELECT CAST(NULL AS VARCHAR(32)), o.reference FROM customer_order o WHERE o.id = ? AND\s"""
-          + HAS_REFERENCE_ALONE;
+          + REFERENCE_IS_UNIQUE;
 
   private final Database database;
 
@@ -73,17 +73,17 @@ public final class ProviderEventErasure {
     this.database = database;
   }
 
-  /** What a provider calls a payment, page, refund or dispute. The order's own has no provider. */
+  /** A provider's id of a payment, page, refund or dispute, or (no provider) an order number. */
   private record Reference(String provider, String text) {}
 
   private record StoredPayment(Reference reference, String event, boolean isOnlyEvidence) {}
 
-  /** The source is a provider, or a consumer of messages. */
-  private record Copy(String id, String source, String body) {}
+  /** A stored event. Its source is a provider or a message consumer. */
+  private record StoredEvent(String id, String source, String body) {}
 
   /**
-   * Leaves the event of an unreadable payment that is not resolved: nothing else says what money it
-   * is about.
+   * Redacts the events of an order. The event of an unresolved, unreadable payment is left intact,
+   * because it is the only record of that money.
    */
   public void erase(String orderId) {
     List<Reference> references =
@@ -129,10 +129,12 @@ public final class ProviderEventErasure {
                 references.stream().map(one -> JSON.createValue(one.text()).toString()))
             .map(text -> "%" + text.replaceAll("[!%_]", "!$0") + "%")
             .toList();
-    for (Copy copy :
+    for (StoredEvent copy :
         read(
-            sql, row -> new Copy(row.getString(1), row.getString(2), row.getString(3)), patterns)) {
-      if (isOf(copy, orderId, references)) {
+            sql,
+            row -> new StoredEvent(row.getString(1), row.getString(2), row.getString(3)),
+            patterns)) {
+      if (belongsToOrder(copy, orderId, references)) {
         database.execute(
             "UPDATE " + table + " SET body = ? WHERE id = ?", redacted(copy.body()), copy.id());
       }
@@ -140,7 +142,7 @@ public final class ProviderEventErasure {
   }
 
   /** Anybody can choose a payment's reference, so it counts only in the fields that hold one. */
-  private boolean isOf(Copy copy, String orderId, List<Reference> references) {
+  private boolean belongsToOrder(StoredEvent copy, String orderId, List<Reference> references) {
     if (copy.body().toLowerCase(Locale.ROOT).contains(orderId)) {
       return true;
     }
@@ -151,7 +153,7 @@ public final class ProviderEventErasure {
         QUEUES.contains(copy.source())
             ? subject.getString("provider", "")
             : copy.source().replaceFirst("^webhook:", "");
-    String named =
+    String namedOrderId =
         Identifiers.inSmallLetters(
             subject.getString("orderId", inner(subject, "metadata").getString("orderId", "")));
     Stream<Reference> found =
@@ -164,7 +166,7 @@ public final class ProviderEventErasure {
         && read(
                 "SELECT id FROM customer_order WHERE id = ?",
                 row -> true,
-                List.of(Identifiers.isWellFormed(named) ? named : ""))
+                List.of(Identifiers.isWellFormed(namedOrderId) ? namedOrderId : ""))
             .isEmpty();
   }
 
@@ -176,9 +178,9 @@ public final class ProviderEventErasure {
     return database.read(new SqlQuery<>(sql + database.withoutWaiting(), reader), values.toArray());
   }
 
-  /** Of a text that is no JSON object, nothing is kept. */
+  /** Keeps only the allowed fields, and nothing of a body that is not a JSON object. */
   private static String redacted(String body) {
-    return kept(parsed(body)).add("erased", true).build().toString();
+    return keptFields(parsed(body)).add("erased", true).build().toString();
   }
 
   private static JsonObject parsed(String body) {
@@ -189,13 +191,13 @@ public final class ProviderEventErasure {
     }
   }
 
-  private static JsonObjectBuilder kept(JsonObject object) {
+  private static JsonObjectBuilder keptFields(JsonObject object) {
     JsonObjectBuilder kept = JSON.createObjectBuilder();
     object.forEach(
         (name, value) -> {
           if (value instanceof JsonObject inner && CONTAINERS.contains(name)) {
-            kept.add(name, kept(inner));
-          } else if (!(value instanceof JsonStructure) && KEPT.matcher(name).matches()) {
+            kept.add(name, keptFields(inner));
+          } else if (!(value instanceof JsonStructure) && KEPT_FIELDS.matcher(name).matches()) {
             kept.add(name, value);
           }
         });

@@ -6,28 +6,28 @@ import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Sha256;
 
 /**
- * The ids of events follow from what they report, so that a fact which is booked again after a
+ * Derives event ids from the facts that they report, so that a fact which is booked again after a
  * restore of the database has its old id. The rules must never change.
  *
  * <p>An id has the form of a UUID version 7: the time of its order's id, a digit for the type, and
  * a hash. So the indexes of events grow at their end, and an order's events sort together.
  */
 public final class EventIds {
-  /** Of a UUID, up to the dash before its version. */
+  /** The length of a UUID's time prefix, including the dash before the version digit. */
   private static final int TIME_LENGTH = 14;
 
   private EventIds() {}
 
-  /** Of what happens to an order once: it is placed, paid, cancelled or expired. */
+  /** The id of an event that occurs once per order: placed, paid, cancelled or expired. */
   public static String of(String orderId, String type) {
     return derived(orderId, type, "");
   }
 
   /**
-   * Of a refund or dispute that has come to a state and an amount. It goes by the provider's
-   * reference, which a resent webhook always has, and else by our id.
+   * The id of the event that a refund or dispute reached a state and amount. It uses the provider's
+   * reference, which a resent webhook always has, or otherwise our refund id.
    *
-   * @param round how often it was in this state with this amount before
+   * @param round how often the refund or dispute had this state and amount before
    */
   public static String of(String orderId, String type, PaymentReversalFact fact, int round) {
     return derived(
@@ -41,7 +41,7 @@ public final class EventIds {
             String.valueOf(round)));
   }
 
-  /** Of what can happen to an order several times, which the subject tells apart. */
+  /** The id of an event that can recur for an order. The subject identifies the occurrence. */
   public static String derived(String orderId, String type, String subject) {
     String hash = Sha256.hex(String.join("\n", orderId, type, subject));
     return orderId.substring(0, TIME_LENGTH)

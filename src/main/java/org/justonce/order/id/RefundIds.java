@@ -12,46 +12,45 @@ import org.justonce.order.value.ReportedRefund;
 import org.justonce.platform.Identifiers;
 
 /**
- * The ids of refunds follow from their requests. A request that is repeated after a restore of the
- * database so gets its old id, and the provider its old idempotency key. The rules must never
- * change.
+ * Derives refund ids from their requests, so that a request repeated after a database restore gets
+ * the same id, and the same idempotency key at the provider. The rules must never change.
  */
 public final class RefundIds {
 
   private RefundIds() {}
 
   /**
-   * By the reference, else by the idempotency key, else random.
+   * Derives the id from the reference, or otherwise the idempotency key. Without both it is random.
    *
-   * @param before the ids of the order's refunds: a key that has expired may ask for another one
+   * @param usedIds the ids of the order's refunds, since an expired key may request a new refund
    */
-  public static String of(String orderId, AskRefund command, List<String> before) {
+  public static String of(String orderId, AskRefund command, List<String> usedIds) {
     if (command.reference() != null) {
       return derived(orderId, "reference", command.reference());
     }
     return command.key() == null
         ? Identifiers.next()
         : unused(
-            derived(orderId, "key", command.key(), String.valueOf(command.amountMinor())), before);
+            derived(orderId, "key", command.key(), String.valueOf(command.amountMinor())), usedIds);
   }
 
   /**
-   * Of the next refund of an unapplied payment.
+   * The id of the next refund of an unapplied payment.
    *
-   * @param reported by its provider, who remembers the failed refunds that a restore has lost
+   * @param reported the provider's refunds, which include failed refunds that a restore has lost
    */
-  public static String of(Refundable payment, List<String> before, List<ReportedRefund> reported) {
+  public static String of(Refundable payment, List<String> usedIds, List<ReportedRefund> reported) {
     return unused(
         derived(payment.provider(), payment.providerRef(), String.valueOf(payment.leftMinor())),
         Stream.concat(
-                before.stream(),
+                usedIds.stream(),
                 reported.stream()
                     .filter(one -> one.status() == RefundStatus.FAILED)
                     .map(ReportedRefund::refundId))
             .toList());
   }
 
-  /** Of a part of a request, from 0. */
+  /** The id of one part of a refund request. Parts are numbered from 0. */
   public static String ofPart(String requestId, int part) {
     return part == 0 ? requestId : derived(requestId, String.valueOf(part));
   }

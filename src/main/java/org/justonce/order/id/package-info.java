@@ -1,2 +1,2 @@
-/** Ids that follow from their facts, so that they are the same after a restore. */
+/** Derives ids deterministically, so that they are the same after a database restore. */
 package org.justonce.order.id;

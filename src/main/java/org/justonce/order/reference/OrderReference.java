@@ -9,7 +9,7 @@ import java.io.Serializable;
 import java.util.Objects;
 
 /**
- * That an order has a shop's number. Written once; a shop's number may have several orders, of
+ * Links a shop's order number to an order, and never changes. A number may have several orders, of
  * which all but the newest are cancelled or expired.
  */
 @Entity
@@ -29,7 +29,7 @@ public class OrderReference {
   /** For JPA. */
   protected OrderReference() {}
 
-  /** From 1 for the first order. */
+  /** The position among the orders with this number, starting at 1. */
   int attempt() {
     return attempt;
   }
@@ -38,7 +38,7 @@ public class OrderReference {
     return orderId;
   }
 
-  /** The primary key, as JPA wants it. */
+  /** The composite primary key. */
   public static class Key implements Serializable {
 
     private static final long serialVersionUID = 1L;

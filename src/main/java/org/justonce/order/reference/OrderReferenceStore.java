@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.justonce.platform.Database;
 
 /**
- * Which order has the number that a shop gives: one that waits or is paid, for each tenant and
- * number. All methods join the caller's transaction.
+ * Stores shops' order numbers. For each tenant and number, at most one order is unpaid or paid
+ * rather than cancelled or expired. All methods join the caller's transaction.
  */
 @ApplicationScoped
 public class OrderReferenceStore {
@@ -43,10 +43,10 @@ public class OrderReferenceStore {
   }
 
   /**
-   * Gives the number to an order, unless a rival has done so since the newest was read. A rival
-   * that has not yet ended is waited for.
+   * Assigns the number to an order. Returns false if a concurrent transaction has assigned it since
+   * {@code newest} was read, and waits for such a transaction if it is still running.
    *
-   * @param newest as it was read; empty for none
+   * @param newest the result of {@link #newest}
    */
   public boolean give(
       String tenant, String reference, Optional<OrderReference> newest, String orderId) {

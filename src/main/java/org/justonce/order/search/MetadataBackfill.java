@@ -32,23 +32,22 @@ public class MetadataBackfill {
   /** For the container. */
   MetadataBackfill() {}
 
-  /** In this database. */
   @Inject
   public MetadataBackfill(Database database) {
     this.database = database;
   }
 
   /**
-   * Some orders that were read.
+   * The result of scanning one batch of orders.
    *
-   * @param missing the ids of those that have the key, and are not in the index
-   * @param last null when there are no more
+   * @param missing the ids of the orders that have the key, but are not in the index
+   * @param last the position of the batch's last order; null when there are no more orders
    */
   public record Batch(List<String> missing, ListCursor last) {}
 
   private record Row(ListCursor cursor, String metadata) {}
 
-  /** Up to when all orders are indexed by this key. */
+  /** The creation time up to which all orders are indexed by this key. */
   public Instant completeUntil(String key) {
     return new ListQuery("SELECT complete_until FROM indexed_metadata_key")
             .and("metadata_key = ?", key)
@@ -76,7 +75,7 @@ public class MetadataBackfill {
    *
    * @param from exclusive
    * @param until inclusive
-   * @param after the last one of the batch before; null for the first batch
+   * @param after the last order of the previous batch; null for the first batch
    */
   public Batch read(String key, Instant from, Instant until, ListCursor after, int limit) {
     List<Row> rows =
@@ -108,7 +107,7 @@ public class MetadataBackfill {
     return new Batch(missing, rows.size() < limit ? null : rows.get(limit - 1).cursor());
   }
 
-  /** Indexes one order under its lock, so that nothing returns that is being erased. */
+  /** Indexes one order under its lock, so that a concurrent erasure is not undone. */
   public void index(String orderId, String key) {
     database
         .lock(

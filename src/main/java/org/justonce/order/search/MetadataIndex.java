@@ -16,8 +16,8 @@ import org.justonce.platform.SqlChange;
 import org.justonce.setting.Setting;
 
 /**
- * Leads from a metadata value, such as an e-mail address, to its orders. It holds the hashes of the
- * values under the searchable keys; case and spaces do not count.
+ * The index from a metadata value, such as an e-mail address, to its orders. It holds the hashes of
+ * the values under the searchable keys; case and spaces are ignored.
  *
  * <p>Transaction: the caller's.
  */
@@ -28,8 +28,8 @@ public class MetadataIndex {
       "INSERT INTO order_metadata_index (order_id, metadata_key, value_hash) VALUES (?, ?, ?)";
 
   /**
-   * With a value's hash for the question mark. A node of release 1.0.0 erases the metadata and
-   * leaves this index, so the order has the last word.
+   * The first parameter is a value's hash. The order's row is checked too, because a node of
+   * release 1.0.0 erases the metadata without updating this index.
    */
   private static final String HAS_VALUE =
       """
@@ -40,7 +40,7 @@ public class MetadataIndex {
 
   private final List<String> keys;
 
-  /** For the keys in this setting, which are separated by commas. */
+  /** The setting is a comma-separated list of the searchable keys, or {@code none}. */
   @Inject
   public MetadataIndex(@Configured(Setting.ORDER_SEARCHABLE_METADATA) String setting) {
     keys =

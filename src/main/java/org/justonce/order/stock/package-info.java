@@ -1,2 +1,2 @@
-/** Stock levels, as they follow from orders. */
+/** Derives stock levels from orders. */
 package org.justonce.order.stock;

@@ -14,23 +14,23 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.StoredText;
 
 /**
- * Something that changes an order's total and is no product, such as postage or a voucher.
+ * A surcharge or discount on an order's total, such as postage or a voucher.
  *
- * @param label for people, 1 to 64 characters
+ * @param label the text to display, 1 to 64 characters
  * @param amountMinor in minor units of the order's currency; below 0 for a discount; at most
- *     {@value #MOST_MINOR} either way
+ *     {@value #MAX_MINOR} either way
  */
 public record Adjustment(
     @NotNull @Size(min = 1, max = 64) @StoredText String label,
-    @Min(-Adjustment.MOST_MINOR) @Max(Adjustment.MOST_MINOR) long amountMinor) {
+    @Min(-Adjustment.MAX_MINOR) @Max(Adjustment.MAX_MINOR) long amountMinor) {
 
-  private static final long MOST_MINOR = 1_000_000_000_000L;
+  private static final long MAX_MINOR = 1_000_000_000_000L;
 
   static Adjustment read(RequestDocument document) {
     return new Adjustment(document.text("label"), document.int64("amountMinor"));
   }
 
-  /** As they are stored and shown. */
+  /** The adjustments as they are stored, and as the API shows them. */
   public static JsonArray json(List<Adjustment> adjustments) {
     var array = JSON.createArrayBuilder();
     for (Adjustment adjustment : adjustments) {

@@ -12,14 +12,14 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
 /**
- * The command to give money of an order back.
+ * The command to refund part or all of an order.
  *
  * @param amountMinor in minor units of the order's currency; 0 only with returned lines
- * @param reason for people, 1 to 1024 characters; null for none
- * @param reference tells this refund from others of the order: 1 to 64 characters; null when the
+ * @param reason free text, 1 to 1024 characters; null for none
+ * @param reference identifies this refund within the order: 1 to 64 characters; null when the
  *     idempotency key alone does
- * @param returnLines the pieces that came back, each sku once; empty for none
- * @param paymentId of the payment whose money it is to be; null for any
+ * @param returnLines the returned units, each sku once; empty for none
+ * @param paymentId the payment to refund; null for any
  * @param key the idempotency key of the request; null for none
  */
 public record AskRefund(
@@ -31,17 +31,19 @@ public record AskRefund(
     @Size(min = 1, max = 36) @StoredText String paymentId,
     String key) {
 
-  /** Of any payment, without a key. */
+  /** A command that names no payment and has no idempotency key. */
   public AskRefund(
       long amountMinor, String reason, String reference, List<PlaceOrder.Line> returnLines) {
     this(amountMinor, reason, reference, returnLines, null, null);
   }
 
-  /** The same with the key in these fields of a header, quoted or bare. */
-  public AskRefund withKey(List<String> fields) {
-    String bare =
-        fields.isEmpty() ? null : fields.get(0).strip().replaceFirst("^\"(.*?)\"(;.*)?$", "$1");
-    return new AskRefund(amountMinor, reason, reference, returnLines, paymentId, bare);
+  /** Returns a copy with the key from these idempotency header values, quoted or not. */
+  public AskRefund withKey(List<String> headerValues) {
+    String unquoted =
+        headerValues.isEmpty()
+            ? null
+            : headerValues.get(0).strip().replaceFirst("^\"(.*?)\"(;.*)?$", "$1");
+    return new AskRefund(amountMinor, reason, reference, returnLines, paymentId, unquoted);
   }
 
   /**

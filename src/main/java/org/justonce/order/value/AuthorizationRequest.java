@@ -3,13 +3,13 @@ package org.justonce.order.value;
 import java.time.Instant;
 
 /**
- * An authorization as its provider is asked about it.
+ * A snapshot of an authorization hold, for a call that looks it up, captures it or releases it.
  *
- * @param paymentId by which the provider knows it: the id of its page, else its reference
- * @param captureMinor what is to be captured; 0 unless it is capturing
+ * @param paymentId the provider's id of the hold: its page's id, or otherwise its reference
+ * @param captureMinor the amount to capture; 0 if there is no capture
  * @param keyNumber how many idempotency keys are used up
- * @param sentAt when its capture was first sent under this key, or its release; null before
- * @param lapsesAt when it counts as lapsed, also if its provider has named no time
+ * @param sentAt when the release, or the capture with this key, was first sent; null until then
+ * @param lapsesAt when the hold counts as lapsed, even if the provider named no deadline
  */
 public record AuthorizationRequest(
     String id,

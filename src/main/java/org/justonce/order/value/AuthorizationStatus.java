@@ -1,6 +1,6 @@
 package org.justonce.order.value;
 
-/** What has become of money that a provider holds. */
+/** The status of an authorization hold at a payment provider. */
 public enum AuthorizationStatus {
   HELD,
   CAPTURING,

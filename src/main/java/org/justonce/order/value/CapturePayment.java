@@ -4,9 +4,9 @@ import jakarta.validation.constraints.Min;
 import org.justonce.application.json.RequestDocument;
 
 /**
- * The command to take the money that is held for an order.
+ * The command to capture the money that is held for an order.
  *
- * @param amountMinor in minor units of the order's currency, at least 1; null for all
+ * @param amountMinor in minor units of the order's currency, at least 1; null for the full hold
  */
 public record CapturePayment(@Min(1) Long amountMinor) {
 
@@ -16,7 +16,7 @@ public record CapturePayment(@Min(1) Long amountMinor) {
    * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
    */
   public static CapturePayment read(RequestDocument document) {
-    // null is rejected: it may be a shop's missing value, and must not capture all
+    // A JSON null is rejected: it may be a bug in the shop, and must not capture the full amount.
     CapturePayment command =
         new CapturePayment(document.has("amountMinor") ? document.int64("amountMinor") : null);
     document.check(command);
@@ -25,7 +25,7 @@ public record CapturePayment(@Min(1) Long amountMinor) {
     return command;
   }
 
-  /** In minor units. */
+  /** The amount to capture from a hold of the given size, in minor units. */
   public long amountOf(long heldMinor) {
     return amountMinor == null ? heldMinor : amountMinor;
   }

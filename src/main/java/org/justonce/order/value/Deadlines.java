@@ -12,11 +12,11 @@ import java.util.Optional;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.StoredInstant;
 
-/** When an unpaid order is due, and when it expires. Who changes them has locked the order. */
+/** The due date and expiry of an unpaid order. They are changed only under the order's lock. */
 @Embeddable
 public class Deadlines {
 
-  /** The expiry of an invoice without one. It is a time, since clients read one in each order. */
+  /** The expiry of an invoice that never expires. Clients expect a time in every order. */
   public static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 
   @Column(name = "expires_at")
@@ -30,26 +30,26 @@ public class Deadlines {
   @Column(name = "overdue_at")
   private Instant overdueAt;
 
-  /** Null when no provider has to be heard. */
+  /** Why the expiry must wait for a provider's response; null if it need not. */
   @Column(name = "provider_wait")
   @Enumerated(EnumType.STRING)
   private ProviderWait providerWait;
 
-  /** Null until the expiry is put off for that wait; {@link #NEVER} while money is held. */
+  /** The postponed expiry; null until postponed, and {@link #NEVER} while money is on hold. */
   @Column(name = "held_until")
   private Instant heldUntil;
 
   /** For JPA. */
   protected Deadlines() {}
 
-  /** Of a new order; the due date is null unless it is an invoice. */
+  /** The deadlines of a new order; the due date is null unless the order is an invoice. */
   public Deadlines(Instant expiresAt, Instant dueAt) {
     this.expiresAt = expiresAt;
     this.dueAt = dueAt;
     this.overdueAt = dueAt;
   }
 
-  /** As the row of its order has them, for reading only. */
+  /** Reads the deadlines from an order's row. The result must not be persisted. */
   public Deadlines(ResultSet row) throws SQLException {
     expiresAt = row.getTimestamp("expires_at").toInstant();
     dueAt = StoredInstant.of(row.getTimestamp("due_at"));
@@ -57,7 +57,7 @@ public class Deadlines {
         Optional.ofNullable(row.getString("provider_wait")).map(ProviderWait::valueOf).orElse(null);
   }
 
-  /** What is wrong with the dates that an order would have, if anything. */
+  /** Validates an order's dates against each other and the latest allowed expiry. */
   public static List<FieldError> errors(Instant dueAt, Instant expiresAt, Instant latest) {
     if (expiresAt != null
         && (!expiresAt.isAfter(StoredInstant.now()) || expiresAt.isAfter(latest))) {
@@ -70,7 +70,7 @@ public class Deadlines {
         : List.of();
   }
 
-  /** Takes new dates; returns whether one differs. */
+  /** Sets the dates that are not null, and returns whether either one changed. */
   public boolean move(Instant newDueAt, Instant newExpiresAt) {
     boolean movesDue = newDueAt != null && !newDueAt.equals(dueAt);
     boolean movesExpiry = newExpiresAt != null && !newExpiresAt.equals(expiresAt);
@@ -80,24 +80,24 @@ public class Deadlines {
     }
     if (movesExpiry) {
       expiresAt = newExpiresAt;
-      forgetGrace();
+      resetPostponement();
     }
     return movesDue || movesExpiry;
   }
 
-  /** Takes what the order waits for at providers; null for nothing. */
+  /** Sets why the expiry must wait for a provider; null if it need not. */
   public void awaitProvider(ProviderWait wait) {
     if (wait != providerWait) {
       providerWait = wait;
-      forgetGrace();
+      resetPostponement();
     }
   }
 
-  private void forgetGrace() {
+  private void resetPostponement() {
     heldUntil = isSuspended() ? NEVER : null;
   }
 
-  /** Puts the expiry off, once for each wait; returns whether this call did. */
+  /** Postpones the expiry, once per {@link ProviderWait}; returns whether this call did so. */
   public boolean holdForProvider(Instant now, Instant latest) {
     if (providerWait == null || heldUntil != null) {
       return false;
@@ -106,7 +106,7 @@ public class Deadlines {
     return true;
   }
 
-  /** Keeps the order from expiring, or lets it again. */
+  /** Suspends or resumes the order's expiry. */
   public void suspend(boolean suspends) {
     if (suspends != isSuspended()) {
       heldUntil = suspends ? NEVER : null;

@@ -2,11 +2,11 @@ package org.justonce.order.value;
 
 import java.time.Instant;
 
-/** Whether an order waits for its payment. */
+/** The result of checking whether an order can be paid, and how much is due. */
 public sealed interface DueResult {
 
   /**
-   * It does.
+   * The order is waiting for its payment.
    *
    * @param amountMinor what is to be paid, in minor units of the currency, at least 1
    * @param currency an ISO 4217 code
@@ -18,6 +18,6 @@ public sealed interface DueResult {
       long amountMinor, String currency, String reference, Instant expiresAt, boolean manualCapture)
       implements DueResult {}
 
-  /** It does not, or there is no such order. */
+  /** The order is no longer payable, or does not exist. */
   record Refused(Refusal refusal) implements DueResult {}
 }

@@ -5,16 +5,13 @@ import java.util.List;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.OutcomeCatalog;
 
-/** A request that the domain has recognized by its reference, so that it took no second effect. */
+/** A repeated order, refund or capture that the domain recognized, and did not apply again. */
 public enum DuplicateRequest implements Outcome {
-  /** An order. */
   ALREADY_PLACED,
-  /** A refund. */
   REFUND_ALREADY_REQUESTED,
-  /** A capture. */
   CAPTURE_ALREADY_REQUESTED;
 
-  /** Not {@code domain}, whose sum is the number of payments. */
+  /** This is separate from the layer {@code domain}, whose counters add up to the payments. */
   @Override
   public String layer() {
     return "domain_requests";
@@ -25,7 +22,7 @@ public enum DuplicateRequest implements Outcome {
     return true;
   }
 
-  /** All of them. */
+  /** Lists these outcomes for the metrics. */
   @ApplicationScoped
   static class Catalog implements OutcomeCatalog {
     @Override

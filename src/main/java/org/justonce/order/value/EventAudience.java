@@ -5,10 +5,10 @@ import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
 
-/** Those who hear of a tenant's orders beside the topic. */
+/** The recipients of a tenant's order events other than the JMS topic: outbound webhooks. */
 public interface EventAudience {
 
-  /** The types of the events of orders. Add new ones at the end: an event's id has the position. */
+  /** The types of order events. Add new types at the end, because event ids encode the index. */
   List<String> TYPES =
       List.of(
           "order.placed",
@@ -25,9 +25,9 @@ public interface EventAudience {
           "order.capture-failed",
           "order.overdue");
 
-  /** The statement that keeps the event for them. The caller runs it in the event's transaction. */
+  /** The statement that queues the event. The caller runs it in the event's transaction. */
   SqlChange keeping(String tenant, WaitingEvent event);
 
-  /** Whether the event is still kept for one of them. Transaction: mandatory. */
+  /** Whether the event is still stored for some recipient. Transaction: mandatory. */
   boolean keeps(Database database, String orderId, String eventId);
 }

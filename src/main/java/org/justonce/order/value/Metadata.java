@@ -9,46 +9,46 @@ import java.util.regex.Pattern;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.StoredText;
 
-/** Texts by names that a shop wants back with its order; they mean nothing here. */
+/** Validates the key-value strings that a shop attaches to an order for its own use. */
 final class Metadata {
 
-  private static final int MOST = 20;
-  private static final int LONGEST_NAME = 64;
-  private static final int LONGEST_TEXT = 500;
-  private static final Pattern WHOLE_CHARACTERS = Pattern.compile("[^\\p{Cs}]*");
+  private static final int MAX_FIELDS = 20;
+  private static final int MAX_NAME_LENGTH = 64;
+  private static final int MAX_VALUE_LENGTH = 500;
+  private static final Pattern NO_LONE_SURROGATES = Pattern.compile("[^\\p{Cs}]*");
 
   private Metadata() {}
 
-  /** Reads the member {@code metadata}, which may be absent; wrong members are noted. */
+  /** Reads the optional field {@code metadata}, and adds any errors to the document. */
   static JsonObject read(RequestDocument document) {
     return document
         .optionalObject("metadata")
-        .map(texts -> read(document, texts))
+        .map(fields -> read(document, fields))
         .orElse(JsonValue.EMPTY_JSON_OBJECT);
   }
 
-  private static JsonObject read(RequestDocument document, RequestDocument texts) {
-    Set<String> names = texts.names();
-    if (names.size() > MOST) {
-      document.note("metadata", "size", "must have at most " + MOST + " fields");
+  private static JsonObject read(RequestDocument document, RequestDocument fields) {
+    Set<String> names = fields.names();
+    if (names.size() > MAX_FIELDS) {
+      document.note("metadata", "size", "must have at most " + MAX_FIELDS + " fields");
       return JsonValue.EMPTY_JSON_OBJECT;
     }
     var metadata = JSON.createObjectBuilder();
     for (String name : names) {
-      String text = texts.text(name);
-      if (name.length() > LONGEST_NAME || !StoredText.FORM.matcher(name).matches()) {
-        texts.note(
+      String value = fields.text(name);
+      if (name.length() > MAX_NAME_LENGTH || !StoredText.FORM.matcher(name).matches()) {
+        fields.note(
             name,
             "form",
             "must have a name of 1 to "
-                + LONGEST_NAME
+                + MAX_NAME_LENGTH
                 + " characters, without control characters or a space at either end");
-      } else if (text != null && text.length() > LONGEST_TEXT) {
-        texts.note(name, "length", "must have at most " + LONGEST_TEXT + " characters");
-      } else if (text != null && !WHOLE_CHARACTERS.matcher(text).matches()) {
-        texts.note(name, "form", "must not contain broken Unicode");
-      } else if (text != null) {
-        metadata.add(name, text);
+      } else if (value != null && value.length() > MAX_VALUE_LENGTH) {
+        fields.note(name, "length", "must have at most " + MAX_VALUE_LENGTH + " characters");
+      } else if (value != null && !NO_LONE_SURROGATES.matcher(value).matches()) {
+        fields.note(name, "form", "must not contain broken Unicode");
+      } else if (value != null) {
+        metadata.add(name, value);
       }
     }
     return metadata.build();

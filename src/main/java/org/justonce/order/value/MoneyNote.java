@@ -1,15 +1,14 @@
 package org.justonce.order.value;
 
 /**
- * What is to stand in the history of an order about its money.
+ * The content of an entry in an order's history, such as a refund, dispute or capture.
  *
- * @param type as the API shows it, up to 32 characters
- * @param provider whose payment it is about
- * @param providerRef the provider's name of it, up to 255 characters; null for none
- * @param amountMinor in minor units of the currency, below 0 for what is missing; null for none
+ * @param type the entry's type in the API, up to 32 characters
+ * @param providerRef the provider's id of the transaction, up to 255 characters; null for none
+ * @param amountMinor in minor units of the currency, negative for a shortfall; null for none
  * @param currency null for none
  * @param reason a code, up to 64 characters; null for none
- * @param arrival how it came to be known
+ * @param arrival the channel and the actor that reported the change
  */
 public record MoneyNote(
     String type,
@@ -20,7 +19,7 @@ public record MoneyNote(
     String reason,
     Arrival arrival) {
 
-  /** About no amount. */
+  /** A note without an amount. */
   public MoneyNote(
       String type, String provider, String providerRef, String reason, Arrival arrival) {
     this(type, provider, providerRef, null, null, reason, arrival);

@@ -13,34 +13,34 @@ import org.justonce.application.json.TimeMember;
 import org.justonce.platform.StoredText;
 
 /**
- * What a shop may say of its order beside its lines.
+ * The optional fields of a new order.
  *
  * @param reference the shop's own number of the order, 1 to 64 characters in Unicode's form NFC;
  *     null for none
- * @param metadata texts by names, which mean nothing here
- * @param adjustments up to {@value #MOST_ADJUSTMENTS}
- * @param expiresAt until when the pieces are to be reserved; null for as long as is usual
- * @param partialPayments whether payments of any amount add up; else one pays the total
- * @param dueAt makes it an invoice, which stays payable after this time; null for none
+ * @param metadata key-value strings for the shop's own use
+ * @param adjustments up to {@value #MAX_ADJUSTMENTS}
+ * @param expiresAt until when the stock stays reserved; null for the default
+ * @param partialPayments whether payments of any amount add up; otherwise one must be exact
+ * @param dueAt makes the order an invoice, which stays payable after this time; null for none
  * @param manualCapture whether its payment is only held, until the shop captures it
  */
 public record OrderDetails(
-    @Size(min = 1, max = OrderDetails.LONGEST_REFERENCE) @StoredText String reference,
+    @Size(min = 1, max = OrderDetails.MAX_REFERENCE_LENGTH) @StoredText String reference,
     JsonObject metadata,
-    @Size(max = OrderDetails.MOST_ADJUSTMENTS) List<@Valid Adjustment> adjustments,
+    @Size(max = OrderDetails.MAX_ADJUSTMENTS) List<@Valid Adjustment> adjustments,
     Instant expiresAt,
     boolean partialPayments,
     Instant dueAt,
     boolean manualCapture) {
 
-  /** For an order of which nothing more is said. */
+  /** The details of an order without optional fields. */
   public static final OrderDetails NONE =
       new OrderDetails(null, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false, null, false);
 
-  private static final int LONGEST_REFERENCE = 64;
-  private static final int MOST_ADJUSTMENTS = 20;
+  private static final int MAX_REFERENCE_LENGTH = 64;
+  private static final int MAX_ADJUSTMENTS = 20;
 
-  /** Reads them from the members of an order; wrong ones are noted. */
+  /** Reads the optional fields of an order, and adds any errors to the document. */
   static OrderDetails read(RequestDocument document) {
     OrderDetails details =
         new OrderDetails(
@@ -62,7 +62,7 @@ public record OrderDetails(
 
   private static List<Adjustment> adjustments(RequestDocument document) {
     List<Adjustment> adjustments = new ArrayList<>();
-    for (RequestDocument item : document.optionalObjects("adjustments", MOST_ADJUSTMENTS)) {
+    for (RequestDocument item : document.optionalObjects("adjustments", MAX_ADJUSTMENTS)) {
       adjustments.add(Adjustment.read(item));
     }
     return List.copyOf(adjustments);

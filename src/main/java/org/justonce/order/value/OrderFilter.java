@@ -4,15 +4,14 @@ import java.time.Instant;
 import org.justonce.application.TenantScope;
 
 /**
- * Which orders are looked for: those that meet all that is not null.
+ * The criteria of an order search. An order must match every criterion that is not null.
  *
- * @param tenant whose orders
  * @param reference the shop's own number of the order
- * @param providerRef the reference of a payment that has settled the order, or, as long as it has
- *     settled none, claims it; whichever the provider
+ * @param providerRef the reference of a payment at any provider that is applied to the order, or
+ *     that names the order and is applied to none
  * @param createdAfter exclusive
  * @param createdBefore exclusive
- * @param onlyOverdue whether they must be unpaid invoices past their due date
+ * @param onlyOverdue whether the orders must be unpaid invoices past their due date
  */
 public record OrderFilter(
     TenantScope tenant,

@@ -6,7 +6,7 @@ import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
 
 /**
- * Why an order or a payment is refused: one code for each reason, whatever door it came through.
+ * The reasons for rejecting an order, payment or refund. The codes are the same on all channels.
  */
 public enum OrderProblem implements ProblemType {
   ORDER_NOT_FOUND(
@@ -123,7 +123,7 @@ public enum OrderProblem implements ProblemType {
     return description;
   }
 
-  /** The pages of these problems. */
+  /** Lists these problems for their documentation pages. */
   @ApplicationScoped
   public static class Catalog implements ProblemCatalog {
     @Override

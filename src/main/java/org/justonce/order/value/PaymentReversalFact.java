@@ -14,14 +14,11 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.StoredText;
 
 /**
- * What a provider says about money that goes back. Identified by provider, kind and reference.
+ * A provider's report of a refund or dispute, identified by provider, kind and reference.
  *
- * @param change what has happened
- * @param payment whose money it is; its amount is the one that goes back
- * @param reference the provider's name of the refund or dispute, 1 to 255 characters; case matters
- * @param refundId what we call the refund, if it was asked for here and the provider says so; null
- *     for none
- * @param details what else the provider says
+ * @param payment identifies the original payment, but has the refunded or disputed amount
+ * @param reference the provider's id of the refund or dispute, 1 to 255 characters; case matters
+ * @param refundId our id of a refund that was requested here; null unless the provider reports it
  */
 public record PaymentReversalFact(
     Change change,
@@ -31,31 +28,29 @@ public record PaymentReversalFact(
     Details details) {
 
   /**
-   * Each is null when the provider does not say it in a readable form.
+   * The optional fields. Each is null when the provider omits it or sends an unreadable value.
    *
-   * @param occurredAt by the provider's clock; of a refund only if it may be the release of a hold
-   * @param dueBy when the evidence for a dispute must be there
+   * @param occurredAt the provider's timestamp; a refund has one only if it may be a hold's release
+   * @param dueBy the deadline for submitting evidence in a dispute
    * @param reason the code of a dispute's reason or a refund's failure, up to 64 characters
    */
   public record Details(Instant occurredAt, Instant dueBy, String reason) {}
 
-  /** Without details. */
   public PaymentReversalFact(
       Change change, PaymentFact payment, String reference, String refundId) {
     this(change, payment, reference, refundId, new Details(null, null, null));
   }
 
-  /** Who wants it. */
   public enum Kind {
     REFUND,
     DISPUTE
   }
 
-  /** How it stands. */
+  /** The stored state of a refund or dispute. */
   public enum State {
     /** A refund that was made. */
     DONE,
-    /** A refund that could not be made, or came back. */
+    /** A refund that could not be made, or that the bank returned. */
     FAILED,
     /** A dispute that is not decided. */
     OPEN,
@@ -63,21 +58,15 @@ public record PaymentReversalFact(
     LOST
   }
 
-  /** What can happen. */
+  /** The change that a provider's event reports. */
   public enum Change {
-    /** The provider is working on it. */
     REFUND_PENDING("payment.refund-pending", Kind.REFUND, null),
     /** The customer's bank asks about the payment, and has taken nothing. */
     INQUIRY("payment.inquiry", Kind.DISPUTE, null),
-    /** The customer has it back. */
     REFUNDED("payment.refunded", Kind.REFUND, State.DONE),
-    /** The customer does not get it. */
     REFUND_FAILED("payment.refund-failed", Kind.REFUND, State.FAILED),
-    /** The customer's bank wants it back. */
     DISPUTED("payment.disputed", Kind.DISPUTE, State.OPEN),
-    /** It stays where it is. */
     DISPUTE_WON("payment.dispute-won", Kind.DISPUTE, State.WON),
-    /** It is gone. */
     DISPUTE_LOST("payment.dispute-lost", Kind.DISPUTE, State.LOST);
 
     private final String type;
@@ -90,12 +79,12 @@ public record PaymentReversalFact(
       this.state = state;
     }
 
-    /** Which of them an event with this type tells; empty for none. */
+    /** The change that an event of this type reports; empty for other types. */
     public static Optional<Change> of(String type) {
       return Arrays.stream(values()).filter(one -> one.type.equals(type)).findFirst();
     }
 
-    /** The one by which a refund comes to stand so. */
+    /** The change that gives a refund this status. */
     public static Change to(RefundStatus status) {
       return switch (status) {
         case PENDING -> REFUND_PENDING;
@@ -104,7 +93,7 @@ public record PaymentReversalFact(
       };
     }
 
-    /** Whether it changes the books, unlike a pending refund or an inquiry. */
+    /** Whether the change is booked, unlike a pending refund or an inquiry. */
     public boolean isBooked() {
       return state != null;
     }
@@ -113,7 +102,7 @@ public record PaymentReversalFact(
       return kind == Kind.DISPUTE;
     }
 
-    /** Of the event that tells it. */
+    /** The type of the provider event that reports this change. */
     public String type() {
       return type;
     }
@@ -122,12 +111,12 @@ public record PaymentReversalFact(
       return kind;
     }
 
-    /** Null when no money has moved. */
+    /** The state after this change; null when no money has moved. */
     public State state() {
       return state;
     }
 
-    /** How a refund stands after it. */
+    /** The status of a refund after this change. */
     public RefundStatus refundStatus() {
       return switch (this) {
         case REFUND_PENDING -> RefundStatus.PENDING;
@@ -136,32 +125,32 @@ public record PaymentReversalFact(
       };
     }
 
-    /** As the order's history and events call it, such as {@code dispute-won}. */
+    /** The name in the order's history and events, such as {@code dispute-won}. */
     public String code() {
       return type.substring("payment.".length());
     }
   }
 
-  /** Composes the reference: it is the same in every form of Unicode. */
+  /** Normalizes the reference to Unicode NFC, so that equivalent references are equal. */
   public PaymentReversalFact {
     reference = Nfc.of(reference);
   }
 
-  /** Reads the whole fact, as providers send it; wrong members are noted in the document. */
+  /** Reads the data of a provider's event, and adds any errors to the document. */
   public static PaymentReversalFact read(RequestDocument document, Change change, Details details) {
-    String member = change.kind() == Kind.REFUND ? "refundRef" : "disputeRef";
+    String field = change.kind() == Kind.REFUND ? "refundRef" : "disputeRef";
     PaymentReversalFact fact =
         new PaymentReversalFact(
             change,
             PaymentFact.read(document, document.optionalText("orderId")),
-            document.text(member),
+            document.text(field),
             document.optionalText("refundId"),
             details);
     document.check(fact);
     return fact;
   }
 
-  /** The same about the payment that has this provider and reference in the books. */
+  /** Returns a copy that refers to the payment with this provider and reference. */
   public PaymentReversalFact at(String provider, String providerRef) {
     return new PaymentReversalFact(
         change,
@@ -172,17 +161,15 @@ public record PaymentReversalFact(
         details);
   }
 
-  /** The same, naming no order. */
   public PaymentReversalFact withoutOrder() {
     return new PaymentReversalFact(change, payment.withoutOrder(), reference, refundId, details);
   }
 
-  /** The same about the refund that has this id here. */
   public PaymentReversalFact withRefundId(String id) {
     return new PaymentReversalFact(change, payment, reference, id, details);
   }
 
-  /** Its fields in an event of the order. */
+  /** The fields that this fact contributes to an order event. */
   public JsonObjectBuilder json() {
     JsonObjectBuilder json =
         JSON.createObjectBuilder()
@@ -196,7 +183,7 @@ public record PaymentReversalFact(
             .add("refundId", NullableText.of(refundId));
   }
 
-  /** What stands in the order's history about it. */
+  /** The entry for the order's history. */
   public MoneyNote note(Arrival arrival) {
     return new MoneyNote(
         change.code(),

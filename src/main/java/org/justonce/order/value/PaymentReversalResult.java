@@ -1,20 +1,20 @@
 package org.justonce.order.value;
 
-/** What became of a fact about money that was given back or is disputed. */
+/** The result of applying a provider's report of a refund or dispute. */
 public enum PaymentReversalResult {
-  /** It counts, or did before. */
+  /** The report was recorded, now or earlier. */
   TAKEN,
   /**
-   * There is no such order or payment, or the currency is another one. Money whose payment comes
-   * later counts from then on.
+   * The order or payment is unknown, or the currency differs. If the payment arrives later, the
+   * reversal counts from then on.
    */
   UNKNOWN_SUBJECT,
   /**
-   * It names another amount than the refund that it tells of, and does not count; or it counts, and
-   * more is gone than was paid.
+   * Either the amount differs from that of the known refund, and the report was not booked; or it
+   * was booked, and more has now been reversed than was paid.
    */
   OTHER_AMOUNT,
 
-  /** It counts, and is the provider's second refund for one of ours. */
+  /** The report was recorded, but is the provider's second refund for one refund request. */
   DOUBLED
 }

@@ -18,17 +18,17 @@ import org.justonce.platform.StoredText;
  * The part of a split payment that goes to one order.
  *
  * @param amountMinor in minor units of the payment's currency, at least 1
- * @param acceptDifference whether it pays the order though another amount is due
+ * @param acceptDifference whether the share settles the order even if a different amount is due
  */
 public record PaymentShare(
     @NotNull @Size(min = 1, max = 255) @StoredText String orderId,
     @Min(1) long amountMinor,
     boolean acceptDifference) {
 
-  /** Of one split. */
+  /** The maximum number of shares in one split. */
   public static final int MOST = 100;
 
-  /** Reads the field {@code shares}; wrong fields are noted. */
+  /** Reads the field {@code shares}, and adds any errors to the document. */
   public static List<PaymentShare> readAll(RequestDocument document) {
     List<RequestDocument> items = document.objects("shares", MOST);
     if (document.errors().isEmpty() && (items.isEmpty() || items.size() > MOST)) {
@@ -51,7 +51,7 @@ public record PaymentShare(
     return List.copyOf(shares);
   }
 
-  /** As {@link #readAll} reads it. */
+  /** The share in the form that {@link #readAll} reads. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("orderId", orderId)

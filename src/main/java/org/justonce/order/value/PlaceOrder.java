@@ -21,7 +21,7 @@ import org.justonce.platform.StoredText;
  *
  * @param currency an ISO 4217 code
  * @param lines 1 to 100, each sku once
- * @param details what else the shop says
+ * @param details the optional fields
  */
 public record PlaceOrder(
     @NotNull @Size(min = 1, max = 3) @CurrencyCode String currency,
@@ -29,18 +29,18 @@ public record PlaceOrder(
     OrderDetails details) {
 
   /**
-   * So many of a product, or of something that has a name and a price in place of a sku.
+   * A quantity of a catalogue product, or of a custom item with its own name and price.
    *
-   * @param sku null for a line without a product
-   * @param name null for a product, as the price
+   * @param sku null for a custom item
+   * @param name null for a catalogue product, as is the price
    */
   public record Line(
-      @Size(min = 1, max = LONGEST_SKU) @StoredText String sku,
-      @Min(1) @Max(MOST_PIECES) int quantity,
+      @Size(min = 1, max = MAX_SKU_LENGTH) @StoredText String sku,
+      @Min(1) @Max(MAX_QUANTITY) int quantity,
       @Size(min = 1, max = 255) @StoredText String name,
       @Min(0) @Max(PutProduct.MAX_PRICE) Long unitPriceMinor) {
 
-    /** Of a product. */
+    /** A line for a catalogue product. */
     public Line(String sku, int quantity) {
       this(sku, quantity, null, null);
     }
@@ -50,22 +50,22 @@ public record PlaceOrder(
     }
 
     static Line read(RequestDocument document) {
-      List<String> own =
-          Stream.of("name", "unitPriceMinor").filter(member -> !document.isAbsent(member)).toList();
-      if (document.isAbsent("sku") && !own.isEmpty()) {
+      List<String> customFields =
+          Stream.of("name", "unitPriceMinor").filter(field -> !document.isAbsent(field)).toList();
+      if (document.isAbsent("sku") && !customFields.isEmpty()) {
         return new Line(
             null,
-            isWhole(document, "quantity") ? document.int32("quantity") : 0,
+            checkWholeNumber(document, "quantity") ? document.int32("quantity") : 0,
             document.text("name"),
-            isWhole(document, "unitPriceMinor") ? document.int64("unitPriceMinor") : 0);
+            checkWholeNumber(document, "unitPriceMinor") ? document.int64("unitPriceMinor") : 0);
       }
-      own.forEach(
-          member -> document.note(member, "unknown-member", "is only for a line without a sku"));
+      customFields.forEach(
+          field -> document.note(field, "unknown-member", "is only for a line without a sku"));
       return readProduct(document);
     }
 
-    /** Invoices have fractions and negative lines, so their rejection says what to send instead. */
-    private static boolean isWhole(RequestDocument line, String field) {
+    /** Invoices often have fractions and negative lines, so the error says what to send instead. */
+    private static boolean checkWholeNumber(RequestDocument line, String field) {
       BigDecimal number = line.number(field).orElse(BigDecimal.ONE);
       if (number.scale() > 0) {
         line.note(
@@ -84,10 +84,10 @@ public record PlaceOrder(
 
   static final int MAX_LINES = 100;
 
-  private static final int LONGEST_SKU = 64;
-  private static final int MOST_PIECES = 1_000_000;
+  private static final int MAX_SKU_LENGTH = 64;
+  private static final int MAX_QUANTITY = 1_000_000;
 
-  /** An order of which nothing else is said. */
+  /** An order without optional fields. */
   public PlaceOrder(String currency, List<Line> lines) {
     this(currency, lines, OrderDetails.NONE);
   }

@@ -10,13 +10,10 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.justonce.platform.NodeSingleton;
 
-/**
- * Which tenants may use the account at a payment provider: those of its setting {@code tenants},
- * else all.
- */
+/** Restricts a payment provider to the tenants in its setting {@code tenants}, if that is set. */
 @NodeSingleton
 public class ProviderTenants {
-  private static final int MOST_REMEMBERED = 1000;
+  private static final int CACHE_SIZE = 1000;
 
   private final LoadingCache<String, Optional<List<String>>> byProvider;
 
@@ -28,7 +25,7 @@ public class ProviderTenants {
   public ProviderTenants(Function<String, Optional<String>> settings) {
     byProvider =
         Caffeine.newBuilder()
-            .maximumSize(MOST_REMEMBERED)
+            .maximumSize(CACHE_SIZE)
             .executor(Runnable::run)
             .build(
                 provider ->
@@ -37,7 +34,7 @@ public class ProviderTenants {
                         .map(list -> Stream.of(list.split(",", -1)).map(String::strip).toList()));
   }
 
-  /** Empty if the tenant may use it. */
+  /** The rejection if the tenant may not use the provider; otherwise empty. */
   public Optional<Refusal> refusal(String provider, String tenant) {
     return byProvider
         .get(provider)

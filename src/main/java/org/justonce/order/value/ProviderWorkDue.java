@@ -1,4 +1,4 @@
 package org.justonce.order.value;
 
-/** A provider is to be called, as soon as the transaction has committed. */
+/** A CDI event that wakes a provider's background work once the transaction has committed. */
 public record ProviderWorkDue(String provider) {}

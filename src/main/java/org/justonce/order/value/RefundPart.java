@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a request takes from one payment.
+ * The part of a refund request that is taken from one payment.
  *
- * @param id of the refund that it becomes
- * @param made what the provider has made under that id before the database was restored
+ * @param id the id of this part's refund
+ * @param made the refund that the provider made with this id before the database was restored
  */
 public record RefundPart(
     String id, Refundable payment, long amountMinor, Optional<ReportedRefund> made) {
 
   /**
-   * Splits an amount over as few payments as it needs: one of which exactly so much is left, else
-   * the first that has enough, else all in turn.
+   * Splits an amount over payments. It prefers a payment with exactly this refundable amount, then
+   * the first payment with more, and otherwise uses all payments in turn.
    *
    * @return the shares; they add up to less than the amount if there is not enough
    */
@@ -29,12 +29,12 @@ public record RefundPart(
             .map(List::of)
             .orElse(payments);
     List<Refundable> shares = new ArrayList<>();
-    long rest = amountMinor;
+    long unallocatedMinor = amountMinor;
     for (Refundable source : sources) {
-      Refundable share = source.limitedTo(rest);
+      Refundable share = source.limitedTo(unallocatedMinor);
       if (share.leftMinor() > 0) {
         shares.add(share);
-        rest -= share.leftMinor();
+        unallocatedMinor -= share.leftMinor();
       }
     }
     return shares;

@@ -4,19 +4,18 @@ import java.time.Instant;
 import org.justonce.platform.StoredInstant;
 
 /**
- * What a payment provider is asked: to give money of one payment back.
+ * A request to a provider to refund part or all of one payment.
  *
- * @param id ours, the same however often it is asked for
+ * @param id our id of the refund, the same in every attempt
  * @param orderId null for an unapplied payment
- * @param provider its name
  * @param providerRef the provider's reference of the payment
  * @param amountMinor in minor units of the currency
- * @param reason for people; null for none
- * @param keyNumber above 0 when an earlier release has sent it under several keys
- * @param askedAt when it was requested here
- * @param firstTriedAt when it was first sent; null until then
- * @param isToBeSent false when the provider has it, or an operator must look
- * @param refundRef the provider's id of it; null until that is known
+ * @param reason free text; null for none
+ * @param keyNumber above 0 when an earlier release sent the refund under several keys
+ * @param askedAt when the refund was requested here
+ * @param firstTriedAt when the refund was first sent; null until then
+ * @param isToBeSent false once the provider has the refund, or an operator must decide
+ * @param refundRef the provider's id of the refund; null until it is known
  */
 public record RefundRequest(
     String id,
@@ -33,15 +32,15 @@ public record RefundRequest(
     String refundRef) {
 
   /**
-   * Since when the provider may know its key. A restore may have lost that it was sent, so only the
-   * provider's list of refunds shows that it was not.
+   * The earliest time at which the provider may have seen the idempotency key. A restore may have
+   * lost an attempt, so this is the request time unless the provider's list lacks the refund.
    */
   public Instant keyUsedSince(boolean isKnownToBeUnlisted) {
     Instant first = firstTriedAt == null ? StoredInstant.now() : firstTriedAt;
     return isKnownToBeUnlisted || first.isBefore(askedAt) ? first : askedAt;
   }
 
-  /** Whether the provider means this refund. */
+  /** Whether the provider's report is about this refund. */
   public boolean isReportedBy(PaymentReversalFact fact) {
     return id.equals(fact.refundId()) || fact.reference().equals(refundRef);
   }

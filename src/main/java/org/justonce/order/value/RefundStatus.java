@@ -1,11 +1,11 @@
 package org.justonce.order.value;
 
-/** How far a refund is. */
+/** The status of a refund. */
 public enum RefundStatus {
-  /** Asked for; the provider has not said yet how it ended. */
+  /** The refund was requested, and the provider has not reported its result yet. */
   PENDING,
-  /** The customer has the money back, or will without anybody doing more. */
+  /** The customer has the money back, or will get it without further action. */
   DONE,
-  /** It was not made, and the money is still here. */
+  /** The refund was not made, and the merchant still has the money. */
   FAILED
 }

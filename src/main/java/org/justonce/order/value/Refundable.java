@@ -1,17 +1,15 @@
 package org.justonce.order.value;
 
 /**
- * A payment of which something can be given back.
+ * A payment, and the amount of it that can still be refunded.
  *
- * @param paymentId ours
- * @param provider its name
- * @param providerRef what the provider calls the payment
- * @param leftMinor how much is neither given back, nor held by a dispute, nor to be given back
- *     soon; in minor units
+ * @param paymentId our id of the payment
+ * @param providerRef the provider's reference of the payment
+ * @param leftMinor the amount not refunded, being refunded or disputed, in minor units
  */
 public record Refundable(String paymentId, String provider, String providerRef, long leftMinor) {
 
-  /** For a return without money. */
+  /** The placeholder for a return of goods without a refund of money. */
   public static final Refundable NOTHING = new Refundable("", "none", "none", 0);
 
   public Refundable limitedTo(long minor) {

@@ -2,28 +2,19 @@ package org.justonce.order.value;
 
 import org.justonce.platform.ProblemType;
 
-/**
- * A refusal, which leaves all as it was.
- *
- * @param problem the reason
- * @param detail a sentence for the caller
- */
+/** The rejection of a command, which changed nothing. The detail is a sentence for the caller. */
 public record Refusal(ProblemType problem, String detail) {
 
   public static Refusal orderNotFound(String orderId) {
     return new Refusal(OrderProblem.ORDER_NOT_FOUND, "No order has the id '" + orderId + "'.");
   }
 
-  /**
-   * An order is not settled by money that the customer has again, or may get.
-   *
-   * @param missingMinor how much of it is gone
-   */
-  public static Refusal moneyIsGone(long amountMinor, String currency, long missingMinor) {
+  /** Rejects applying a payment of which {@code reversedMinor} is refunded or disputed. */
+  public static Refusal moneyIsGone(long amountMinor, String currency, long reversedMinor) {
     return new Refusal(
         OrderProblem.PAYMENT_STATE_CONFLICT,
         "Of the payment's %d %s, %d %s were refunded or are disputed, in minor units. Accept the difference to apply it anyway."
-            .formatted(amountMinor, currency, missingMinor, currency));
+            .formatted(amountMinor, currency, reversedMinor, currency));
   }
 
   public static Refusal paymentNotFound(String paymentId) {

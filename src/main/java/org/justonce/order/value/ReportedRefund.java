@@ -1,10 +1,10 @@
 package org.justonce.order.value;
 
 /**
- * A refund as its provider has last reported it, whoever has asked for it.
+ * A refund as its provider has last reported it, whether or not it was requested here.
  *
- * @param refundRef the provider's id
- * @param refundId ours; null when the provider names none
+ * @param refundRef the provider's id of the refund
+ * @param refundId our id of the refund; null when the provider names none
  */
 public record ReportedRefund(
     String refundRef, String refundId, long amountMinor, RefundStatus status) {}

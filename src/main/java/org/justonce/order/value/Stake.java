@@ -1,14 +1,14 @@
 package org.justonce.order.value;
 
 /**
- * What an operator's decision is about. Amounts are in minor units.
+ * The money at stake in an operator's decision, in minor units, for the approval threshold.
  *
- * @param orderId null for none, or for several
- * @param amountMinor the money that it moves
- * @param minor what of it rests on the operator's word alone
- * @param earlierMinor what operators have decided in the same direction for this order, or for this
- *     payment if it names none
- * @param currency {@link #UNKNOWN} when nobody can read how much it is
+ * @param orderId null when the decision concerns no order, or several
+ * @param amountMinor the amount that the decision moves
+ * @param minor the amount that nobody but the operator vouches for
+ * @param earlierMinor the sum of operators' earlier decisions in the same direction (in or out) for
+ *     this order, or for this payment if it names no order
+ * @param currency {@link #UNKNOWN} when the payment's amount is unreadable
  */
 public record Stake(
     String orderId,

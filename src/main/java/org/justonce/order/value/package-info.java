@@ -1,2 +1,2 @@
-/** Commands and values. They know no entity and no service. */
+/** The commands and value objects of orders. They depend on no entity and no service. */
 package org.justonce.order.value;
