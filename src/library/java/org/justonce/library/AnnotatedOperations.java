@@ -17,99 +17,101 @@ import org.justonce.idempotency.ProtectedOperationCheck;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.SetupException;
 
-/** Reads from a class which of its methods {@link Idempotent} is meant to protect. */
+/**
+ * Finds the methods of a class that {@link Idempotent} protects, and reports misplaced annotations.
+ */
 final class AnnotatedOperations {
 
-  /**
-   * Begins the names of the supertypes and annotations of classes that take requests or messages.
-   */
-  private static final Pattern OF_AN_ENDPOINT =
+  /** Matches the supertypes and annotations of classes that receive requests or messages. */
+  private static final Pattern ENDPOINT_TYPE_PREFIX =
       Pattern.compile(
           "jakarta\\.(ws\\.rs|servlet|jws|websocket|jms)\\.|org\\.springframework\\.(web\\.|stereotype\\.Controller)");
 
   private AnnotatedOperations() {}
 
-  /** Whether the method is annotated, itself or by its class, and takes unsafe requests. */
+  /** Whether the method or its class is annotated, and the HTTP method is unsafe, such as POST. */
   static boolean isProtected(Class<?> type, Method method) {
     return (isAnnotated(method) || isAnnotated(type))
         && httpMethod(type, method).filter(name -> !KeyHeader.isSafe(name)).isPresent();
   }
 
-  /** Whether the method hands the request on to a sub-resource. */
-  static boolean isLocator(Class<?> type, Method method) {
+  static boolean isSubResourceLocator(Class<?> type, Method method) {
     return method.isAnnotationPresent(Path.class) && httpMethod(type, method).isEmpty();
   }
 
   /**
-   * Checks that Jakarta REST can read each annotation of the class. On a provider or an application
-   * it is a name binding. On a service it does no harm, and is only logged.
+   * Checks that each {@code @Idempotent} in the class is where Jakarta REST reads it. On a provider
+   * or an application, the annotation is a name binding. On a service it is harmless, and only
+   * logged.
    *
-   * @throws SetupException for one on a controller, a servlet or a sub-resource locator, which
-   *     would take requests unprotected, unless the application has chosen the behaviour of 1.0.0
+   * @throws SetupException if the annotation is on a controller, a servlet or a sub-resource
+   *     locator, which would run unprotected, unless the application has chosen the behaviour of
+   *     1.0.0
    */
   static void requireNoneMisplaced(Class<?> type) {
     if (Modifier.isAbstract(type.getModifiers())) {
       return;
     }
-    List<String> inherited = ProtectedOperationCheck.unprotectedIn(type);
-    if (!inherited.isEmpty()) {
-      report(String.join(". ", inherited) + ".", true);
+    List<String> unprotectedMethods = ProtectedOperationCheck.unprotectedIn(type);
+    if (!unprotectedMethods.isEmpty()) {
+      report(String.join(". ", unprotectedMethods) + ".", true);
     }
     boolean isResource =
         Stream.of(type.getMethods()).anyMatch(method -> httpMethod(type, method).isPresent());
     for (Method method : type.getDeclaredMethods()) {
       if (isAnnotated(method) && httpMethod(type, method).isEmpty()) {
         report(
-            misplaced(type.getName() + "." + method.getName()),
-            isLocator(type, method) || (!isResource && isEndpoint(type)));
+            misplacedMessage(type.getName() + "." + method.getName()),
+            isSubResourceLocator(type, method) || (!isResource && isEndpoint(type)));
       }
     }
     if (isAnnotated(type)
-        && ancestry(type).noneMatch(one -> one.getName().startsWith("jakarta.ws.rs."))
+        && typeHierarchy(type).noneMatch(one -> one.getName().startsWith("jakarta.ws.rs."))
         && !isResource) {
-      report(misplaced(type.getName()), isEndpoint(type));
+      report(misplacedMessage(type.getName()), isEndpoint(type));
     }
   }
 
   private static boolean isEndpoint(Class<?> type) {
     Stream<Class<?>> annotations =
-        Stream.<AnnotatedElement>concat(ancestry(type), Stream.of(type.getMethods()))
+        Stream.<AnnotatedElement>concat(typeHierarchy(type), Stream.of(type.getMethods()))
             .flatMap(element -> Stream.of(element.getAnnotations()))
             .map(Annotation::annotationType);
-    return Stream.concat(ancestry(type), annotations)
-        .anyMatch(one -> OF_AN_ENDPOINT.matcher(one.getName()).lookingAt());
+    return Stream.concat(typeHierarchy(type), annotations)
+        .anyMatch(one -> ENDPOINT_TYPE_PREFIX.matcher(one.getName()).lookingAt());
   }
 
   private static void report(String fault, boolean takesRequests) {
     if (takesRequests && !Compatibility.readVersion100()) {
       throw new SetupException("Justonce cannot start. " + fault + Compatibility.HINT);
     }
-    Warnings.once(fault);
+    Warnings.logOnce(fault);
   }
 
-  private static String misplaced(String name) {
+  private static String misplacedMessage(String name) {
     return "@Idempotent on "
         + name
         + " would protect nothing. Put it on a Jakarta REST method with @POST, @PUT, @PATCH or"
         + " @DELETE. "
-        + ContainerCheck.GATEWAY;
+        + ContainerCheck.GATEWAY_HINT;
   }
 
-  /** Logs the protected operations that are neither {@code @Transactional} nor of an EJB. */
-  static void reportThoseWithoutTransaction(Class<?> type, TransactionBoundaries boundaries) {
+  /** Logs the protected operations that are neither {@code @Transactional} nor EJB methods. */
+  static void warnIfNotTransactional(Class<?> type, TransactionBoundaries boundaries) {
     Stream.of(type.getMethods())
         .filter(method -> !Modifier.isAbstract(type.getModifiers()) && !method.isBridge())
-        .filter(method -> isProtected(type, method) && !boundaries.includes(type, method))
+        .filter(
+            method -> isProtected(type, method) && !boundaries.requiresTransaction(type, method))
         .forEach(
             method ->
-                Warnings.once(
+                Warnings.logOnce(
                     method,
                     "is @Idempotent without a transaction. Add @Transactional, so that it saves the same with and without a key."));
   }
 
-  /** That of the method, or of one that it overrides. */
+  /** The HTTP method declared on the Java method, or on a method that it overrides. */
   private static Optional<String> httpMethod(Class<?> type, Method method) {
-    return ancestry(type)
+    return typeHierarchy(type)
         .flatMap(one -> Stream.of(one.getDeclaredMethods()))
         .filter(declared -> declared.equals(method) || overrides(method, declared))
         .flatMap(declared -> Stream.of(declared.getAnnotations()))
@@ -118,22 +120,24 @@ final class AnnotatedOperations {
         .findFirst();
   }
 
-  /** A parameter of a generic declaration has a wider type. */
+  /** Accepts wider parameter types in {@code declared}, because that method may be generic. */
   private static boolean overrides(Method method, Method declared) {
-    Class<?>[] own = method.getParameterTypes();
-    Class<?>[] inherited = declared.getParameterTypes();
+    Class<?>[] parameterTypes = method.getParameterTypes();
+    Class<?>[] inheritedTypes = declared.getParameterTypes();
     return declared.getDeclaringClass() != method.getDeclaringClass()
         && declared.getName().equals(method.getName())
-        && own.length == inherited.length
-        && IntStream.range(0, own.length).allMatch(i -> inherited[i].isAssignableFrom(own[i]));
+        && parameterTypes.length == inheritedTypes.length
+        && IntStream.range(0, parameterTypes.length)
+            .allMatch(i -> inheritedTypes[i].isAssignableFrom(parameterTypes[i]));
   }
 
-  private static Stream<Class<?>> ancestry(Class<?> type) {
+  private static Stream<Class<?>> typeHierarchy(Class<?> type) {
     List<Class<?>> parents = new ArrayList<>(List.of(type.getInterfaces()));
     if (type.getSuperclass() != null) {
       parents.add(0, type.getSuperclass());
     }
-    return Stream.concat(Stream.of(type), parents.stream().flatMap(AnnotatedOperations::ancestry));
+    return Stream.concat(
+        Stream.of(type), parents.stream().flatMap(AnnotatedOperations::typeHierarchy));
   }
 
   private static boolean isAnnotated(AnnotatedElement element) {

@@ -28,9 +28,10 @@ import org.justonce.platform.LayersUnit;
 import org.justonce.platform.SetupException;
 
 /**
- * Reaches a persistence unit that the library cannot see. Open Liberty shows a unit in an EJB jar
- * to that module alone, and not to a jar in the EAR's {@code lib}. So the server injects a bare
- * instance of one of the module's own beans, and the library takes its entity manager.
+ * Obtains the entity manager of a persistence unit that is not visible to the library. Open Liberty
+ * shows a unit in an EJB jar only to that module, and not to a jar in the EAR's {@code lib}. So the
+ * library creates one of the module's own beans, and reads the entity manager that the server
+ * injects.
  */
 final class BorrowedUnit {
 
@@ -44,8 +45,8 @@ final class BorrowedUnit {
 
   private final Queue<Candidate> candidates = new ConcurrentLinkedQueue<>();
 
-  /** Notes the entity managers of a bean that can be made without arguments. */
-  void lookAt(Class<?> bean) {
+  /** Remembers the {@code @PersistenceContext} fields of a bean with a no-argument constructor. */
+  void addCandidates(Class<?> bean) {
     if (bean.getName().startsWith("org.justonce.")
         || Modifier.isAbstract(bean.getModifiers())
         || Stream.of(bean.getDeclaredConstructors()).allMatch(one -> one.getParameterCount() > 0)) {
@@ -65,12 +66,14 @@ final class BorrowedUnit {
 
   private record Candidate(Class<?> bean, Field field, String unitName) {}
 
-  /** Takes the place of the library's own reference, where that is needed and the unit is clear. */
-  void offer(AfterBeanDiscovery event, BeanManager beans) {
+  /**
+   * Replaces the library's entity manager in an EAR on Open Liberty, if the unit is unambiguous.
+   */
+  void registerEntityManager(AfterBeanDiscovery event, BeanManager beans) {
     if (!HostApplication.isOnLiberty() || HostApplication.isInAWar()) {
       return;
     }
-    choose()
+    chooseCandidate()
         .ifPresent(
             chosen ->
                 event
@@ -82,16 +85,16 @@ final class BorrowedUnit {
                     .createWith(context -> borrow(chosen.bean(), chosen.field(), beans)));
   }
 
-  private Optional<Candidate> choose() {
-    Optional<String> named = ConfigProvider.getConfig().getOptionalValue(SETTING, String.class);
+  private Optional<Candidate> chooseCandidate() {
+    Optional<String> unitName = ConfigProvider.getConfig().getOptionalValue(SETTING, String.class);
     Optional<Candidate> found =
         candidates.stream()
-            .filter(one -> named.map(one.unitName()::equals).orElseGet(() -> isTheOnlyUnit(one)))
+            .filter(one -> unitName.map(one.unitName()::equals).orElseGet(() -> isTheOnlyUnit(one)))
             .min(Comparator.comparing(one -> one.bean().getName()));
-    if (named.isPresent() && found.isEmpty()) {
+    if (unitName.isPresent() && found.isEmpty()) {
       throw new SetupException(
           "Justonce cannot start. %s is %s, but no bean has a field with @PersistenceContext(unitName = \"%2$s\")."
-              .formatted(SETTING, named.get()));
+              .formatted(SETTING, unitName.get()));
     }
     return found;
   }
@@ -100,14 +103,14 @@ final class BorrowedUnit {
     return Descriptors.find(candidate.bean().getClassLoader(), "persistence.xml", UNIT).size() == 1;
   }
 
-  /** Without its annotations, so that CDI gives it nothing, and calls none of its methods. */
+  /** Removes the bean's annotations first, so that CDI injects no beans and runs no callbacks. */
   private static <T> EntityManager borrow(Class<T> bean, Field field, BeanManager beans) {
     InjectionTargetFactory<T> factory =
         beans.getInjectionTargetFactory(beans.createAnnotatedType(bean));
-    AnnotatedTypeConfigurator<T> bare = factory.configure().removeAll();
-    bare.constructors().forEach(AnnotatedConstructorConfigurator::removeAll);
-    bare.methods().forEach(AnnotatedMethodConfigurator::removeAll);
-    bare.fields().forEach(one -> one.remove(Inject.class::isInstance));
+    AnnotatedTypeConfigurator<T> plainType = factory.configure().removeAll();
+    plainType.constructors().forEach(AnnotatedConstructorConfigurator::removeAll);
+    plainType.methods().forEach(AnnotatedMethodConfigurator::removeAll);
+    plainType.fields().forEach(one -> one.remove(Inject.class::isInstance));
     InjectionTarget<T> target = factory.createInjectionTarget(null);
     CreationalContext<T> context = beans.createCreationalContext(null);
     T instance = target.produce(context);

@@ -9,8 +9,8 @@ import java.io.Serializable;
 import java.util.Optional;
 
 /**
- * Shows {@link KeyedWork} the calls that would begin a transaction if the request had no key.
- * Stands inside the container's own handling of the transaction.
+ * Passes to {@link KeyedWork} each bean call that would begin a transaction if the request had no
+ * idempotency key. Runs inside the container's transaction interceptor.
  */
 @Interceptor
 @RequiresTransaction
@@ -22,7 +22,7 @@ class BoundaryInterceptor implements Serializable {
   @Inject private KeyedTransactions transactions;
 
   @AroundInvoke
-  Object enclose(InvocationContext call) throws Exception {
+  Object intercept(InvocationContext call) throws Exception {
     Optional<KeyedWork> work = transactions.current();
     return work.isPresent() ? work.get().call(call) : call.proceed();
   }

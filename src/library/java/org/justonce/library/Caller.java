@@ -9,11 +9,11 @@ import org.justonce.platform.CallerTenant;
 import org.justonce.platform.ProblemException;
 
 /**
- * Who sends a request, as its filters have said so far.
+ * The identity of a request's sender, as the filters have set it so far.
  *
- * @param security which only a filter replaces; the operation may log in or out within it
- * @param name of the principal; null for none
- * @param keyScope as {@link CallerTenant#keyScope}; null for none
+ * @param security the security context, which only a filter replaces; a login or logout keeps it
+ * @param name the principal's name, or null
+ * @param keyScope the {@link CallerTenant#keyScope} of the caller's idempotency keys, or null
  */
 record Caller(SecurityContext security, String name, String keyScope) {
 
@@ -31,7 +31,9 @@ record Caller(SecurityContext security, String name, String keyScope) {
     }
   }
 
-  /** Whether the request has been given another principal or tenant since. */
+  /**
+   * Whether the request got another principal or tenant between this snapshot and the later one.
+   */
   boolean wasReplacedBy(Caller later) {
     return Objects.equals(name, later.name)
         ? !Objects.equals(keyScope, later.keyScope)

@@ -12,10 +12,10 @@ class Compatibility {
 
   private static final String SETTING = "justonce.idempotency.compatibility";
 
-  /** Ends a log entry about something that 1.0.0 did differently. */
+  /** The last sentence of a log entry about behaviour that differs from version 1.0.0. */
   static final String HINT = " For the behaviour of 1.0.0, set " + SETTING + "=1.0.0.";
 
-  /** Ends a log entry about something that 1.1.0 did differently. */
+  /** The last sentence of a log entry about behaviour that differs from version 1.1.0. */
   static final String HINT_FOR_110 = " For the behaviour of 1.1.0, set " + SETTING + "=1.1.0.";
 
   private final String version = readVersion();
@@ -25,13 +25,15 @@ class Compatibility {
     return version.equals("1.0.0");
   }
 
-  /** Whether it has chosen that of 1.1.0, which detaches entities with a required key too. */
+  /**
+   * Whether the application has chosen 1.1.0, which detaches entities even if a key is required.
+   */
   boolean isVersion110() {
     return version.equals("1.1.0");
   }
 
   /**
-   * Reads the setting, for code that runs before beans exist.
+   * Like {@link #isVersion100}, for code that runs before beans exist.
    *
    * @throws SetupException for an unknown version
    */
@@ -40,7 +42,7 @@ class Compatibility {
   }
 
   private static String readVersion() {
-    String version = configured().orElse("").strip();
+    String version = configuredVersion().orElse("").strip();
     if (!List.of("", "1.0.0", "1.1.0").contains(version)) {
       throw new SetupException(
           "Justonce cannot start. %s must be 1.0.0 or 1.1.0, not %s.".formatted(SETTING, version));
@@ -48,7 +50,7 @@ class Compatibility {
     return version;
   }
 
-  private static Optional<String> configured() {
+  private static Optional<String> configuredVersion() {
     try {
       return ConfigProvider.getConfig().getOptionalValue(SETTING, String.class);
     } catch (IllegalStateException noImplementationOfConfig) {

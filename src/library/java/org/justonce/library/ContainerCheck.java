@@ -4,14 +4,13 @@ import jakarta.servlet.ServletContextListener;
 import org.justonce.platform.SetupException;
 
 /**
- * Stops an application that has the library and no CDI container, such as one on Spring Boot or
- * Tomcat: nothing there would read the annotation. Spring Boot makes an instance because the jar
- * names it, and does so in spite of lazy initialization because it is a listener.
+ * Fails the start of an application without a CDI container, such as Spring Boot or Tomcat, where
+ * nothing would read {@code @Idempotent}. Spring Boot creates this class as an auto-configuration.
+ * Because the class is a listener, that also happens with lazy initialization.
  */
 class ContainerCheck implements ServletContextListener {
 
-  /** The way out for whatever is no Jakarta REST operation. */
-  static final String GATEWAY =
+  static final String GATEWAY_HINT =
       "To protect another kind of endpoint, such as Spring MVC's, put the Justonce gateway in front"
           + " of it.";
 
@@ -21,8 +20,8 @@ class ContainerCheck implements ServletContextListener {
     requireContainer();
   }
 
-  /** A CDI container has loaded the library's extension. */
-  static void containerFound() {
+  /** Called when a CDI container has loaded the library's extension. */
+  static void recordContainerFound() {
     hasContainer = true;
   }
 
@@ -31,7 +30,7 @@ class ContainerCheck implements ServletContextListener {
       throw new SetupException(
           "Justonce cannot start. justonce-layers needs a Jakarta EE server with CDI and Jakarta"
               + " REST, or @Idempotent would protect nothing. Remove the dependency. "
-              + GATEWAY);
+              + GATEWAY_HINT);
     }
   }
 }

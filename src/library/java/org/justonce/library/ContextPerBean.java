@@ -9,152 +9,154 @@ import java.util.Optional;
 
 /**
  * Emulates a persistence context for each outermost transactional bean, although all beans share
- * the transaction of the key. The context is flushed and cleared when such a bean returns, as its
- * commit would do without a key.
+ * the transaction in which the idempotency key is claimed. The context is flushed and cleared when
+ * such a bean returns, as its commit would do without a key.
  *
  * <p>A transactional operation is its own outermost bean, so that is all that happens to it. The
- * rest of this class serves released programs whose operations have no transaction:
+ * rest of this class serves applications written for earlier releases, whose operations have no
+ * transaction:
  *
  * <ul>
- *   <li>One that writes outside its beans counts on the key's transaction, as version 1.0.0
- *       allowed. All its changes are saved, or it is rejected if that would not give the result of
- *       1.0.0.
- *   <li>Any other loses its changes to detached entities, as it does without a key, and as version
- *       1.1.0 has promised.
+ *   <li>An operation that writes outside its beans relies on the key's transaction, as version
+ *       1.0.0 allowed. All its changes are saved, or it is rejected if that would not give the
+ *       result of 1.0.0.
+ *   <li>Any other operation loses its changes to detached entities, as it does without a key, and
+ *       as version 1.1.0 has promised.
  * </ul>
  */
 final class ContextPerBean {
 
-  /** What becomes of the entities when an outermost bean returns. */
+  /** What happens to the managed entities when an outermost bean returns. */
   private enum Mode {
-    /** They are flushed and detached. */
+    /** The entities are flushed and detached. */
     DETACH,
     /**
-     * They are flushed and stay managed, since somebody may count on that: an operation that never
-     * runs without a key, or code that runs in the bean's transaction after the bean.
+     * The entities are flushed and stay managed. An operation that requires a key may rely on that,
+     * and so may code that runs after the bean in the bean's transaction.
      */
-    WATCH,
-    /** Nothing: the transaction of the key is the operation's own. */
-    LEAVE
+    KEEP_MANAGED,
+    /** The entities are left alone, as if the operation had begun the key's transaction itself. */
+    UNTOUCHED
   }
 
   private final Method operation;
   private final EntityManager entityManager;
   private final ManagedEntities managed;
   private final DetachedEntities detached;
-  private final UnseenBeans unseen;
+  private final UninterceptedBeans unintercepted;
   private final FlushModeType flushMode;
   private final boolean keyRequired;
 
   private Mode mode;
 
-  /**
-   * Whether the operation is known to count on the key's transaction, so that nothing is detached.
-   */
+  /** Whether the operation is known to rely on the key's transaction. Then nothing is detached. */
   private boolean sharesContext;
 
-  /**
-   * Whether it has persisted or removed before its first bean, so that nothing was ever detached.
-   */
+  /** Whether the operation persisted or removed an entity before it called its first bean. */
   private boolean ownsTransaction;
 
-  private boolean calledABean;
-  private boolean inABean;
+  private boolean beanCalled;
+  private boolean insideBean;
   private boolean ended;
   private boolean wroteOutsideBeans;
-  private boolean wroteInABean;
+  private boolean wroteInsideBean;
 
   ContextPerBean(
       Method operation,
       EntityManager entityManager,
-      UnseenBeans unseen,
+      UninterceptedBeans unintercepted,
       boolean keyRequired,
       Compatibility compatibility) {
     this.operation = operation;
     this.entityManager = entityManager;
     this.managed = new ManagedEntities(entityManager);
     this.detached = new DetachedEntities(managed);
-    this.unseen = unseen;
+    this.unintercepted = unintercepted;
     this.flushMode = entityManager.getFlushMode();
     this.keyRequired = keyRequired;
     this.sharesContext = keyRequired && !compatibility.isVersion110();
-    if (unseen.exist() || !managed.areKnown()) {
-      mode = Mode.LEAVE;
+    if (unintercepted.hasUninterceptedEjb() || !managed.isProviderSupported()) {
+      mode = Mode.UNTOUCHED;
     } else {
-      mode = keyRequired || unseen.observeBeforeCompletion() ? Mode.WATCH : Mode.DETACH;
+      mode =
+          keyRequired || unintercepted.hasBeforeCompletionObserver()
+              ? Mode.KEEP_MANAGED
+              : Mode.DETACH;
       if (!keyRequired) {
         keepQueriesFromFlushing();
       }
     }
   }
 
-  /** Follows the queries of an operation that has no transaction of its own. */
+  /** Starts to observe the queries of an operation that has no transaction of its own. */
   void watchQueries() {
-    if (mode != Mode.LEAVE && !sharesContext) {
+    if (mode != Mode.UNTOUCHED && !sharesContext) {
       managed.beforeEachQuery(this::beforeQuery);
     }
   }
 
   /**
-   * A new row is saved in any case, so the query may see it. Whether a change is saved is known
-   * only at the end, so the query misses it.
+   * Flushes if there are inserts or deletes, because they are always saved. Whether updates alone
+   * are saved is decided when the operation ends, so the query does not see them.
    */
   private void beforeQuery() {
-    if (ended || (keyRequired && !calledABean)) {
+    if (ended || (keyRequired && !beanCalled)) {
       return;
     }
-    if (!inABean) {
-      detached.noteMergesByTheOperation();
+    if (!insideBean) {
+      detached.recordMergesByOperation();
     }
-    detached.noteQuery();
-    if (inABean || sharesContext || mode == Mode.LEAVE) {
+    detached.recordQuery();
+    if (insideBean || sharesContext || mode == Mode.UNTOUCHED) {
       return;
     }
     if (hasInsertsOrDeletes()) {
       wroteOutsideBeans = true;
       sharesContext = true;
-      ownsTransaction = !calledABean;
-      mode = ownsTransaction ? Mode.LEAVE : Mode.WATCH;
+      ownsTransaction = !beanCalled;
+      mode = ownsTransaction ? Mode.UNTOUCHED : Mode.KEEP_MANAGED;
       entityManager.setFlushMode(flushMode);
       entityManager.flush();
     } else {
-      detached.noteMissedByAQuery(managed.changed());
+      detached.recordStaleReads(managed.changed());
     }
   }
 
   void beforeBean(InvocationContext bean) {
-    if (mode != Mode.LEAVE) {
+    if (mode != Mode.UNTOUCHED) {
       entityManager.setFlushMode(flushMode);
-      detached.noteMergesByTheOperation();
+      detached.recordMergesByOperation();
       prepareFor(bean);
     }
-    calledABean = true;
-    inABean = true;
+    beanCalled = true;
+    insideBean = true;
   }
 
   private void prepareFor(InvocationContext bean) {
-    boolean wrapped = unseen.wrap(bean.getTarget().getClass(), bean.getMethod());
-    boolean inserts = hasInsertsOrDeletes();
-    if ((inserts && !calledABean && !wrapped) || unseen.isInOne()) {
-      ownsTransaction = inserts && !calledABean;
-      mode = Mode.LEAVE;
+    boolean hasInterceptors =
+        unintercepted.hasEjbInterceptors(bean.getTarget().getClass(), bean.getMethod());
+    boolean hasPendingWrites = hasInsertsOrDeletes();
+    if ((hasPendingWrites && !beanCalled && !hasInterceptors)
+        || unintercepted.isInsideNonCdiBean()) {
+      ownsTransaction = hasPendingWrites && !beanCalled;
+      mode = Mode.UNTOUCHED;
       return;
     }
     if (!sharesContext) {
       List<Object> changed = managed.changed();
-      if (inserts) {
-        wroteOutsideBeans = !changed.isEmpty() || (mode == Mode.DETACH && !wrapped);
+      if (hasPendingWrites) {
+        wroteOutsideBeans = !changed.isEmpty() || (mode == Mode.DETACH && !hasInterceptors);
       }
-      sharesContext = wroteOutsideBeans || unseen.mayHaveJoined();
-      if (!sharesContext && !inserts && (mode == Mode.DETACH || !changed.isEmpty())) {
+      sharesContext = wroteOutsideBeans || unintercepted.hasCallerWithUserTransaction();
+      if (!sharesContext && !hasPendingWrites && (mode == Mode.DETACH || !changed.isEmpty())) {
         detached.detachAll(changed);
       }
     }
-    if (wrapped || sharesContext) {
-      mode = Mode.WATCH;
+    if (hasInterceptors || sharesContext) {
+      mode = Mode.KEEP_MANAGED;
     }
     if (keyRequired && sharesContext && !managed.changed().isEmpty()) {
-      Warnings.once(
+      Warnings.logOnce(
           operation,
           "changes an entity and then calls a bean. The entity stays managed, so beans see the change,"
               + " and later changes are saved too."
@@ -162,22 +164,25 @@ final class ContextPerBean {
     }
   }
 
-  /** Those of a bean do not count. Hibernate's look the same until they are detached. */
+  /**
+   * Whether the operation has inserted or deleted rows outside its beans. Hibernate's entities do
+   * not show who wrote them, so they count only if no bean's entities can be among them.
+   */
   private boolean hasInsertsOrDeletes() {
-    return managed.haveInsertsOrDeletes()
-        || ((mode == Mode.DETACH || !calledABean) && managed.includeAWrittenOne());
+    return managed.hasInsertsOrDeletes()
+        || ((mode == Mode.DETACH || !beanCalled) && managed.hasEntityWrittenByHibernate());
   }
 
-  /** Throws what the flush throws. */
+  /** Flushes the bean's changes. An exception from the flush reaches the caller. */
   void afterBean(InvocationContext bean) {
-    inABean = false;
-    if (mode == Mode.LEAVE) {
+    insideBean = false;
+    if (mode == Mode.UNTOUCHED) {
       return;
     }
-    detached.noteMerges();
-    wroteInABean = wroteInABean || managed.haveInsertsOrDeletes();
+    detached.recordMerges();
+    wroteInsideBean = wroteInsideBean || managed.hasInsertsOrDeletes();
     entityManager.flush();
-    wroteInABean = wroteInABean || managed.haveFlushedWrites();
+    wroteInsideBean = wroteInsideBean || managed.hasFlushedWrites();
     if (mode == Mode.DETACH && bean.getMethod().equals(operation)) {
       entityManager.clear();
     } else if (mode == Mode.DETACH) {
@@ -195,10 +200,10 @@ final class ContextPerBean {
 
   /** Whether the operation or its beans have written through the entity manager. */
   boolean hasWritten() {
-    return wroteInABean
-        || (managed.areKnown()
-            && (managed.haveFlushedWrites()
-                || managed.haveInsertsOrDeletes()
+    return wroteInsideBean
+        || (managed.isProviderSupported()
+            && (managed.hasFlushedWrites()
+                || managed.hasInsertsOrDeletes()
                 || (mode != Mode.DETACH && !managed.changed().isEmpty())));
   }
 
@@ -207,34 +212,34 @@ final class ContextPerBean {
    *
    * @return the reason to reject the request, if a change should be saved and cannot be
    */
-  Optional<Remedy> end(boolean succeeded) {
+  Optional<RejectionReason> end(boolean succeeded) {
     ended = true;
-    if (mode != Mode.LEAVE) {
+    if (mode != Mode.UNTOUCHED) {
       entityManager.setFlushMode(flushMode);
     }
-    ownsTransaction |= mode != Mode.LEAVE && !calledABean && hasInsertsOrDeletes();
-    detached.noteMergesByTheOperation();
-    boolean saves = countsOnTheKeysTransaction(succeeded);
-    if (!saves && mode == Mode.DETACH) {
+    ownsTransaction |= mode != Mode.UNTOUCHED && !beanCalled && hasInsertsOrDeletes();
+    detached.recordMergesByOperation();
+    boolean shouldSave = reliesOnKeyTransaction(succeeded);
+    if (!shouldSave && mode == Mode.DETACH) {
       detached.detachAll(managed.changed());
     }
-    mode = Mode.LEAVE;
+    mode = Mode.UNTOUCHED;
 
-    if (saves && !ownsTransaction && !detached.saveChanges()) {
-      return Optional.of(Remedy.UNSAVED_CHANGE);
+    if (shouldSave && !ownsTransaction && !detached.trySaveChanges()) {
+      return Optional.of(RejectionReason.UNSAVED_CHANGE);
     }
-    if (saves && keyRequired) {
+    if (shouldSave && keyRequired) {
       return Optional.empty();
     }
-    if (saves) {
-      Warnings.once(
+    if (shouldSave) {
+      Warnings.logOnce(
           operation,
           "writes outside its transactional beans, which works only with a key. Add @Transactional."
               + Compatibility.HINT);
       return Optional.empty();
     }
     for (String attribute : detached.changedAttributes()) {
-      Warnings.once(
+      Warnings.logOnce(
           operation,
           "changed "
               + attribute
@@ -245,17 +250,17 @@ final class ContextPerBean {
     return Optional.empty();
   }
 
-  private boolean countsOnTheKeysTransaction(boolean succeeded) {
+  private boolean reliesOnKeyTransaction(boolean succeeded) {
     return ownsTransaction
         || wroteOutsideBeans
         || switch (mode) {
           case DETACH -> hasInsertsOrDeletes() || (succeeded && hasChangedAManagedEntity());
-          case WATCH -> hasChangedAManagedEntity();
-          case LEAVE -> detached.includeAnUnmergedChange();
+          case KEEP_MANAGED -> hasChangedAManagedEntity();
+          case UNTOUCHED -> detached.hasUnmergedChange();
         };
   }
 
   private boolean hasChangedAManagedEntity() {
-    return detached.includeAnUnmergedChange() || !managed.changed().isEmpty();
+    return detached.hasUnmergedChange() || !managed.changed().isEmpty();
   }
 }

@@ -10,24 +10,24 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Searches the deployment descriptors of jars for what CDI does not tell. */
+/** Searches the deployment descriptors of jars for information that CDI does not provide. */
 final class Descriptors {
 
   private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?-->");
 
   private Descriptors() {}
 
-  /** The matches in all files of that name in {@code META-INF}, without their comments. */
-  static List<MatchResult> find(ClassLoader loader, String name, Pattern wanted) {
-    List<MatchResult> found = new ArrayList<>();
+  /** Returns the matches in all {@code META-INF} files of that name, ignoring XML comments. */
+  static List<MatchResult> find(ClassLoader loader, String name, Pattern pattern) {
+    List<MatchResult> matches = new ArrayList<>();
     for (URL descriptor : loader.resources("META-INF/" + name).toList()) {
       try (InputStream bytes = descriptor.openStream()) {
         String text = new String(bytes.readAllBytes(), StandardCharsets.UTF_8);
-        wanted.matcher(COMMENT.matcher(text).replaceAll("")).results().forEach(found::add);
+        pattern.matcher(COMMENT.matcher(text).replaceAll("")).results().forEach(matches::add);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
-    return found;
+    return matches;
   }
 }

@@ -13,24 +13,22 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The entities that {@link ContextPerBean} has detached, and what the operation changes in them.
- */
+/** Tracks the entities that {@link ContextPerBean} has detached, and later changes to them. */
 final class DetachedEntities {
 
   /** One detached instance of a row. */
   private static final class Copy {
     final Object entity;
 
-    /** The values that need no saving: those of the row, or those that a bean has merged since. */
-    final EntityState saved;
+    /** The values that need no saving, because the row has them or a bean has merged them. */
+    final EntityState savedState;
 
-    /** Whether the operation changed it while it was managed, and no bean has merged that. */
+    /** Whether the entity was changed while it was managed, and no bean has merged the change. */
     boolean unmerged;
 
-    Copy(Object entity, EntityState saved, boolean unmerged) {
+    Copy(Object entity, EntityState savedState, boolean unmerged) {
       this.entity = entity;
-      this.saved = saved;
+      this.savedState = savedState;
       this.unmerged = unmerged;
     }
   }
@@ -42,7 +40,7 @@ final class DetachedEntities {
   private final Map<Row, List<Copy>> copies = new LinkedHashMap<>();
 
   /** The changed entities whose old values a query or a bean may have read. */
-  private final Set<Object> missed = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Object> staleReads = Collections.newSetFromMap(new IdentityHashMap<>());
 
   DetachedEntities(ManagedEntities managed) {
     this.managed = managed;
@@ -55,7 +53,7 @@ final class DetachedEntities {
    * @param changed the entities that differ from their rows
    */
   void detachAll(List<Object> changed) {
-    noteRowsReadAgain();
+    recordReloadedRows();
     Set<Object> unchanged = Collections.newSetFromMap(new IdentityHashMap<>());
     unchanged.addAll(managed.all());
     changed.forEach(unchanged::remove);
@@ -71,17 +69,17 @@ final class DetachedEntities {
     copies.computeIfAbsent(rowOf(copy.entity), row -> new ArrayList<>()).add(copy);
   }
 
-  /** Notes which changes the bean that is returning has merged, or made needless by a removal. */
-  void noteMerges() {
-    noteMerges(copy -> true);
+  /** Records which changes the returning bean has merged, and forgets the entities it removed. */
+  void recordMerges() {
+    recordMerges(copy -> true);
   }
 
-  /** Notes which changes to detached entities the operation has merged by itself. */
-  void noteMergesByTheOperation() {
-    noteMerges(copy -> !copy.unmerged);
+  /** Records which changes to detached entities the operation has merged by itself. */
+  void recordMergesByOperation() {
+    recordMerges(copy -> !copy.unmerged);
   }
 
-  private void noteMerges(Predicate<Copy> candidates) {
+  private void recordMerges(Predicate<Copy> candidates) {
     if (copies.isEmpty()) {
       return;
     }
@@ -91,55 +89,59 @@ final class DetachedEntities {
       }
       for (Copy copy : copies.getOrDefault(rowOf(entity), List.of())) {
         if (candidates.test(copy)) {
-          noteMerge(copy, stateOf(entity));
+          recordMerge(copy, stateOf(entity));
         }
       }
     }
   }
 
-  private void noteMerge(Copy copy, EntityState ofBean) {
+  private void recordMerge(Copy copy, EntityState managedState) {
     EntityState current = stateOf(copy.entity);
-    List<Attribute<?, ?>> changes = current.differencesFrom(copy.saved);
+    List<Attribute<?, ?>> changes = current.differencesFrom(copy.savedState);
     copy.unmerged &=
         changes.stream()
             .anyMatch(
                 attribute ->
-                    EntityState.isOwnColumn(attribute) && ofBean.agreesWith(copy.saved, attribute));
+                    EntityState.isOwnColumn(attribute)
+                        && managedState.hasSameValue(copy.savedState, attribute));
     changes.stream()
-        .filter(attribute -> ofBean.agreesWith(current, attribute))
-        .forEach(attribute -> copy.saved.take(attribute, current));
+        .filter(attribute -> managedState.hasSameValue(current, attribute))
+        .forEach(attribute -> copy.savedState.copyValue(attribute, current));
     if (!isChanged(copy)) {
-      missed.remove(copy.entity);
+      staleReads.remove(copy.entity);
     }
   }
 
-  /** A row that was loaded once more lacks the changes to its detached copies. */
-  private void noteRowsReadAgain() {
+  /**
+   * Records a stale read for each row that was loaded again while its detached copy has changes.
+   */
+  private void recordReloadedRows() {
     if (copies.isEmpty()) {
       return;
     }
     managed.all().stream()
         .flatMap(entity -> copies.getOrDefault(rowOf(entity), List.of()).stream())
         .filter(this::isChanged)
-        .forEach(copy -> missed.add(copy.entity));
+        .forEach(copy -> staleReads.add(copy.entity));
   }
 
-  /** Notes a query, which does not see the changes to detached entities. */
-  void noteQuery() {
-    all().filter(this::isChanged).forEach(copy -> missed.add(copy.entity));
+  /** Records a query, which does not see the changes to detached entities. */
+  void recordQuery() {
+    all().filter(this::isChanged).forEach(copy -> staleReads.add(copy.entity));
   }
 
-  /** Notes managed entities whose changes were not flushed before a query. */
-  void noteMissedByAQuery(List<Object> changed) {
-    missed.addAll(changed);
+  /** Records managed entities whose changes were not flushed before a query. */
+  void recordStaleReads(List<Object> changed) {
+    staleReads.addAll(changed);
   }
 
   private boolean isChanged(Copy copy) {
-    return stateOf(copy.entity).differencesFrom(copy.saved).stream().anyMatch(copy.saved::has);
+    return stateOf(copy.entity).differencesFrom(copy.savedState).stream()
+        .anyMatch(copy.savedState::has);
   }
 
   /** Whether the operation has changed an entity before it was detached, and no bean merged it. */
-  boolean includeAnUnmergedChange() {
+  boolean hasUnmergedChange() {
     return all().anyMatch(copy -> copy.unmerged);
   }
 
@@ -162,36 +164,37 @@ final class DetachedEntities {
    *     relationship, a collection, or an attribute that was changed elsewhere too; then the
    *     transaction must be rolled back
    */
-  boolean saveChanges() {
-    noteRowsReadAgain();
-    if (!missed.isEmpty()) {
+  boolean trySaveChanges() {
+    recordReloadedRows();
+    if (!staleReads.isEmpty()) {
       return false;
     }
     for (Copy copy : all().toList()) {
       List<Attribute<?, ?>> changes = changesOf(copy);
-      if (changes.isEmpty() ? copy.unmerged : !save(copy, changes)) {
+      if (changes.isEmpty() ? copy.unmerged : !trySave(copy, changes)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean save(Copy copy, List<Attribute<?, ?>> changes) {
+  private boolean trySave(Copy copy, List<Attribute<?, ?>> changes) {
     entityManager.flush();
     entityManager.clear();
     Optional<Object> row = find(copy.entity);
     if (row.isEmpty()) {
       return false;
     }
-    EntityState stored = stateOf(row.get());
-    changes.forEach(attribute -> stored.load(attribute, row.get()));
+    EntityState storedState = stateOf(row.get());
+    changes.forEach(attribute -> storedState.load(attribute, row.get()));
     if (!changes.stream()
         .allMatch(
             attribute ->
-                EntityState.isOwnColumn(attribute) && stored.agreesWith(copy.saved, attribute))) {
+                EntityState.isOwnColumn(attribute)
+                    && storedState.hasSameValue(copy.savedState, attribute))) {
       return false;
     }
-    // A provider may not notice reflection on a managed entity, so a detached one is merged.
+    // A JPA provider may miss a reflective change to a managed entity, so merge a detached one.
     entityManager.clear();
     changes.forEach(attribute -> EntityState.copy(attribute, copy.entity, row.get()));
     entityManager.merge(row.get());
@@ -201,12 +204,12 @@ final class DetachedEntities {
   private List<Attribute<?, ?>> changesOf(Copy copy) {
     EntityState current = stateOf(copy.entity);
     // A lazy attribute that has a value by now was either loaded or set. Only the row tells which.
-    for (Attribute<?, ?> attribute : current.differencesFrom(copy.saved)) {
-      if (!copy.saved.has(attribute)) {
-        find(copy.entity).ifPresent(row -> copy.saved.load(attribute, row));
+    for (Attribute<?, ?> attribute : current.differencesFrom(copy.savedState)) {
+      if (!copy.savedState.has(attribute)) {
+        find(copy.entity).ifPresent(row -> copy.savedState.load(attribute, row));
       }
     }
-    return current.differencesFrom(copy.saved);
+    return current.differencesFrom(copy.savedState);
   }
 
   private Stream<Copy> all() {

@@ -13,15 +13,12 @@ import jakarta.ws.rs.ext.Provider;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.idempotency.Idempotent;
 
-/** The filters at the priorities of version 1.0.0. */
+/** Request filters that run at the earlier priorities which version 1.0.0 of the library used. */
 public final class EarlyFilters {
 
   private EarlyFilters() {}
 
-  /**
-   * Looks at the caller where version 1.0.0 did: before the application's filters without a
-   * priority.
-   */
+  /** Records the caller before the application's filters of default priority run, as 1.0.0 did. */
   @Idempotent
   @Provider
   @ApplicationScoped
@@ -33,13 +30,14 @@ public final class EarlyFilters {
 
     @Override
     public void filter(ContainerRequestContext context) {
-      scopes.beforeUsualFilters(context, request);
+      scopes.beforeDefaultFilters(context, request);
     }
   }
 
   /**
-   * Claims or replays at the priority of version 1.0.0, if {@link Compatibility} asks for that. The
-   * application's later filters then run in the key's transaction, and not for replays.
+   * Claims the key or replays the response at the priority of version 1.0.0, if {@link
+   * Compatibility} asks for that. The application's later filters then run in the key's
+   * transaction, and not for replays.
    */
   @Idempotent
   @Provider

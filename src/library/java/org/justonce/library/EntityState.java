@@ -27,23 +27,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.platform.Log;
 
-/** The values of an entity's loaded attributes at one moment, without its version. */
+/** A snapshot of an entity's loaded attributes, except its {@code @Version} attribute. */
 final class EntityState {
 
   private static final Log LOG = Log.of(EntityState.class);
 
-  /** How deep a basic value is compared. The limit ends a cycle. */
-  private static final int MOST_LEVELS = 5;
+  /** How many levels of a nested value are compared. The limit stops at cyclic references. */
+  private static final int MAX_DEPTH = 5;
 
-  private final EntityManagerFactory unit;
+  private final EntityManagerFactory factory;
   private final Map<Attribute<?, ?>, Object> values = new HashMap<>();
 
-  EntityState(EntityManagerFactory unit, Object entity) {
-    this.unit = unit;
+  EntityState(EntityManagerFactory factory, Object entity) {
+    this.factory = factory;
     for (Attribute<?, ?> attribute :
-        unit.getMetamodel().entity(entity.getClass()).getAttributes()) {
+        factory.getMetamodel().entity(entity.getClass()).getAttributes()) {
       if (!(attribute instanceof SingularAttribute<?, ?> singular && singular.isVersion())
-          && unit.getPersistenceUnitUtil().isLoaded(entity, attribute.getName())) {
+          && factory.getPersistenceUnitUtil().isLoaded(entity, attribute.getName())) {
         load(attribute, entity);
       }
     }
@@ -60,7 +60,7 @@ final class EntityState {
   }
 
   /** Whether both states have the attribute, with equal values. */
-  boolean agreesWith(EntityState other, Attribute<?, ?> attribute) {
+  boolean hasSameValue(EntityState other, Attribute<?, ?> attribute) {
     return has(attribute)
         && other.has(attribute)
         && Objects.equals(values.get(attribute), other.values.get(attribute));
@@ -68,21 +68,20 @@ final class EntityState {
 
   /** The attributes of this state that the other one lacks, or has with another value. */
   List<Attribute<?, ?>> differencesFrom(EntityState other) {
-    return values.keySet().stream().filter(attribute -> !agreesWith(other, attribute)).toList();
+    return values.keySet().stream().filter(attribute -> !hasSameValue(other, attribute)).toList();
   }
 
-  /** Replaces the attribute's value by that of the other state. */
-  void take(Attribute<?, ?> attribute, EntityState other) {
+  void copyValue(Attribute<?, ?> attribute, EntityState other) {
     values.put(attribute, other.values.get(attribute));
   }
 
-  /** Reads the attribute's value from the entity, also a lazy one. */
+  /** Reads the attribute's value from the entity into this snapshot, even if it is lazy. */
   void load(Attribute<?, ?> attribute, Object entity) {
     try {
       if (isOwnColumn(attribute)
-          && !unit.getPersistenceUnitUtil().isLoaded(entity, attribute.getName())) {
+          && !factory.getPersistenceUnitUtil().isLoaded(entity, attribute.getName())) {
         // EclipseLink weaves this method into an entity with a lazy column.
-        ManagedEntities.ask(entity, "_persistence_checkFetched", attribute.getName());
+        ManagedEntities.invoke(entity, "_persistence_checkFetched", attribute.getName());
       }
       values.put(attribute, comparableValue(attribute, entity));
     } catch (RuntimeException e) {
@@ -115,7 +114,7 @@ final class EntityState {
       return null;
     }
     if (type instanceof EntityType<?>) {
-      return Optional.ofNullable(unit.getPersistenceUnitUtil().getIdentifier(value));
+      return Optional.ofNullable(factory.getPersistenceUnitUtil().getIdentifier(value));
     }
     if (type instanceof EmbeddableType<?> embeddable) {
       Map<String, Object> parts = new HashMap<>();
@@ -124,10 +123,10 @@ final class EntityState {
           .forEach(part -> parts.put(part.getName(), comparableValue(part, value)));
       return parts;
     }
-    return contentOf(value, MOST_LEVELS);
+    return contentOf(value, MAX_DEPTH);
   }
 
-  /** Looks into the application's own value types, which may be mutable or lack {@code equals}. */
+  /** Copies a value field by field, since the application's types may be mutable or lack equals. */
   private static Object contentOf(Object value, int levels) {
     if (value == null || levels == 0) {
       return null;
@@ -161,7 +160,7 @@ final class EntityState {
           member instanceof Field field ? field.get(owner) : ((Method) member).invoke(owner);
       // EclipseLink weaves a holder around the value of a lazy relationship.
       return member.getName().startsWith("_persistence_")
-          ? ManagedEntities.ask(value, "getValue")
+          ? ManagedEntities.invoke(value, "getValue")
           : value;
     } catch (ReflectiveOperationException e) {
       throw new PersistenceException("Cannot read " + member, e);

@@ -36,30 +36,30 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.Guest;
 
 /**
- * Looks at the application at its deployment, and fits the library to it. Only the library's jar
- * registers this extension.
+ * The CDI extension that inspects the host application at deployment, binds the library's
+ * interceptors and adds its beans. Only the library's jar registers this extension.
  */
 public class HostApplication implements Extension {
 
-  private static final String MESSAGING = "org.justonce.messaging.";
+  private static final String MESSAGING_PACKAGE = "org.justonce.messaging.";
 
   private final Set<String> usersOfMessages = new ConcurrentSkipListSet<>();
   private final Set<Class<?>> applications = ConcurrentHashMap.newKeySet();
 
-  private final OwnBeans ownBeans = new OwnBeans();
+  private final LibraryEjbs libraryEjbs = new LibraryEjbs();
   private final TransactionBoundaries boundaries = new TransactionBoundaries();
-  private final UnseenBeans unseenBeans = new UnseenBeans();
+  private final UninterceptedBeans uninterceptedBeans = new UninterceptedBeans();
   private final BorrowedUnit unit = new BorrowedUnit();
 
-  void noteContainer(@Observes BeforeBeanDiscovery event) {
-    ContainerCheck.containerFound();
+  void recordContainer(@Observes BeforeBeanDiscovery event) {
+    ContainerCheck.recordContainerFound();
   }
 
   <T> void guardOperations(
       @Observes @WithAnnotations(Idempotent.class) ProcessAnnotatedType<T> event) {
     Class<T> type = event.getAnnotatedType().getJavaClass();
     AnnotatedOperations.requireNoneMisplaced(type);
-    AnnotatedOperations.reportThoseWithoutTransaction(type, boundaries);
+    AnnotatedOperations.warnIfNotTransactional(type, boundaries);
     if (!Modifier.isFinal(type.getModifiers())) {
       event
           .configureAnnotatedType()
@@ -67,19 +67,20 @@ public class HostApplication implements Extension {
               method ->
                   !Modifier.isFinal(method.getJavaMember().getModifiers())
                       && AnnotatedOperations.isProtected(type, method.getJavaMember()))
-          .forEach(method -> method.add(AnswersFailures.Literal.INSTANCE));
+          .forEach(method -> method.add(GuardedOperation.Literal.INSTANCE));
     }
   }
 
-  <T> void watchBoundaries(@Observes ProcessAnnotatedType<T> event) {
+  <T> void interceptTransactionalMethods(@Observes ProcessAnnotatedType<T> event) {
     AnnotatedType<T> type = event.getAnnotatedType();
-    if (!OwnBeans.includes(type.getJavaClass())
+    if (!LibraryEjbs.includes(type.getJavaClass())
         && !Modifier.isFinal(type.getJavaClass().getModifiers())
         && !type.isAnnotationPresent(Interceptor.class)
-        && type.getMethods().stream().anyMatch(method -> boundaries.includes(type, method))) {
+        && type.getMethods().stream()
+            .anyMatch(method -> boundaries.requiresTransaction(type, method))) {
       event
           .configureAnnotatedType()
-          .filterMethods(method -> boundaries.includes(type, method))
+          .filterMethods(method -> boundaries.requiresTransaction(type, method))
           .forEach(method -> method.add(RequiresTransaction.Literal.INSTANCE));
     }
   }
@@ -89,23 +90,23 @@ public class HostApplication implements Extension {
         .anyMatch(type::isAnnotationPresent);
   }
 
-  void noteBean(@Observes ProcessManagedBean<?> event) {
+  void recordBean(@Observes ProcessManagedBean<?> event) {
     Class<?> type = event.getBean().getBeanClass();
     boolean isSessionBean = event instanceof ProcessSessionBean<?>;
-    if (OwnBeans.includes(type)) {
-      ownBeans.lookAt(event.getBean(), isSessionBean);
+    if (LibraryEjbs.includes(type)) {
+      libraryEjbs.inspect(event.getBean(), isSessionBean);
     } else if (isSessionBean) {
-      unseenBeans.noteSessionBean(type, boundaries.isSessionBean(type));
+      uninterceptedBeans.recordSessionBean(type, boundaries.isSessionBean(type));
     }
   }
 
   /** Whether the container begins a transaction for the operation if there is none. */
   boolean isTransactional(Method operation) {
-    return boundaries.includes(operation.getDeclaringClass(), operation);
+    return boundaries.requiresTransaction(operation.getDeclaringClass(), operation);
   }
 
-  UnseenBeans unseenBeans() {
-    return unseenBeans;
+  UninterceptedBeans uninterceptedBeans() {
+    return uninterceptedBeans;
   }
 
   /** Whether the library's jar is in a WAR, and not in the EAR around it. */
@@ -118,52 +119,53 @@ public class HostApplication implements Extension {
     return System.getProperty("wlp.install.dir") != null;
   }
 
-  OwnBeans ownBeans() {
-    return ownBeans;
+  LibraryEjbs libraryEjbs() {
+    return libraryEjbs;
   }
 
-  <T> void watchObserver(@Observes ProcessObserverMethod<T, ?> event, BeanManager beans) {
+  <T> void adaptTransactionalObserver(
+      @Observes ProcessObserverMethod<T, ?> event, BeanManager beans) {
     ObserverMethod<T> observer = event.getObserverMethod();
     if (observer.getTransactionPhase() == TransactionPhase.BEFORE_COMPLETION) {
-      unseenBeans.noteObserverBeforeCompletion();
+      uninterceptedBeans.recordBeforeCompletionObserver();
     } else if (observer.getTransactionPhase() == TransactionPhase.AFTER_SUCCESS) {
       event
           .configureObserverMethod()
           .notifyWith(
-              fired ->
+              eventContext ->
                   beans
                       .createInstance()
                       .select(SuccessObservers.class)
                       .get()
-                      .notifyBy(() -> observer.notify(fired)));
+                      .deliver(() -> observer.notify(eventContext)));
     }
   }
 
-  void noteUnits(
+  void recordPersistenceContexts(
       @Observes @WithAnnotations(PersistenceContext.class) ProcessAnnotatedType<?> event) {
-    unit.lookAt(event.getAnnotatedType().getJavaClass());
+    unit.addCandidates(event.getAnnotatedType().getJavaClass());
   }
 
-  void noteReferences(
+  void recordReferences(
       @Observes @WithAnnotations({EJB.class, Resource.class, Inject.class})
           ProcessAnnotatedType<?> event) {
     for (AnnotatedField<?> field : event.getAnnotatedType().getFields()) {
       Class<?> type = field.getJavaMember().getType();
       if (field.isAnnotationPresent(EJB.class)) {
-        unseenBeans.noteReference(type);
+        uninterceptedBeans.recordEjbReference(type);
       } else if (type == UserTransaction.class) {
-        unseenBeans.noteUserTransaction(field.getJavaMember().getDeclaringClass());
+        uninterceptedBeans.recordUserTransaction(field.getJavaMember().getDeclaringClass());
       }
     }
   }
 
-  void noteApplication(@Observes ProcessAnnotatedType<? extends Application> event) {
+  void recordApplication(@Observes ProcessAnnotatedType<? extends Application> event) {
     applications.add(event.getAnnotatedType().getJavaClass());
   }
 
-  void noteUseOfMessages(@Observes ProcessInjectionPoint<?, ?> event) {
+  void recordUseOfMessages(@Observes ProcessInjectionPoint<?, ?> event) {
     InjectionPoint point = event.getInjectionPoint();
-    if (point.getMember() != null && point.getType().getTypeName().contains(MESSAGING)) {
+    if (point.getMember() != null && point.getType().getTypeName().contains(MESSAGING_PACKAGE)) {
       String user = point.getMember().getDeclaringClass().getName();
       if (!user.startsWith("org.justonce.")) {
         usersOfMessages.add(user);
@@ -171,14 +173,14 @@ public class HostApplication implements Extension {
     }
   }
 
-  void announce(@Observes AfterBeanDiscovery event, BeanManager beans) {
-    unseenBeans.checkReferences();
-    unit.offer(event, beans);
-    ownBeans.complete(event, beans);
+  void addBeans(@Observes AfterBeanDiscovery event, BeanManager beans) {
+    uninterceptedBeans.checkReferences();
+    unit.registerEntityManager(event, beans);
+    libraryEjbs.addMissingBeans(event, beans);
     event.addBean().types(Guest.class).createWith(context -> new Guest() {});
   }
 
-  /** The roots of its REST resources. */
+  /** The host's Jakarta REST {@link Application} classes. */
   public Set<Class<?>> applications() {
     return applications;
   }

@@ -5,8 +5,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.justonce.library.TableCheck.Gap;
-import org.justonce.library.TableCheck.Questions;
+import org.justonce.library.TableCheck.Defect;
+import org.justonce.library.TableCheck.Inspector;
 
 /**
  * Finds the settings of MariaDB and MySQL, several of them defaults, under which an effect could be
@@ -16,29 +16,30 @@ final class InnoDbCheck {
 
   private InnoDbCheck() {}
 
-  static boolean appliesTo(Questions database) {
+  static boolean appliesTo(Inspector database) {
     return Set.of("mariadb", "mysql").contains(database.kind());
   }
 
-  static List<Gap> ofTable(Questions database, TableDefinition table) {
+  static List<Defect> checkTable(Inspector database, TableDefinition table) {
     if (!appliesTo(database)) {
       return List.of();
     }
-    String create = table.statements().get(0);
-    String collation = create.substring(create.lastIndexOf(' ') + 1);
-    String ofTable =
+    String createTable = table.statements().get(0);
+    String collation = createTable.substring(createTable.lastIndexOf(' ') + 1);
+    String whereTable =
         " WHERE table_schema = DATABASE() AND table_name = '" + table.name() + "' AND ";
     boolean isWrong =
-        database.hasRows("SELECT 1 FROM information_schema.tables" + ofTable + "engine <> 'InnoDB'")
+        database.hasRows(
+                "SELECT 1 FROM information_schema.tables" + whereTable + "engine <> 'InnoDB'")
             || database.hasRows(
                 "SELECT 1 FROM information_schema.columns"
-                    + ofTable
+                    + whereTable
                     + "collation_name <> '"
                     + collation
                     + "'");
     return isWrong
         ? List.of(
-            new Gap(
+            new Defect(
                 "The table %s needs InnoDB for transactions, and %s to tell abc from ABC."
                     .formatted(table.name(), collation),
                 List.of(
@@ -47,14 +48,14 @@ final class InnoDbCheck {
         : List.of();
   }
 
-  /** For a JVM in this time zone. */
-  static List<Gap> ofSession(Questions database, ZoneId zone) {
+  /** Checks the settings of the database session, and that the JVM's time zone is UTC. */
+  static List<Defect> checkSession(Inspector database, ZoneId jvmZone) {
     if (!appliesTo(database)) {
       return List.of();
     }
     String isolation =
         database.kind().equals("mariadb") ? "@@tx_isolation" : "@@transaction_isolation";
-    Map<String, String> demands =
+    Map<String, String> remedyByCondition =
         Map.of(
             isolation + " = 'READ-COMMITTED'",
             "Set the isolation level of the data source to read committed.",
@@ -64,13 +65,13 @@ final class InnoDbCheck {
             "Switch innodb_rollback_on_timeout off.",
             "IF(@@time_zone = 'SYSTEM', @@system_time_zone, @@time_zone) IN ('UTC', '+00:00')",
             "Set time_zone to '+00:00', at the server or by the driver's sessionVariables.",
-            String.valueOf(zone.normalized().equals(ZoneOffset.UTC)),
+            String.valueOf(jvmZone.normalized().equals(ZoneOffset.UTC)),
             "Start the JVM with -Duser.timezone=UTC.");
-    return demands.keySet().stream()
-        .filter(demand -> !database.hasRows("SELECT 1 FROM DUAL WHERE " + demand))
-        .map(demands::get)
+    return remedyByCondition.keySet().stream()
+        .filter(condition -> !database.hasRows("SELECT 1 FROM DUAL WHERE " + condition))
+        .map(remedyByCondition::get)
         .sorted()
-        .map(remedy -> new Gap(remedy, List.of()))
+        .map(remedy -> new Defect(remedy, List.of()))
         .toList();
   }
 }

@@ -7,7 +7,6 @@ import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -16,15 +15,14 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.MessageEntities;
 import org.justonce.platform.Database;
-import org.justonce.platform.Guest;
 import org.justonce.platform.Log;
 import org.justonce.platform.SetupException;
 import org.justonce.platform.StoreFailure;
 
 /**
- * Keeps an application from starting that lacks tables, entities or providers of the layers that it
- * uses. One message names all that is missing, and what to do. A database that is down stops no
- * start.
+ * Fails the start of an application that lacks tables, entities or providers of the layers that it
+ * uses. One message lists everything that is missing, and how to add it. If the database is down,
+ * the check is skipped.
  */
 @ApplicationScoped
 @Singleton
@@ -37,18 +35,18 @@ public class JustonceStartCheck {
 
   static final String SETTING = "justonce.db.start.check";
 
-  private static final List<String> OF_KEYS = List.of("idempotency_record", "fail_fast_switch");
-  private static final List<String> OF_MESSAGES = List.of("inbox", "message_failure", "outbox");
+  private static final List<String> IDEMPOTENCY_TABLES =
+      List.of("idempotency_record", "fail_fast_switch");
+  private static final List<String> MESSAGE_TABLES = List.of("inbox", "message_failure", "outbox");
 
-  @Inject private Instance<Guest> guest;
-  @Inject private Instance<HostApplication> host;
+  @Inject private HostApplication host;
   @Inject private MessageEntities entities;
-  @Inject private Probes probes;
+  @Inject private DatabaseInspector inspector;
   @Inject private Database database;
 
   @Inject
   @ConfigProperty(name = SETTING, defaultValue = "true")
-  private boolean wanted;
+  private boolean enabled;
 
   @Inject
   @ConfigProperty(name = "justonce.outbox.topic")
@@ -62,17 +60,17 @@ public class JustonceStartCheck {
   void check() {
     // An unknown version stops the start, instead of failing each request.
     Compatibility.readVersion100();
-    if (wanted && guest.isResolvable()) {
-      findings().ifPresent(StartReport::requireNothingMissing);
+    if (enabled) {
+      tryBuildReport().ifPresent(StartReport::requireNothingMissing);
     }
   }
 
-  private Optional<StartReport> findings() {
+  private Optional<StartReport> tryBuildReport() {
     if (!database.hasUnit()) {
       throw new SetupException(StartReport.NO_UNIT);
     }
     try {
-      return Optional.of(look());
+      return Optional.of(buildReport());
     } catch (RuntimeException e) {
       if (database.classify(e) == StoreFailure.OTHER) {
         throw e;
@@ -82,27 +80,27 @@ public class JustonceStartCheck {
     }
   }
 
-  private StartReport look() {
-    List<String> users = new ArrayList<>(host.get().usersOfMessages());
+  private StartReport buildReport() {
+    List<String> users = new ArrayList<>(host.usersOfMessages());
     topic.ifPresent(any -> users.add("justonce.outbox.topic"));
-    List<String> tables = new ArrayList<>(OF_KEYS);
+    List<String> tables = new ArrayList<>(IDEMPOTENCY_TABLES);
     tombstones.ifPresent(any -> tables.add("idempotency_tombstone"));
     if (!users.isEmpty() || entities.areInUse()) {
-      tables.addAll(OF_MESSAGES);
+      tables.addAll(MESSAGE_TABLES);
     }
-    TableCheck check = new TableCheck(probes);
-    List<TableCheck.Gap> gaps =
-        new ArrayList<>(InnoDbCheck.ofSession(probes, ZoneId.systemDefault()));
-    tables.forEach(table -> gaps.addAll(check.gaps(table)));
-    if (gaps.isEmpty()) {
+    TableCheck check = new TableCheck(inspector);
+    List<TableCheck.Defect> defects =
+        new ArrayList<>(InnoDbCheck.checkSession(inspector, ZoneId.systemDefault()));
+    tables.forEach(table -> defects.addAll(check.defects(table)));
+    if (defects.isEmpty()) {
       tables.stream()
           .flatMap(table -> check.missingIndexes(table).stream())
           .forEach(sql -> LOG.warn("Justonce lacks an index, and will get slow. Run: " + sql));
     }
     return new StartReport(
-        gaps,
-        tables.containsAll(OF_MESSAGES) ? entities.missing() : List.of(),
+        defects,
+        tables.containsAll(MESSAGE_TABLES) ? entities.missing() : List.of(),
         users,
-        ListedClasses.missingIn(host.get().applications()));
+        ListedClasses.missingIn(host.applications()));
   }
 }

@@ -11,14 +11,15 @@ import org.justonce.platform.CallerTenant;
 import org.justonce.platform.NodeSingleton;
 
 /**
- * Gives a scope to the keys of callers that have no tenant: that of their principal, else one for
- * all of them. Notices when the application's usual filters change the scope.
+ * Assigns a scope to the idempotency keys of callers that have no tenant: one for each principal,
+ * and a shared one for anonymous callers. Also detects when an application filter identifies the
+ * caller later than version 1.0.0 required.
  */
 @NodeSingleton
 class KeyScopes {
 
-  private static final String EARLY_CALLER = KeyScopes.class.getName();
-  private static final String SHARED = CallerTenant.scopeOf("");
+  private static final String EARLY_CALLER_ATTRIBUTE = KeyScopes.class.getName();
+  private static final String ANONYMOUS_SCOPE = CallerTenant.scopeOf("");
 
   @Inject private Compatibility compatibility;
 
@@ -26,30 +27,31 @@ class KeyScopes {
   @ConfigProperty(name = "justonce.idempotency.anonymous-keys", defaultValue = "true")
   private boolean anonymousKeys;
 
-  void beforeUsualFilters(ContainerRequestContext context, HttpServletRequest request) {
+  void beforeDefaultFilters(ContainerRequestContext context, HttpServletRequest request) {
     if (compatibility.isVersion100()) {
       assignScope(context, request);
     }
-    request.setAttribute(EARLY_CALLER, Caller.of(context, request));
+    request.setAttribute(EARLY_CALLER_ATTRIBUTE, Caller.of(context, request));
   }
 
   /** Returns the caller, with the scope of its keys. */
   Caller afterAllFilters(ContainerRequestContext context, HttpServletRequest request) {
-    Caller early = (Caller) request.getAttribute(EARLY_CALLER);
-    boolean replaced = early == null || early.wasReplacedBy(Caller.of(context, request));
+    Caller earlyCaller = (Caller) request.getAttribute(EARLY_CALLER_ATTRIBUTE);
+    boolean replaced =
+        earlyCaller == null || earlyCaller.wasReplacedBy(Caller.of(context, request));
     assignScope(context, request);
     Caller caller = Caller.of(context, request);
     if (replaced && compatibility.isVersion100()) {
-      Warnings.once(
+      Warnings.logOnce(
           "A filter sets the caller too late for the behaviour of 1.0.0, so callers may share their"
               + " keys and get each other's responses. Give it @Priority(Priorities.AUTHENTICATION).");
     } else if (replaced) {
-      formerScope(early)
+      formerScope(earlyCaller)
           .filter(scope -> !scope.equals(caller.keyScope()))
           .ifPresent(
               scope -> {
                 HostRequest.setFormerScope(request, scope);
-                Warnings.once(
+                Warnings.logOnce(
                     "Callers may be identified later than version 1.0.0 required, so each new key is also looked for where"
                         + " 1.0.0 stored it. When no such keys are left, give your login filter @Priority(Priorities.AUTHENTICATION)."
                         + Compatibility.HINT);
@@ -66,17 +68,18 @@ class KeyScopes {
   }
 
   /**
-   * The scope that 1.0.0 gave to this caller; empty if it rejected the caller's keys.
+   * The scope that version 1.0.0 gave to this caller; empty if it rejected the caller's keys.
    *
-   * @param early null in an application that lists its providers without {@link EarlyFilters}
+   * @param earlyCaller the caller before the application's filters ran; null in an application that
+   *     lists its providers without {@link EarlyFilters}
    */
-  private Optional<String> formerScope(Caller early) {
-    Optional<Caller> known = Optional.ofNullable(early);
-    return known
+  private Optional<String> formerScope(Caller earlyCaller) {
+    Optional<Caller> caller = Optional.ofNullable(earlyCaller);
+    return caller
         .map(Caller::keyScope)
         .or(
             () ->
-                known.map(Caller::name).filter(name -> !name.isBlank()).map(CallerTenant::scopeOf))
-        .or(() -> anonymousKeys ? Optional.of(SHARED) : Optional.empty());
+                caller.map(Caller::name).filter(name -> !name.isBlank()).map(CallerTenant::scopeOf))
+        .or(() -> anonymousKeys ? Optional.of(ANONYMOUS_SCOPE) : Optional.empty());
   }
 }

@@ -13,8 +13,9 @@ import java.util.Optional;
 import org.justonce.idempotency.HostRequest;
 
 /**
- * Follows the calls of transactional beans in the transaction of a key, and decides by their
- * exceptions whether it commits. {@link ContextPerBean} looks after their entities.
+ * Tracks the calls of transactional beans in the transaction of an idempotency key, and decides
+ * from their exceptions whether that transaction commits. {@link ContextPerBean} handles their
+ * entities.
  */
 final class KeyedWork {
 
@@ -22,55 +23,55 @@ final class KeyedWork {
   private final Object transaction;
   private final Method operation;
   private final ContextPerBean context;
-  private final UnseenBeans unseen;
+  private final UninterceptedBeans unintercepted;
 
-  private boolean inABean;
-  private boolean calledInVain;
+  private boolean insideBean;
+  private boolean beanCalledAfterRollbackMark;
   private Exception failure;
 
-  /** The last exception of a bean that was declared not to roll back. */
-  private Exception harmless;
+  /** The last exception from a bean that is declared not to roll the transaction back. */
+  private Exception noRollbackException;
 
-  private boolean calledABeanSinceHarmless;
+  private boolean beanCalledSinceException;
 
   KeyedWork(
       TransactionSynchronizationRegistry transactions,
       Method operation,
       ContextPerBean context,
-      UnseenBeans unseen) {
+      UninterceptedBeans unintercepted) {
     this.transactions = transactions;
     this.transaction = transactions.getTransactionKey();
     this.operation = operation;
     this.context = context;
-    this.unseen = unseen;
+    this.unintercepted = unintercepted;
   }
 
   /** Calls a bean that would begin a transaction if there were none. */
   Object call(InvocationContext bean) throws Exception {
-    if (inABean) {
+    if (insideBean) {
       return proceed(bean);
     }
     if (!isActive()) {
-      calledInVain = true;
+      beanCalledAfterRollbackMark = true;
       return bean.proceed();
     }
     context.beforeBean(bean);
-    calledABeanSinceHarmless = true;
+    beanCalledSinceException = true;
     failure = null;
-    inABean = true;
+    insideBean = true;
     Object result;
     try {
       result = proceed(bean);
     } catch (Exception e) {
-      // the container decides later whether it rolls back; a checked one does not
+      // The container decides later whether to roll back; a checked exception does not cause that.
       failure = e;
-      leave(bean).ifPresent(e::addSuppressed);
+      leaveBean(bean).ifPresent(e::addSuppressed);
       throw e;
     }
-    Optional<RuntimeException> notWritten = leave(bean);
-    if (notWritten.isPresent()) {
-      failure = notWritten.get();
-      throw unseen.beanOf(bean.getTarget().getClass()).isPresent()
+    Optional<RuntimeException> flushFailure = leaveBean(bean);
+    if (flushFailure.isPresent()) {
+      failure = flushFailure.get();
+      throw unintercepted.sessionBeanOf(bean.getTarget().getClass()).isPresent()
           ? failure
           : failedCommit(failure);
     }
@@ -81,20 +82,19 @@ final class KeyedWork {
     try {
       return bean.proceed();
     } catch (Exception e) {
-      // The container dooms the transaction for an unchecked exception, unless it has a
-      // declaration.
+      // For an unchecked exception without a declaration, the container itself marks the rollback.
       if (e instanceof RuntimeException
           || TransactionBoundaries.isInDontRollbackOn(bean, e)
           || TransactionBoundaries.isApplicationExceptionWithoutRollback(e)) {
-        harmless = e;
-        calledABeanSinceHarmless = false;
+        noRollbackException = e;
+        beanCalledSinceException = false;
       }
       throw e;
     }
   }
 
-  private Optional<RuntimeException> leave(InvocationContext bean) {
-    inABean = false;
+  private Optional<RuntimeException> leaveBean(InvocationContext bean) {
+    insideBean = false;
     try {
       if (isActive()) {
         context.afterBean(bean);
@@ -106,7 +106,7 @@ final class KeyedWork {
     }
   }
 
-  /** As CDI reports it without a key. An EJB container wraps the cause by itself. */
+  /** The exception that CDI throws when a commit fails. An EJB container wraps the cause itself. */
   private static TransactionalException failedCommit(Exception cause) {
     Throwable rollback = new RollbackException("The flush failed").initCause(cause);
     return new TransactionalException("The commit failed", rollback);
@@ -117,61 +117,63 @@ final class KeyedWork {
     return !Objects.equals(transaction, transactions.getTransactionKey());
   }
 
-  /** What a bean has thrown, if the transaction can only be rolled back since. */
-  Optional<Exception> fatalFailure() {
+  /** The exception of the last bean call, if the transaction can no longer commit. */
+  Optional<Exception> rollbackCause() {
     return Optional.ofNullable(failure).filter(any -> !isActive());
   }
 
   /** Whether a bean was called when the transaction could only be rolled back. */
-  boolean calledABeanInVain() {
-    return calledInVain;
+  boolean wasBeanCalledAfterRollbackMark() {
+    return beanCalledAfterRollbackMark;
   }
 
   /**
    * Ends the operation, before its response is recorded.
    *
-   * @param thrown whether the response is an error that stands for an exception
+   * @param fromException whether the response is an error that was mapped from an exception
    * @param causes that exception and its causes; empty if the operation is not intercepted
-   * @return the reason to reject the request, if it has left a change that cannot be saved
+   * @return the reason to reject the request, if the operation has left a change that cannot be
+   *     saved
    */
-  Optional<Remedy> end(
-      HttpServletRequest request, int status, boolean thrown, List<Throwable> causes) {
+  Optional<RejectionReason> end(
+      HttpServletRequest request, int status, boolean fromException, List<Throwable> causes) {
     if (!isActive()) {
       if (status < 400 && failure == null) {
-        Warnings.once(
+        Warnings.logOnce(
             operation,
             "reported success, but its transaction was marked for rollback, so the caller got 500. If it"
                 + " catches the exception of a bean or of JPA, let that pass, or declare it by dontRollbackOn.");
       }
       return Optional.empty();
     }
-    boolean declared = status >= 400 && endsByAHarmlessException(causes);
-    if (status >= 500 || (thrown && !declared)) {
-      reportRollback(status, declared);
+    boolean declaredNoRollback = status >= 400 && endedWithNoRollbackException(causes);
+    if (status >= 500 || (fromException && !declaredNoRollback)) {
+      reportRollback(status, declaredNoRollback);
       transactions.setRollbackOnly();
       return Optional.empty();
     }
-    if (declared && context.hasWritten()) {
-      // A 403 usually rolls back. What commits must use up its key, or a retry would repeat it.
+    if (declaredNoRollback && context.hasWritten()) {
+      // A 403 usually rolls back. Writes that commit must use up the key, or a retry repeats them.
       HostRequest.storeEachRejection(request);
     }
     return context.end(status < 400);
   }
 
-  /** The operation may also have turned such an exception into an error of its own. */
-  private boolean endsByAHarmlessException(List<Throwable> causes) {
-    return (harmless != null && (!calledABeanSinceHarmless || causes.contains(harmless)))
+  /** Also true if the operation has caught such an exception and returned an error of its own. */
+  private boolean endedWithNoRollbackException(List<Throwable> causes) {
+    return (noRollbackException != null
+            && (!beanCalledSinceException || causes.contains(noRollbackException)))
         || (!causes.isEmpty()
             && TransactionBoundaries.isApplicationExceptionWithoutRollback(causes.get(0)));
   }
 
-  private void reportRollback(int status, boolean declared) {
-    if (declared && context.hasWritten()) {
-      Warnings.once(
+  private void reportRollback(int status, boolean declaredNoRollback) {
+    if (declaredNoRollback && context.hasWritten()) {
+      Warnings.logOnce(
           operation,
           "was rolled back in spite of a declaration, because a 5xx lets the caller retry. Map the exception to a 4xx.");
     } else if (HostRequest.isStored(status) && context.hasWritten()) {
-      Warnings.once(
+      Warnings.logOnce(
           operation,
           "threw an exception, so its changes were rolled back. To keep them, declare the"
               + " exception by dontRollbackOn or @ApplicationException."

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.platform.NodeSingleton;
 
-/** Names the application's request filters that run for replays, and did not in version 1.0.0. */
+/** Warns about the application's request filters that run for replays, unlike in version 1.0.0. */
 @NodeSingleton
 class LateFilters {
 
-  private static final Pattern OF_LIBRARY_OR_SERVER =
+  private static final Pattern LIBRARY_OR_SERVER_PACKAGE =
       Pattern.compile(
           "(org\\.(justonce|jboss|glassfish)|com\\.ibm\\.ws|io\\.(openliberty|smallrye)|fish\\.payara)\\.");
 
@@ -23,7 +23,7 @@ class LateFilters {
 
   @Inject private Compatibility compatibility;
 
-  /** Logs them at the first protected request, when the server has registered all providers. */
+  /** Logs the filters at the first protected request, when all providers are registered. */
   void reportOnce(Configuration application) {
     if (compatibility.isVersion100() || reported.getAndSet(true)) {
       return;
@@ -34,7 +34,7 @@ class LateFilters {
         .filter(LateFilters::isLateRequestFilter)
         .forEach(
             filter ->
-                Warnings.once(
+                Warnings.logOnce(
                     "The filter "
                         + filter.getName()
                         + " runs for replays too. If it writes, or checks a precondition such as"
@@ -46,7 +46,7 @@ class LateFilters {
     Priority priority = provider.getAnnotation(Priority.class);
     return ContainerRequestFilter.class.isAssignableFrom(provider)
         && !provider.isAnnotationPresent(PreMatching.class)
-        && !OF_LIBRARY_OR_SERVER.matcher(provider.getName()).lookingAt()
+        && !LIBRARY_OR_SERVER_PACKAGE.matcher(provider.getName()).lookingAt()
         && priority != null
         && priority.value() > Priorities.USER
         && priority.value() < Integer.MAX_VALUE;

@@ -20,12 +20,13 @@ import org.justonce.platform.ProblemBodyWriter;
 public class LibraryFeature implements Feature {
 
   /**
-   * The providers that only the behaviour of 1.0.0 requires. A released list of classes lacks them.
+   * The providers that only the behaviour of 1.0.0 requires. Applications written for earlier
+   * releases do not list them in {@code getClasses()}.
    */
   static final List<Class<?>> EARLY_PROVIDERS =
       List.of(EarlyFilters.CallerFilter.class, EarlyFilters.ClaimFilter.class);
 
-  /** Each other provider in the library's jar. */
+  /** All other providers in the library's jar. */
   static final List<Class<?>> PROVIDERS =
       List.of(
           AnswerRecorder.class,

@@ -6,7 +6,7 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
 
-/** The problem that only the library has. */
+/** The problem type that only the library sends: an operation cannot be protected by a key. */
 enum LibraryProblem implements ProblemType {
   UNSUPPORTED;
 
@@ -19,7 +19,7 @@ enum LibraryProblem implements ProblemType {
               + " would change what it does. The request had no effect.",
           "Tell the application's developers. Its log says what to change.");
 
-  /** For a request that had no effect. */
+  /** Creates the problem. Use it only for a request that had no effect. */
   static Problem unsupported() {
     return Problem.of(UNSUPPORTED, "The server's log says what to change.");
   }
@@ -34,7 +34,7 @@ enum LibraryProblem implements ProblemType {
     return false;
   }
 
-  /** Its page. */
+  /** Gives this problem type its documentation page. */
   @ApplicationScoped
   static class Catalog implements ProblemCatalog {
     @Override

@@ -24,7 +24,7 @@ final class ListedClasses {
 
   private ListedClasses() {}
 
-  /** The class names of those that any of them lacks while it may serve a protected operation. */
+  /** Names the providers that are missing in an application which may have protected operations. */
   static List<String> missingIn(Set<Class<?>> applications) {
     return applications.stream().flatMap(one -> missingIn(one).stream()).distinct().toList();
   }
@@ -33,34 +33,39 @@ final class ListedClasses {
     return read(
             application,
             "getProperties",
-            one -> loadsNoServices(one) ? lacking(listOf(one)) : List.<String>of())
+            one ->
+                loadsNoServices(one) ? missingProviders(listedClassesOf(one)) : List.<String>of())
         .orElse(List.of());
   }
 
-  /** Without a list the server scans, which finds the library in a WAR alone. */
-  private static List<String> lacking(Set<Class<?>> listed) {
+  /** If no classes are listed, the server scans for them, and finds the library only in a WAR. */
+  private static List<String> missingProviders(Set<Class<?>> listedClasses) {
     boolean needed =
-        listed.isEmpty()
+        listedClasses.isEmpty()
             ? !HostApplication.isInAWar()
-            : listed.stream().anyMatch(ListedClasses::mayLeadToAProtectedOperation);
-    if (!needed || listed.contains(LibraryFeature.class)) {
+            : listedClasses.stream().anyMatch(ListedClasses::mayLeadToAProtectedOperation);
+    if (!needed || listedClasses.contains(LibraryFeature.class)) {
       return List.of();
     }
-    List<Class<?>> early =
+    List<Class<?>> earlyProviders =
         Compatibility.readVersion100() ? LibraryFeature.EARLY_PROVIDERS : List.of();
-    return Stream.concat(LibraryFeature.PROVIDERS.stream(), early.stream())
-        .filter(provider -> !listed.contains(provider))
+    return Stream.concat(LibraryFeature.PROVIDERS.stream(), earlyProviders.stream())
+        .filter(provider -> !listedClasses.contains(provider))
         .map(Class::getName)
         .toList();
   }
 
-  /** Whether its own list has the filter, or the feature that brings it. */
-  static boolean hasTheFilter(Class<?> application) {
-    Set<Class<?>> listed = read(application, "getClasses", ListedClasses::listOf).orElse(Set.of());
-    return listed.contains(LibraryFeature.class) || listed.contains(IdempotencyFilter.class);
+  /** Whether the application lists the idempotency filter, or the feature that registers it. */
+  static boolean listsIdempotencyFilter(Class<?> application) {
+    Set<Class<?>> listedClasses =
+        read(application, "getClasses", ListedClasses::listedClassesOf).orElse(Set.of());
+    return listedClasses.contains(LibraryFeature.class)
+        || listedClasses.contains(IdempotencyFilter.class);
   }
 
-  /** Makes an instance only of an application that overrides the method. */
+  /**
+   * Applies the reader to a new instance; empty if the application does not override the method.
+   */
   private static <T> Optional<T> read(
       Class<?> application, String method, Function<Application, T> reader) {
     try {
@@ -81,13 +86,13 @@ final class ListedClasses {
     return properties != null && isOff(properties.get(LOAD_SERVICES));
   }
 
-  @SuppressWarnings("deprecation") // servers still serve singletons
-  private static Set<Class<?>> listOf(Application application) {
-    Set<Class<?>> listed = new HashSet<>();
-    Optional.ofNullable(application.getClasses()).ifPresent(listed::addAll);
+  @SuppressWarnings("deprecation") // servers still support getSingletons
+  private static Set<Class<?>> listedClassesOf(Application application) {
+    Set<Class<?>> listedClasses = new HashSet<>();
+    Optional.ofNullable(application.getClasses()).ifPresent(listedClasses::addAll);
     Optional.ofNullable(application.getSingletons())
-        .ifPresent(all -> all.forEach(one -> listed.add(one.getClass())));
-    return listed;
+        .ifPresent(all -> all.forEach(one -> listedClasses.add(one.getClass())));
+    return listedClasses;
   }
 
   static boolean isOff(Object loadServices) {
@@ -99,6 +104,6 @@ final class ListedClasses {
         .anyMatch(
             method ->
                 AnnotatedOperations.isProtected(type, method)
-                    || AnnotatedOperations.isLocator(type, method));
+                    || AnnotatedOperations.isSubResourceLocator(type, method));
   }
 }

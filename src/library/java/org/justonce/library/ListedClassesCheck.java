@@ -11,28 +11,28 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.justonce.platform.SetupException;
 
 /**
- * Checks that a web module gets the library's providers if it keeps the server from loading
- * services. Nothing else would stop an operation that is no CDI bean from running without them.
+ * Checks that a web module which sets {@code jakarta.ws.rs.loadServices} to false registers the
+ * library's providers itself. Otherwise a resource that is not a CDI bean would run unprotected.
  */
 @HandlesTypes(Application.class)
 public class ListedClassesCheck implements ServletContainerInitializer {
 
   @Override
   public void onStartup(Set<Class<?>> applications, ServletContext context) {
-    boolean wanted =
+    boolean enabled =
         ConfigProvider.getConfig()
             .getOptionalValue(JustonceStartCheck.SETTING, Boolean.class)
             .orElse(true);
-    if (!wanted) {
+    if (!enabled) {
       return;
     }
-    Set<Class<?>> all = applications == null ? Set.of() : applications;
-    new StartReport(List.of(), List.of(), List.of(), ListedClasses.missingIn(all))
+    Set<Class<?>> applicationClasses = applications == null ? Set.of() : applications;
+    new StartReport(List.of(), List.of(), List.of(), ListedClasses.missingIn(applicationClasses))
         .requireNothingMissing();
     for (ServletRegistration servlet : context.getServletRegistrations().values()) {
       if (ListedClasses.isOff(servlet.getInitParameter(ListedClasses.LOAD_SERVICES))
           && !servlet.getInitParameters().toString().contains("org.justonce")
-          && all.stream().noneMatch(ListedClasses::hasTheFilter)) {
+          && applicationClasses.stream().noneMatch(ListedClasses::listsIdempotencyFilter)) {
         throw new SetupException(
             "Justonce cannot start. The servlet %s sets %s to false. Remove that, or let it register %s."
                 .formatted(

@@ -11,16 +11,16 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
 /**
- * Answers 400 {@code malformed-request} when the body of a protected operation is not the JSON that
- * it takes. Servers answer 500, which tells a client to send the same again.
+ * Responds with 400 {@code malformed-request} when the JSON body of a protected operation cannot be
+ * parsed. The servers would respond with 500, which tells a client to retry.
  */
 @Idempotent
 @Provider
 @ApplicationScoped
 public class MalformedJson implements ReaderInterceptor {
 
-  /** By name, since a server may lack any of them. */
-  private static final Set<String> OF_PARSERS =
+  /** The exceptions are matched by name, because a server may lack any of these classes. */
+  private static final Set<String> PARSER_EXCEPTIONS =
       Set.of(
           "jakarta.json.JsonException",
           "jakarta.json.bind.JsonbException",
@@ -32,7 +32,7 @@ public class MalformedJson implements ReaderInterceptor {
     try {
       return context.proceed();
     } catch (IOException | RuntimeException e) {
-      if (isOfAParser(e)) {
+      if (isParseFailure(e)) {
         throw new ProblemException(
             CommonProblem.MALFORMED_REQUEST, "The body is not the JSON that this operation takes.");
       }
@@ -40,13 +40,13 @@ public class MalformedJson implements ReaderInterceptor {
     }
   }
 
-  private static boolean isOfAParser(Throwable thrown) {
+  private static boolean isParseFailure(Throwable thrown) {
     for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
       if (t instanceof ProblemException) {
         return false;
       }
       for (Class<?> type = t.getClass(); type != null; type = type.getSuperclass()) {
-        if (OF_PARSERS.contains(type.getName())) {
+        if (PARSER_EXCEPTIONS.contains(type.getName())) {
           return true;
         }
       }

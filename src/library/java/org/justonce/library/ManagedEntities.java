@@ -17,92 +17,94 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The persistence context of the calling thread's transaction. JPA has no way to ask what it holds,
- * so EclipseLink and Hibernate are asked by reflection.
+ * Inspects the persistence context of the calling thread's transaction. JPA has no API for that, so
+ * this class calls EclipseLink and Hibernate by reflection.
  */
 record ManagedEntities(EntityManager entityManager) {
 
-  /** Whether the other questions can be asked. */
-  boolean areKnown() {
-    return isOf("org.hibernate.") || isOf("org.eclipse.persistence.");
+  /** Whether the JPA provider is Hibernate or EclipseLink, which the other methods require. */
+  boolean isProviderSupported() {
+    return isProviderIn("org.hibernate.") || isProviderIn("org.eclipse.persistence.");
   }
 
   /** Whether {@code persist} or {@code remove} was called since the last flush. */
-  boolean haveInsertsOrDeletes() {
-    if (isOf("org.hibernate.")) {
-      return is(ask(provider(), "getActionQueue"), "areInsertionsOrDeletionsQueued");
+  boolean hasInsertsOrDeletes() {
+    if (isProviderIn("org.hibernate.")) {
+      return invokeBoolean(invoke(provider(), "getActionQueue"), "areInsertionsOrDeletionsQueued");
     }
-    Object work = ask(provider(), "getUnitOfWork");
-    return is(work, "hasNewObjects") || is(work, "hasDeletedObjects");
+    Object unitOfWork = invoke(provider(), "getUnitOfWork");
+    return invokeBoolean(unitOfWork, "hasNewObjects")
+        || invokeBoolean(unitOfWork, "hasDeletedObjects");
   }
 
-  /** Whether Hibernate holds one that it has written, as it does at once for a generated id. */
-  boolean includeAWrittenOne() {
-    return isOf("org.hibernate.")
-        && ofHibernate()
-            .anyMatch(one -> ask(one.getValue(), "getLockMode").toString().equals("WRITE"));
+  /** Whether Hibernate has already written a managed entity, as it does to generate an id. */
+  boolean hasEntityWrittenByHibernate() {
+    return isProviderIn("org.hibernate.")
+        && hibernateEntries()
+            .anyMatch(one -> invoke(one.getValue(), "getLockMode").toString().equals("WRITE"));
   }
 
-  private Stream<Map.Entry<?, ?>> ofHibernate() {
-    Object context = ask(provider(), "getPersistenceContext");
-    return Stream.of((Map.Entry<?, ?>[]) ask(context, "reentrantSafeEntityEntries"));
+  private Stream<Map.Entry<?, ?>> hibernateEntries() {
+    Object context = invoke(provider(), "getPersistenceContext");
+    return Stream.of((Map.Entry<?, ?>[]) invoke(context, "reentrantSafeEntityEntries"));
   }
 
-  /** Those that have a row, which the next flush would update. */
+  /** The entities whose existing rows the next flush would update. */
   List<Object> changed() {
-    if (isOf("org.hibernate.")) {
-      return ofHibernate()
+    if (isProviderIn("org.hibernate.")) {
+      return hibernateEntries()
           .filter(entry -> isChangedForHibernate(entry.getKey(), entry.getValue()))
           .<Object>map(Map.Entry::getKey)
           .toList();
     }
-    Object changes = ask(ask(provider(), "getUnitOfWork"), "getCurrentChanges");
-    return ((Map<?, ?>) ask(changes, "getAllChangeSets"))
+    Object changes = invoke(invoke(provider(), "getUnitOfWork"), "getCurrentChanges");
+    return ((Map<?, ?>) invoke(changes, "getAllChangeSets"))
         .keySet().stream()
-            .filter(change -> !is(change, "isNew") && is(change, "hasChanges"))
-            .map(change -> ask(change, "getUnitOfWorkClone"))
+            .filter(
+                change -> !invokeBoolean(change, "isNew") && invokeBoolean(change, "hasChanges"))
+            .map(change -> invoke(change, "getUnitOfWorkClone"))
             .toList();
   }
 
-  /** The session's own {@code isDirty} would cascade, and insert rows. */
+  /** Avoids the session's {@code isDirty}, which would cascade and insert rows. */
   private boolean isChangedForHibernate(Object entity, Object entry) {
-    Object[] loaded = (Object[]) ask(entry, "getLoadedState");
-    if (loaded == null || !is(entry, "isExistsInDatabase")) {
+    Object[] loadedState = (Object[]) invoke(entry, "getLoadedState");
+    if (loadedState == null || !invokeBoolean(entry, "isExistsInDatabase")) {
       return false;
     }
-    Object persister = ask(entry, "getPersister");
-    Object[] values = (Object[]) ask(persister, "getValues", entity);
-    return IntStream.range(0, loaded.length)
-            .anyMatch(i -> isChangedCollection(loaded[i], values[i]))
-        || ask(persister, "findDirty", values, loaded, entity, provider()) != null;
+    Object persister = invoke(entry, "getPersister");
+    Object[] values = (Object[]) invoke(persister, "getValues", entity);
+    return IntStream.range(0, loadedState.length)
+            .anyMatch(i -> isChangedCollection(loadedState[i], values[i]))
+        || invoke(persister, "findDirty", values, loadedState, entity, provider()) != null;
   }
 
-  @SuppressWarnings("ReferenceEquality") // another collection is a change, whatever it holds
-  private static boolean isChangedCollection(Object loaded, Object value) {
-    return loaded != null
-        && loaded.getClass().getName().startsWith("org.hibernate.collection.")
-        && (loaded != value || is(loaded, "isDirty"));
+  @SuppressWarnings("ReferenceEquality") // replacing a collection is always a change
+  private static boolean isChangedCollection(Object loadedState, Object value) {
+    return loadedState != null
+        && loadedState.getClass().getName().startsWith("org.hibernate.collection.")
+        && (loadedState != value || invokeBoolean(loadedState, "isDirty"));
   }
 
   /** Whether a flush, or a query that updates or deletes, has written since the last clear. */
-  boolean haveFlushedWrites() {
-    if (isOf("org.hibernate.")) {
-      return includeAWrittenOne()
-          || is(ask(provider(), "getActionQueue"), "hasAfterTransactionActions");
+  boolean hasFlushedWrites() {
+    if (isProviderIn("org.hibernate.")) {
+      return hasEntityWrittenByHibernate()
+          || invokeBoolean(invoke(provider(), "getActionQueue"), "hasAfterTransactionActions");
     }
-    Object work = ask(provider(), "getUnitOfWork");
-    Object flushed = ask(work, "getCumulativeUOWChangeSet");
-    return is(work, "wasNonObjectLevelModifyQueryExecuted")
-        || (flushed != null && is(flushed, "hasChanges"));
+    Object unitOfWork = invoke(provider(), "getUnitOfWork");
+    Object flushedChanges = invoke(unitOfWork, "getCumulativeUOWChangeSet");
+    return invokeBoolean(unitOfWork, "wasNonObjectLevelModifyQueryExecuted")
+        || (flushedChanges != null && invokeBoolean(flushedChanges, "hasChanges"));
   }
 
-  /** All its entities, also those that were removed since the last flush. */
+  /** All managed entities, including those removed since the last flush. */
   List<Object> all() {
     Collection<?> all =
-        isOf("org.hibernate.")
-            ? ((Map<?, ?>) ask(ask(provider(), "getPersistenceContext"), "getEntitiesByKey"))
+        isProviderIn("org.hibernate.")
+            ? ((Map<?, ?>) invoke(invoke(provider(), "getPersistenceContext"), "getEntitiesByKey"))
                 .values()
-            : ((Map<?, ?>) ask(ask(provider(), "getUnitOfWork"), "getCloneMapping")).keySet();
+            : ((Map<?, ?>) invoke(invoke(provider(), "getUnitOfWork"), "getCloneMapping")).keySet();
     Set<Class<?>> types =
         entityManager.getMetamodel().getEntities().stream()
             .<Class<?>>map(EntityType::getJavaType)
@@ -113,25 +115,25 @@ record ManagedEntities(EntityManager entityManager) {
         .toList();
   }
 
-  /** The entity behind a proxy of Hibernate, whose own fields are empty; else the entity itself. */
+  /** Unwraps a Hibernate proxy, whose own fields are empty. Returns other entities unchanged. */
   static Object withoutProxy(Object entity) {
     return entity.getClass().getName().contains("$HibernateProxy")
-        ? ask(ask(entity, "getHibernateLazyInitializer"), "getImplementation")
+        ? invoke(invoke(entity, "getHibernateLazyInitializer"), "getImplementation")
         : entity;
   }
 
-  /** Runs the action before each query of the application. Loading by id or lazily is no query. */
+  /** Runs the action before each query of the application, but not before a find or a lazy load. */
   void beforeEachQuery(Runnable action) {
-    if (isOf("org.hibernate.")) {
+    if (isProviderIn("org.hibernate.")) {
       Object listener = listener("org.hibernate.SessionEventListener", "partialFlushStart", action);
       Object listeners = Array.newInstance(listener.getClass().getInterfaces()[0], 1);
       Array.set(listeners, 0, listener);
-      ask(provider(), "addEventListeners", listeners);
+      invoke(provider(), "addEventListeners", listeners);
       return;
     }
     // The action may load a lazy collection, which EclipseLink reports too.
     AtomicBoolean running = new AtomicBoolean();
-    Runnable filtered =
+    Runnable guardedAction =
         () -> {
           if (isAtTheStartOfAQuery() && running.compareAndSet(false, true)) {
             try {
@@ -141,11 +143,13 @@ record ManagedEntities(EntityManager entityManager) {
             }
           }
         };
-    ask(
-        ask(ask(provider(), "getUnitOfWork"), "getEventManager"),
+    invoke(
+        invoke(invoke(provider(), "getUnitOfWork"), "getEventManager"),
         "addListener",
         listener(
-            "org.eclipse.persistence.sessions.SessionEventListener", "preExecuteQuery", filtered));
+            "org.eclipse.persistence.sessions.SessionEventListener",
+            "preExecuteQuery",
+            guardedAction));
   }
 
   /** EclipseLink also reports the statements that it runs inside a query or a flush. */
@@ -187,17 +191,17 @@ record ManagedEntities(EntityManager entityManager) {
     return entityManager.getDelegate();
   }
 
-  private boolean isOf(String packageName) {
+  private boolean isProviderIn(String packageName) {
     return provider().getClass().getName().startsWith(packageName);
   }
 
-  private static boolean is(Object target, String method) {
-    return (Boolean) ask(target, method);
+  private static boolean invokeBoolean(Object target, String method) {
+    return (Boolean) invoke(target, method);
   }
 
-  static Object ask(Object target, String name, Object... arguments) {
+  static Object invoke(Object target, String name, Object... arguments) {
     try {
-      Method question =
+      Method method =
           arguments.length == 0
               ? target.getClass().getMethod(name)
               : Stream.of(target.getClass().getMethods())
@@ -205,8 +209,8 @@ record ManagedEntities(EntityManager entityManager) {
                   .filter(one -> one.getParameterCount() == arguments.length)
                   .findFirst()
                   .orElseThrow(() -> new NoSuchMethodException(name));
-      question.trySetAccessible();
-      return question.invoke(target, arguments);
+      method.trySetAccessible();
+      return method.invoke(target, arguments);
     } catch (ReflectiveOperationException e) {
       throw new PersistenceException("Cannot look into the persistence context", e);
     }

@@ -15,7 +15,10 @@ import jakarta.ws.rs.ext.Providers;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.KeyHeader;
 
-/** The last filter before a protected operation, and the first after it. */
+/**
+ * Tells {@link RoutedOperation} when a protected operation begins and ends. It is the last request
+ * filter and the first response filter.
+ */
 @Idempotent
 @Provider
 @ApplicationScoped
@@ -25,13 +28,13 @@ public class OperationFilter implements ContainerRequestFilter, ContainerRespons
   @Context private HttpServletRequest request;
   @Context private ResourceInfo resource;
   @Context private Providers providers;
-  @Inject private RoutedOperation routed;
+  @Inject private RoutedOperation routedOperation;
   @Inject private KeyHeader keyHeader;
 
   @Override
   public void filter(ContainerRequestContext context) {
     if (!KeyHeader.isSafe(context.getMethod())) {
-      routed.begins(request, resource, providers, keyHeader.isPresent(request));
+      routedOperation.begin(request, resource, providers, keyHeader.isPresent(request));
     }
   }
 
@@ -40,8 +43,11 @@ public class OperationFilter implements ContainerRequestFilter, ContainerRespons
     if (KeyHeader.isSafe(context.getMethod())) {
       return;
     }
-    routed
-        .ends(() -> Caller.of(context, request), response.getStatus(), () -> isMapped(response))
+    routedOperation
+        .end(
+            () -> Caller.of(context, request),
+            response.getStatus(),
+            () -> isMappedFromException(response))
         .ifPresent(
             problem -> {
               response.setStatus(problem.status());
@@ -52,10 +58,11 @@ public class OperationFilter implements ContainerRequestFilter, ContainerRespons
   }
 
   /**
-   * Whether the response stands for an exception, for a resource that is not intercepted. Jakarta
-   * REST has no way to ask: Jersey has a method, and RESTEasy calls the filters from one.
+   * Whether the response was mapped from an exception; needed for resources that are not
+   * intercepted. Jakarta REST has no API for this. Jersey has its own method, and RESTEasy shows it
+   * in the call stack.
    */
-  private static boolean isMapped(ContainerResponseContext response) {
+  private static boolean isMappedFromException(ContainerResponseContext response) {
     try {
       return (Boolean) response.getClass().getMethod("isMappedFromException").invoke(response);
     } catch (ReflectiveOperationException notJersey) {

@@ -6,7 +6,7 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import org.justonce.platform.ProblemException;
 
-/** Answers the library's own exception, and no other. */
+/** Maps the library's {@link ProblemException} to its response. */
 @Provider
 @ApplicationScoped
 public class ProblemMapper implements ExceptionMapper<ProblemException> {

@@ -7,13 +7,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Binds {@link BoundaryInterceptor}. {@link HostApplication} puts it there; nobody writes it. */
+/** The binding of {@link BoundaryInterceptor}. {@link HostApplication} adds it at deployment. */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @interface RequiresTransaction {
 
-  /** The annotation itself. */
   final class Literal extends AnnotationLiteral<RequiresTransaction>
       implements RequiresTransaction {
     static final Literal INSTANCE = new Literal();

@@ -31,17 +31,18 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoreFailure;
 
 /**
- * The protected operation that the request has reached, and what is sent in place of its result.
+ * The state of the protected operation that the current request was routed to. Decides whether an
+ * error response replaces the operation's result.
  */
 @RequestScoped
 class RoutedOperation {
 
   private static final Log LOG = Log.of(RoutedOperation.class);
 
-  private static final int MOST_CAUSES = 100;
+  private static final int MAX_CAUSES = 100;
 
-  /** What servers answer with when the application has no mapper. */
-  private static final Set<String> LAST_RESORTS =
+  /** The exception mappers that servers use when the application has none. */
+  private static final Set<String> DEFAULT_MAPPERS =
       Set.of(
           "org.jboss.resteasy.core.providerfactory.DefaultExceptionMapper",
           "org.glassfish.jersey.server.DefaultExceptionMapper");
@@ -60,27 +61,29 @@ class RoutedOperation {
   private Method method;
   private Providers providers;
   private Optional<KeyedWork> work = Optional.empty();
-  private boolean keyed;
-  private Thread admitted;
+  private boolean hasKey;
+  private Thread admittedThread;
   private Exception failure;
-  private boolean unmapped;
+  private boolean failureUnmapped;
 
-  /** Notes that the layer is about to look at the request. */
-  void isCalledBy(Caller known) {
-    caller = known;
+  /** Called just before the idempotency filter runs. */
+  void setCaller(Caller caller) {
+    this.caller = caller;
   }
 
-  /** Notes that the layer has let the request pass, and the operation is about to run. */
-  void begins(
-      HttpServletRequest request, ResourceInfo resource, Providers providers, boolean keyed) {
+  /**
+   * Called when the idempotency filter has admitted the request, just before the operation runs.
+   */
+  void begin(
+      HttpServletRequest request, ResourceInfo resource, Providers providers, boolean hasKey) {
     this.request = request;
     this.method = resource.getResourceMethod();
     this.providers = providers;
-    this.keyed = keyed;
+    this.hasKey = hasKey;
     effect.operationBegins(request);
     if (caller != null) {
-      admitted = Thread.currentThread();
-      work = keyed ? transactions.begin(method, requiresKey(resource)) : Optional.empty();
+      admittedThread = Thread.currentThread();
+      work = hasKey ? transactions.begin(method, requiresKey(resource)) : Optional.empty();
     }
   }
 
@@ -95,98 +98,99 @@ class RoutedOperation {
             .isPresent();
   }
 
-  /** Whether the calling thread works for a request that the layer has let pass. */
+  /** Whether the calling thread serves a request that the idempotency filter has admitted. */
   boolean isAdmitted() {
-    return Thread.currentThread().equals(admitted);
+    return Thread.currentThread().equals(admittedThread);
   }
 
   boolean hasKey() {
-    return keyed;
+    return hasKey;
   }
 
-  /** Notes what a protected method has thrown, and returns what to throw in its place. */
-  Exception threw(Method called, Exception thrown) {
-    if (called.getName().equals(method.getName())) {
+  /** Records the exception of a protected method, and returns the exception to throw instead. */
+  Exception translateFailure(Method calledMethod, Exception thrown) {
+    if (calledMethod.getName().equals(method.getName())) {
       failure = thrown;
     }
-    // an enterprise bean decides by the exception's class whether it commits
-    if (HostApplication.isSessionBean(called.getDeclaringClass())) {
+    // The EJB container needs the original exception to decide whether to commit.
+    if (HostApplication.isSessionBean(calledMethod.getDeclaringClass())) {
       return thrown;
     }
-    // Payara's own mappers fail on both; the response is chosen at the end
+    // Payara's mappers fail on both kinds of exception. end() chooses the final response.
     if (work.isPresent()
-        && (wantedNoTransaction()
-            || (thrown instanceof EJBException && hasCaughtAFatalFailure(work.get())))) {
-      unmapped = true;
+        && (failedBecauseTransactionExists()
+            || (thrown instanceof EJBException && hasCaughtRollbackCause(work.get())))) {
+      failureUnmapped = true;
       return new AnswerException(LibraryProblem.unsupported().toResponse());
     }
-    if (!leavesToTheLibrary(called, thrown)) {
+    if (!needsLibraryResponse(calledMethod, thrown)) {
       return thrown;
     }
-    unmapped =
+    failureUnmapped =
         causes()
             .noneMatch(t -> t instanceof ProblemException || t instanceof WebApplicationException);
     return new AnswerException(new FailureAnswer(request, database, effect, LOG).to(thrown));
   }
 
   /**
-   * Ends the operation of a request with a key, before the layer records its response.
+   * Ends the operation of a request with a key, before its response is stored.
    *
-   * @param mapped whether the server says that the response stands for an exception
-   * @return what to send instead; it is not recorded, and all is rolled back
+   * @param mapped whether the server has mapped the response from an exception
+   * @return the problem to send instead; it is not stored, and the transaction is rolled back
    */
-  Optional<Problem> ends(Supplier<Caller> now, int status, BooleanSupplier mapped) {
+  Optional<Problem> end(Supplier<Caller> currentCaller, int status, BooleanSupplier mapped) {
     if (work.isEmpty()) {
       return Optional.empty();
     }
-    KeyedWork ended = work.get();
+    KeyedWork endedWork = work.get();
     work = Optional.empty();
-    if (ended.wasEndedByTheOperation()) {
-      return Optional.of(reject(Remedy.OWN_TRANSACTION, false));
+    if (endedWork.wasEndedByTheOperation()) {
+      return Optional.of(reject(RejectionReason.OWN_TRANSACTION, false));
     }
-    boolean wentOn =
-        hasCaughtAFatalFailure(ended) && (status < 400 || unmapped || ended.calledABeanInVain());
+    boolean continuedAfterFailure =
+        hasCaughtRollbackCause(endedWork)
+            && (status < 400 || failureUnmapped || endedWork.wasBeanCalledAfterRollbackMark());
     boolean thrown = status >= 400 && (failure != null || mapped.getAsBoolean());
-    Optional<Remedy> remedy;
+    Optional<RejectionReason> reason;
     try {
-      remedy = ended.end(request, status, thrown, causes().toList());
+      reason = endedWork.end(request, status, thrown, causes().toList());
     } catch (PersistenceException e) {
       return Optional.of(
           (Problem) new FailureAnswer(request, database, effect, LOG).to(e).getEntity());
     }
-    if (caller.wasReplacedBy(now.get())) {
-      remedy = Optional.of(Remedy.LATE_LOGIN);
-    } else if (wantedNoTransaction()) {
-      remedy = Optional.of(Remedy.OWN_TRANSACTION);
-    } else if (wentOn) {
-      remedy = Optional.of(Remedy.CAUGHT_FAILURE);
+    if (caller.wasReplacedBy(currentCaller.get())) {
+      reason = Optional.of(RejectionReason.LATE_LOGIN);
+    } else if (failedBecauseTransactionExists()) {
+      reason = Optional.of(RejectionReason.OWN_TRANSACTION);
+    } else if (continuedAfterFailure) {
+      reason = Optional.of(RejectionReason.CAUGHT_FAILURE);
     }
-    return remedy.map(found -> reject(found, effect.isRepeatable(request)));
+    return reason.map(found -> reject(found, effect.isRepeatable(request)));
   }
 
   /** What the operation has thrown, and its causes. */
   private Stream<Throwable> causes() {
     return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(MOST_CAUSES);
+        .limit(MAX_CAUSES);
   }
 
-  private boolean wantedNoTransaction() {
+  private boolean failedBecauseTransactionExists() {
     return causes()
         .anyMatch(
             t -> t instanceof NotSupportedException || t instanceof InvalidTransactionException);
   }
 
-  /** Not one of the database, which a retry may not meet again. */
-  private boolean hasCaughtAFatalFailure(KeyedWork keyedWork) {
+  /** Ignores temporary database failures, because a retry may succeed. */
+  private boolean hasCaughtRollbackCause(KeyedWork keyedWork) {
     return keyedWork
-        .fatalFailure()
-        .filter(fatal -> database.classify(fatal) == StoreFailure.OTHER)
-        .filter(fatal -> causes().noneMatch(fatal::equals))
+        .rollbackCause()
+        .filter(cause -> database.classify(cause) == StoreFailure.OTHER)
+        .filter(cause -> causes().noneMatch(cause::equals))
         .isPresent();
   }
 
-  private Problem reject(Remedy remedy, boolean hadNoEffect) {
-    remedy.log(method);
+  private Problem reject(RejectionReason reason, boolean hadNoEffect) {
+    reason.log(method);
     return hadNoEffect
         ? LibraryProblem.unsupported()
         : Problem.of(
@@ -195,11 +199,11 @@ class RoutedOperation {
   }
 
   /**
-   * Whether the operation itself has thrown this, and the application has no answer of its own to
-   * it: neither a mapper, nor a status below 500 or an entity in the exception.
+   * Whether the exception comes from the operation itself, and the application defines no response
+   * for it: neither by a mapper, nor by a status below 500 or an entity in the exception.
    */
-  private boolean leavesToTheLibrary(Method called, Exception thrown) {
-    if (!called.equals(method)) {
+  private boolean needsLibraryResponse(Method calledMethod, Exception thrown) {
+    if (!calledMethod.equals(method)) {
       return false;
     }
     if (thrown instanceof WebApplicationException e
@@ -210,14 +214,14 @@ class RoutedOperation {
       if (t instanceof ProblemException) {
         return true;
       }
-      if (isOfTheApplication(providers.getExceptionMapper(t.getClass()))) {
+      if (isApplicationMapper(providers.getExceptionMapper(t.getClass()))) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean isOfTheApplication(ExceptionMapper<?> mapper) {
-    return mapper != null && !LAST_RESORTS.contains(mapper.getClass().getName());
+  private static boolean isApplicationMapper(ExceptionMapper<?> mapper) {
+    return mapper != null && !DEFAULT_MAPPERS.contains(mapper.getClass().getName());
   }
 }

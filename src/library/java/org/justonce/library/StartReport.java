@@ -4,19 +4,19 @@ import java.util.List;
 import org.justonce.platform.SetupException;
 
 /**
- * What an application lacks.
+ * The result of the start check: everything that the application lacks to use the library.
  *
  * @param missingEntities class names
- * @param usersOfMessages classes and settings for which it needs the message layer
+ * @param usersOfMessages the classes and settings that require the message layer
  * @param missingProviders class names
  */
 record StartReport(
-    List<TableCheck.Gap> gaps,
+    List<TableCheck.Defect> defects,
     List<String> missingEntities,
     List<String> usersOfMessages,
     List<String> missingProviders) {
 
-  /** Without a unit nothing else can be checked. */
+  /** The message for a missing persistence unit, without which nothing else can be checked. */
   static final String NO_UNIT =
       "Justonce cannot start. It has no persistence unit. Add META-INF/persistence.xml with one"
           + " JTA unit, and check that the server has its data source. If you have several units,"
@@ -26,20 +26,16 @@ record StartReport(
   private static final String MAPPING =
       "<mapping-file>META-INF/justonce/messages.xml</mapping-file>";
 
-  /**
-   * Passes when nothing is missing.
-   *
-   * @throws IllegalStateException with all of it for the developer; the SQL stands last
-   */
+  /** Throws a {@link SetupException} that lists anything missing, followed by the SQL to add it. */
   void requireNothingMissing() {
-    if (!gaps.isEmpty() || !missingEntities.isEmpty() || !missingProviders.isEmpty()) {
+    if (!defects.isEmpty() || !missingEntities.isEmpty() || !missingProviders.isEmpty()) {
       throw new SetupException(text());
     }
   }
 
   private String text() {
     StringBuilder text = new StringBuilder("Justonce cannot start.\n");
-    gaps.forEach(gap -> text.append("- ").append(gap.what()).append('\n'));
+    defects.forEach(defect -> text.append("- ").append(defect.description()).append('\n'));
     if (!missingProviders.isEmpty()) {
       text.append(
               "- An Application loads no services (jakarta.ws.rs.loadServices). Add these to its getClasses(): ")
@@ -56,15 +52,15 @@ record StartReport(
           .append(String.join(", ", usersOfMessages))
           .append(".\n");
     }
-    if (gaps.stream()
-        .flatMap(gap -> gap.remedy().stream())
+    if (defects.stream()
+        .flatMap(defect -> defect.remedy().stream())
         .anyMatch(sql -> sql.startsWith("CREATE TABLE"))) {
       text.append(
           "If a bean of yours creates these tables at the start, let the bean PeriodicWork depend on it in ejb-jar.xml.\n");
     }
-    if (gaps.stream().anyMatch(gap -> !gap.remedy().isEmpty())) {
+    if (defects.stream().anyMatch(defect -> !defect.remedy().isEmpty())) {
       text.append("Run this in the database of the persistence unit:\n");
-      gaps.forEach(gap -> gap.remedy().forEach(sql -> text.append(sql).append(";\n")));
+      defects.forEach(defect -> defect.remedy().forEach(sql -> text.append(sql).append(";\n")));
     }
     return text.toString();
   }

@@ -4,7 +4,6 @@ import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
-import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
@@ -16,32 +15,33 @@ import javax.naming.NamingException;
 import org.justonce.platform.SetupException;
 
 /**
- * Starts the library's startup beans where they are plain CDI beans. A server takes them for
+ * Starts the library's startup beans where they are plain CDI beans. A server treats them as
  * enterprise beans only in a module whose annotations it reads: not in an EAR's {@code lib}, and
  * not with {@code metadata-complete}.
  *
  * <p>They start with CDI's {@link Startup}, which follows the application's own startup beans. On
- * WildFly that event of an EAR has no {@code java:comp}, so they take that of a web module.
+ * WildFly an EAR fires that event without {@code java:comp}, so the beans start in the context of a
+ * web module.
  */
 @ApplicationScoped
 class StartupBeans {
 
-  @Inject private Instance<HostApplication> host;
+  @Inject private HostApplication host;
   @Inject private BeanManager beans;
 
-  private boolean due;
-  private Executor inAWebModule;
+  private boolean waitingForWebModule;
+  private Executor webModuleExecutor;
 
   synchronized void onStartup(@Observes Startup event) {
-    if (unstarted().isEmpty()) {
+    if (unstartedBeans().isEmpty()) {
       return;
     }
     if (contextService().isPresent()) {
       start();
-    } else if (inAWebModule != null) {
-      inAWebModule.execute(this::start);
+    } else if (webModuleExecutor != null) {
+      webModuleExecutor.execute(this::start);
     } else if (WebModuleSetup.isInUse()) {
-      due = true;
+      waitingForWebModule = true;
     } else {
       throw new SetupException(
           "Justonce cannot start. On this server an EAR needs a WAR, in whose context the"
@@ -49,17 +49,17 @@ class StartupBeans {
     }
   }
 
-  /** Called in the context of that module. */
-  synchronized void webModuleStarts() {
-    if (due) {
-      due = false;
+  /** Must be called in the context of the starting web module. */
+  synchronized void onWebModuleStart() {
+    if (waitingForWebModule) {
+      waitingForWebModule = false;
       start();
-    } else if (!unstarted().isEmpty()) {
-      inAWebModule = contextService().map(ContextService::currentContextExecutor).orElse(null);
+    } else if (!unstartedBeans().isEmpty()) {
+      webModuleExecutor = contextService().map(ContextService::currentContextExecutor).orElse(null);
     }
   }
 
-  /** Empty for a thread that works for no module. */
+  /** Returns empty if the calling thread has no module context. */
   private static Optional<ContextService> contextService() {
     try {
       return Optional.of(InitialContext.doLookup("java:comp/DefaultContextService"));
@@ -68,13 +68,12 @@ class StartupBeans {
     }
   }
 
-  /** None under {@code liberty:run}, which deploys this class without its extension. */
-  private List<Class<?>> unstarted() {
-    return host.isResolvable() ? host.get().ownBeans().unstarted() : List.of();
+  private List<Class<?>> unstartedBeans() {
+    return host.libraryEjbs().unstartedBeans();
   }
 
   private void start() {
-    unstarted().forEach(type -> create(beans.resolve(beans.getBeans(type))));
+    unstartedBeans().forEach(type -> create(beans.resolve(beans.getBeans(type))));
   }
 
   private <T> void create(Bean<T> bean) {

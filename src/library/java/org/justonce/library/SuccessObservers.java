@@ -9,38 +9,41 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 
 /**
- * Notifies the observers of {@code AFTER_SUCCESS} in a request with a key. They wait for the
- * transaction of the key, also where they would run at once without it.
+ * Notifies the application's {@code AFTER_SUCCESS} observers. In a request with an idempotency key,
+ * they run only after the key's transaction has committed.
  */
 @ApplicationScoped
 class SuccessObservers {
 
   @Resource private TransactionSynchronizationRegistry transactions;
-  @Inject private KeyedTransactions keyed;
-  @Inject private RoutedOperation routed;
-  @Inject private Outside outside;
+  @Inject private KeyedTransactions keyedTransactions;
+  @Inject private RoutedOperation routedOperation;
+  @Inject private WithoutTransaction withoutTransaction;
 
-  /** Weld notifies at once in a transaction that can only roll back, as if there were none. */
-  void notifyBy(Runnable notification) {
+  /**
+   * Runs the notification, unless the key's transaction has not committed. Weld notifies at once
+   * when a transaction is marked for rollback, as if there were no transaction.
+   */
+  void deliver(Runnable notification) {
     int status = transactions.getTransactionStatus();
     if (status == Status.STATUS_COMMITTED && hasKey()) {
-      outside.run(notification);
-    } else if (status == Status.STATUS_COMMITTED || keyed.current().isEmpty()) {
+      withoutTransaction.run(notification);
+    } else if (status == Status.STATUS_COMMITTED || keyedTransactions.current().isEmpty()) {
       notification.run();
     }
   }
 
   private boolean hasKey() {
     try {
-      return routed.hasKey();
+      return routedOperation.hasKey();
     } catch (ContextNotActiveException e) {
       return false;
     }
   }
 
-  /** A bean that the observer calls would try to join the transaction that has ended. */
+  /** Suspends the completed transaction, which the observer's beans would otherwise try to join. */
   @ApplicationScoped
-  static class Outside {
+  static class WithoutTransaction {
     @Transactional(Transactional.TxType.NOT_SUPPORTED)
     void run(Runnable notification) {
       notification.run();

@@ -10,92 +10,91 @@ import java.util.Set;
 import org.justonce.library.TableDefinition.Column;
 
 /**
- * Finds what a table lacks. It asks by queries and not the catalog, so it sees a table exactly if
- * the layers' statements do.
+ * Compares a table with the library's DDL. It finds tables by querying them instead of the catalog,
+ * so that names resolve as they do in the library's statements.
  */
 final class TableCheck {
 
-  /** The database. */
-  interface Questions {
+  /** Read access to the database under check. */
+  interface Inspector {
 
-    /** As the files of its DDL are named. */
+    /** The database product, as in the names of the DDL files, such as {@code postgresql}. */
     String kind();
 
-    /** Whether the query has a result; throws with the database's failure among the causes. */
+    /** Whether the query returns a row. A failure has the {@link SQLException} among its causes. */
     boolean hasRows(String query);
 
-    /** Of a table that exists. */
+    /** Reads the columns, keys and indexes of an existing table. */
     TableShape shape(String table);
   }
 
   /**
-   * Something that is missing.
+   * Something that is missing or wrong in the database.
    *
-   * @param what a sentence
-   * @param remedy SQL statements, without their semicolons
+   * @param remedy the SQL statements that repair the defect, without their semicolons
    */
-  record Gap(String what, List<String> remedy) {}
+  record Defect(String description, List<String> remedy) {}
 
-  /** SQLStates of all databases. Derby's schema comes into being with its first table. */
+  /** The SQLStates for a missing table or schema. Derby creates a schema with its first table. */
   private static final Set<String> NO_TABLE =
       Set.of("42P01", "42X05", "42Y07", "42S02", "42S03", "42S04");
 
   private static final Set<String> NO_COLUMN = Set.of("42703", "42X04", "42S22");
 
-  private final Questions database;
+  private final Inspector database;
 
-  TableCheck(Questions database) {
+  TableCheck(Inspector database) {
     this.database = database;
   }
 
   /**
-   * What the table lacks; empty when it is complete.
+   * Returns the defects of the table; empty if it is complete.
    *
    * @throws RuntimeException when the database fails for another reason
    */
-  List<Gap> gaps(String name) {
+  List<Defect> defects(String name) {
     TableDefinition table = TableDefinition.of(database.kind(), name);
-    Optional<String> refusal =
-        refusal(name, table.columns().stream().map(Column::name).collect(joining(", ")));
-    if (refusal.filter(NO_TABLE::contains).isPresent()) {
-      return List.of(new Gap("The table " + name + " is missing.", table.statements()));
+    Optional<String> sqlState =
+        probe(name, table.columns().stream().map(Column::name).collect(joining(", ")));
+    if (sqlState.filter(NO_TABLE::contains).isPresent()) {
+      return List.of(new Defect("The table " + name + " is missing.", table.statements()));
     }
-    if (refusal.isPresent()) {
+    if (sqlState.isPresent()) {
       return table.columns().stream()
-          .filter(column -> refusal(name, column.name()).isPresent())
-          .map(column -> withoutColumn(name, column))
+          .filter(column -> probe(name, column.name()).isPresent())
+          .map(column -> missingColumn(name, column))
           .toList();
     }
-    List<Gap> gaps = new ArrayList<>(InnoDbCheck.ofTable(database, table));
+    List<Defect> defects = new ArrayList<>(InnoDbCheck.checkTable(database, table));
     if (!table.inserts().isEmpty() && !database.hasRows("SELECT 1 FROM " + name)) {
-      gaps.add(new Gap("The table " + name + " lacks its row.", table.inserts()));
+      defects.add(new Defect("The table " + name + " lacks its row.", table.inserts()));
     }
     TableShape shape = database.shape(name);
     for (Column column : table.columns()) {
       int width = shape.widths().get(column.name());
       if (width > 0 && width < column.width()) {
-        gaps.add(
-            new Gap(
+        defects.add(
+            new Defect(
                 "The column %s.%s is too narrow: it must be %s."
                     .formatted(name, column.name(), column.type()),
-                widening(name, column)));
+                statementsToWiden(name, column)));
       }
     }
     for (List<String> key : table.uniqueKeys()) {
       if (!shape.uniqueKeys().contains(Set.copyOf(key))) {
         String columns = "(" + String.join(", ", key) + ")";
-        gaps.add(
-            new Gap(
+        defects.add(
+            new Defect(
                 "The table " + name + " lacks a unique key on " + columns + ".",
                 List.of("ALTER TABLE " + name + " ADD UNIQUE " + columns)));
       }
     }
-    return gaps;
+    return defects;
   }
 
   /**
-   * The statements for the indexes that a table lacks, as one does that JPA has generated. It works
-   * without, ever more slowly.
+   * Returns the statements that create the table's missing indexes. A table generated by JPA has
+   * none of them; it works, but gets slower as it grows.
    */
   List<String> missingIndexes(String name) {
     Set<String> indexes = database.shape(name).indexes();
@@ -104,8 +103,8 @@ final class TableCheck {
         .toList();
   }
 
-  /** Derby cannot turn a VARCHAR into a CLOB. */
-  private List<String> widening(String table, Column column) {
+  /** A LOB column is replaced by a copy, because Derby cannot turn a VARCHAR into a CLOB. */
+  private List<String> statementsToWiden(String table, Column column) {
     List<String> steps;
     if (InnoDbCheck.appliesTo(database)) {
       steps = List.of("ALTER TABLE %1$s MODIFY " + column.definition().replace(" PRIMARY KEY", ""));
@@ -122,20 +121,20 @@ final class TableCheck {
     return steps.stream().map(step -> step.formatted(table, column.name(), column.type())).toList();
   }
 
-  private static Gap withoutColumn(String table, Column column) {
-    return new Gap(
+  private static Defect missingColumn(String table, Column column) {
+    return new Defect(
         "The table " + table + " lacks the column " + column.name() + ".",
         List.of("ALTER TABLE " + table + " ADD COLUMN " + column.definition()));
   }
 
-  /** The SQLState by which the database says that it lacks the table or one of the columns. */
-  private Optional<String> refusal(String table, String columns) {
+  /** Selects the columns, and returns the SQLState if the table or a column is missing. */
+  private Optional<String> probe(String table, String columns) {
     try {
       database.hasRows("SELECT " + columns + " FROM " + table + " WHERE 1 = 0");
       return Optional.empty();
     } catch (RuntimeException thrown) {
       for (Throwable t = thrown; t != null; t = t.getCause()) {
-        if (t instanceof SQLException e && isOfSomethingMissing(e.getSQLState())) {
+        if (t instanceof SQLException e && isMissingTableOrColumn(e.getSQLState())) {
           return Optional.of(e.getSQLState());
         }
       }
@@ -143,7 +142,7 @@ final class TableCheck {
     }
   }
 
-  private static boolean isOfSomethingMissing(String state) {
+  private static boolean isMissingTableOrColumn(String state) {
     return state != null && (NO_TABLE.contains(state) || NO_COLUMN.contains(state));
   }
 }

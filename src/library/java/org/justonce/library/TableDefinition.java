@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A table of the layers, as the DDL in the jar has it.
+ * One of the library's tables, as the DDL files in the jar define it.
  *
- * @param statements all that make it, without their semicolons; the first is its CREATE TABLE
+ * @param statements the table's statements without their semicolons, beginning with CREATE TABLE
  */
 record TableDefinition(String name, List<String> statements) {
 
@@ -21,16 +21,14 @@ record TableDefinition(String name, List<String> statements) {
   private static final Pattern KEY =
       Pattern.compile("(?m)(?:PRIMARY KEY|UNIQUE) \\((.*)\\)|^ +([a-z_]+) .*PRIMARY KEY,");
 
-  /** Only with {@code justonce.idempotency.keep-requests}; tables of earlier releases lack it. */
-  private static final String OPTIONAL = "first_request";
-
   /**
-   * Reads it.
-   *
-   * @param kind of the database, as the files are named
+   * Only {@code justonce.idempotency.keep-requests} needs this column, and older tables lack it.
    */
+  private static final String OPTIONAL_COLUMN = "first_request";
+
+  /** Reads the definition for a kind of database, such as {@code postgresql}. */
   static TableDefinition of(String kind, String name) {
-    Pattern ofTable = Pattern.compile("\\b(TABLE|ON|INTO) " + name + " ");
+    Pattern tableReference = Pattern.compile("\\b(TABLE|ON|INTO) " + name + " ");
     return new TableDefinition(
         name,
         Stream.of(
@@ -38,7 +36,7 @@ record TableDefinition(String name, List<String> statements) {
                     .replaceAll("(?m)^--.*$", "")
                     .split(";"))
             .map(String::strip)
-            .filter(statement -> ofTable.matcher(statement).find())
+            .filter(statement -> tableReference.matcher(statement).find())
             .toList());
   }
 
@@ -54,19 +52,19 @@ record TableDefinition(String name, List<String> statements) {
   /** A column; its definition begins with its name. */
   record Column(String name, String definition) {
 
-    /** What a response or an event may have by default. */
-    private static final int LARGE = 1 << 20;
+    /** The default size limit of a response or an event, in bytes. */
+    private static final int LOB_WIDTH = 1 << 20;
 
     String type() {
       return definition.split(" ", 3)[1];
     }
 
-    /** The least, in characters or bytes; 0 for a type that has none. */
+    /** The minimum width in characters or bytes; 0 for a type without a width. */
     int width() {
       if (type().startsWith("VARCHAR(")) {
         return Integer.parseInt(type().replaceAll("\\D", ""));
       }
-      return type().matches(".*(TEXT|LOB)|BYTEA|VARCHAR|VARBINARY") ? LARGE : 0;
+      return type().matches(".*(TEXT|LOB)|BYTEA|VARCHAR|VARBINARY") ? LOB_WIDTH : 0;
     }
   }
 
@@ -75,23 +73,23 @@ record TableDefinition(String name, List<String> statements) {
     return KEY.matcher(statements.get(0))
         .results()
         .map(
-            found ->
-                List.of(Objects.requireNonNullElse(found.group(1), found.group(2)).split(", ", -1)))
+            match ->
+                List.of(Objects.requireNonNullElse(match.group(1), match.group(2)).split(", ", -1)))
         .toList();
   }
 
-  /** Those without which the layers cannot work. */
+  /** The columns that the library requires. */
   List<Column> columns() {
     return COLUMN
         .matcher(statements.get(0))
         .results()
-        .map(found -> found.group(1).replaceAll("\\s+", " "))
+        .map(match -> match.group(1).replaceAll("\\s+", " "))
         .map(definition -> new Column(definition.substring(0, definition.indexOf(' ')), definition))
-        .filter(column -> !column.name().equals(OPTIONAL))
+        .filter(column -> !column.name().equals(OPTIONAL_COLUMN))
         .toList();
   }
 
-  /** The statements that give it its first rows. */
+  /** The statements that insert the table's initial rows. */
   List<String> inserts() {
     return statements.stream().filter(statement -> statement.startsWith("INSERT")).toList();
   }

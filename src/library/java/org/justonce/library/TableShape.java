@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A table as the database has it. Names are in lower case.
+ * The actual structure of a table in the database. Names are in lower case.
  *
- * @param widths of its columns, in characters or bytes; 0 or less for any
- * @param uniqueKeys that hold for all rows at once
+ * @param widths the width of each column, in characters or bytes; 0 or less if unlimited
+ * @param uniqueKeys the columns of each unique key that is neither partial nor deferred
  */
 record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys, Set<String> indexes) {
 
@@ -27,7 +27,7 @@ record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys, Set<
       WHERE i.indrelid = to_regclass('%s') AND i.indisunique AND i.indisvalid AND i.indimmediate
         AND i.indpred IS NULL AND i.indexprs IS NULL""";
 
-  /** Of the table that a statement with this name finds. */
+  /** Reads the structure of the table that this name resolves to in a query. */
   static TableShape of(Connection connection, String kind, String table) {
     try (Statement statement = connection.createStatement()) {
       ResultSetMetaData columns =
@@ -37,16 +37,17 @@ record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys, Set<
         widths.put(columns.getColumnName(i).toLowerCase(Locale.ROOT), columns.getPrecision(i));
       }
       Set<String> indexes = new HashSet<>();
-      try (ResultSet parts =
+      try (ResultSet indexColumns =
           connection
               .getMetaData()
               .getIndexInfo(connection.getCatalog(), null, columns.getTableName(1), false, true)) {
-        while (parts.next()) {
-          indexes.add(String.valueOf(parts.getString("index_name")).toLowerCase(Locale.ROOT));
+        while (indexColumns.next()) {
+          indexes.add(
+              String.valueOf(indexColumns.getString("index_name")).toLowerCase(Locale.ROOT));
         }
       }
       Map<String, Set<String>> keys = new HashMap<>();
-      try (ResultSet parts =
+      try (ResultSet indexColumns =
           switch (kind) {
             case "postgresql" -> statement.executeQuery(KEYS_ON_POSTGRES.formatted(table));
             case "mariadb", "mysql" ->
@@ -60,9 +61,9 @@ record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys, Set<
                     .getIndexInfo(
                         null, columns.getSchemaName(1), columns.getTableName(1), true, true);
           }) {
-        while (parts.next()) {
-          keys.computeIfAbsent(parts.getString("index_name"), any -> new HashSet<>())
-              .add(String.valueOf(parts.getString("column_name")).toLowerCase(Locale.ROOT));
+        while (indexColumns.next()) {
+          keys.computeIfAbsent(indexColumns.getString("index_name"), any -> new HashSet<>())
+              .add(String.valueOf(indexColumns.getString("column_name")).toLowerCase(Locale.ROOT));
         }
       }
       return new TableShape(widths, Set.copyOf(keys.values()), indexes);

@@ -33,18 +33,18 @@ final class TransactionBoundaries {
 
   private final Map<ClassLoader, Set<String>> declaredBeans = new ConcurrentHashMap<>();
 
-  /** By annotation, or by the descriptor of an EJB jar. */
+  /** Whether an annotation or an {@code ejb-jar.xml} declares the class as a session bean. */
   boolean isSessionBean(Class<?> type) {
     return HostApplication.isSessionBean(type)
         || (type.getClassLoader() != null
             && declaredBeans
                 .computeIfAbsent(type.getClassLoader(), TransactionBoundaries::declaredIn)
                 .contains(type.getName())
-            && Stream.of(type.getInterfaces()).noneMatch(TransactionBoundaries::isOfAListener));
+            && Stream.of(type.getInterfaces()).noneMatch(TransactionBoundaries::isMessageListener));
   }
 
-  private static boolean isOfAListener(Class<?> implemented) {
-    return implemented.getName().endsWith("MessageListener");
+  private static boolean isMessageListener(Class<?> interfaceType) {
+    return interfaceType.getName().endsWith("MessageListener");
   }
 
   private static Set<String> declaredIn(ClassLoader module) {
@@ -53,25 +53,26 @@ final class TransactionBoundaries {
         .collect(Collectors.toSet());
   }
 
-  /** By the annotations that CDI sees, which other extensions may have changed. */
-  boolean includes(AnnotatedType<?> bean, AnnotatedMethod<?> method) {
-    return includes(
+  /** Decides by the annotations that CDI sees, which other extensions may have changed. */
+  boolean requiresTransaction(AnnotatedType<?> bean, AnnotatedMethod<?> method) {
+    return requiresTransaction(
         bean.getJavaClass(),
         bean.getAnnotations(),
         method.getJavaMember(),
         method.getAnnotations());
   }
 
-  /** By the annotations of the source code. */
-  boolean includes(Class<?> bean, Method method) {
-    return includes(bean, List.of(bean.getAnnotations()), method, List.of(method.getAnnotations()));
+  /** Decides by the annotations in the class file. */
+  boolean requiresTransaction(Class<?> bean, Method method) {
+    return requiresTransaction(
+        bean, List.of(bean.getAnnotations()), method, List.of(method.getAnnotations()));
   }
 
-  private boolean includes(
+  private boolean requiresTransaction(
       Class<?> bean,
-      Collection<Annotation> ofBean,
+      Collection<Annotation> beanAnnotations,
       Method method,
-      Collection<Annotation> ofMethod) {
+      Collection<Annotation> methodAnnotations) {
     int modifiers = method.getModifiers();
     if (Modifier.isPrivate(modifiers)
         || Modifier.isStatic(modifiers)
@@ -80,17 +81,17 @@ final class TransactionBoundaries {
       return false;
     }
     if (!isSessionBean(bean)) {
-      return find(Transactional.class, ofMethod, ofBean)
+      return find(Transactional.class, methodAnnotations, beanAnnotations)
           .filter(found -> found.value() == Transactional.TxType.REQUIRED)
           .isPresent();
     }
     return Modifier.isPublic(modifiers)
-        && find(TransactionManagement.class, List.of(), ofBean)
+        && find(TransactionManagement.class, List.of(), beanAnnotations)
             .map(found -> found.value() == TransactionManagementType.CONTAINER)
             .orElse(true)
         && find(
                 TransactionAttribute.class,
-                ofMethod,
+                methodAnnotations,
                 List.of(method.getDeclaringClass().getAnnotations()))
             .map(found -> found.value() == TransactionAttributeType.REQUIRED)
             .orElse(true);
@@ -98,15 +99,17 @@ final class TransactionBoundaries {
 
   /** The annotation of the method, else that of its class. Either may come from a stereotype. */
   private static <A extends Annotation> Optional<A> find(
-      Class<A> wanted, Collection<Annotation> ofMethod, Collection<Annotation> ofClass) {
-    return Stream.of(ofMethod, ofClass)
+      Class<A> type,
+      Collection<Annotation> methodAnnotations,
+      Collection<Annotation> classAnnotations) {
+    return Stream.of(methodAnnotations, classAnnotations)
         .flatMap(
             all ->
                 Stream.concat(
                     all.stream(),
-                    all.stream().map(one -> one.annotationType().getAnnotation(wanted))))
-        .filter(wanted::isInstance)
-        .map(wanted::cast)
+                    all.stream().map(one -> one.annotationType().getAnnotation(type))))
+        .filter(type::isInstance)
+        .map(type::cast)
         .findFirst();
   }
 

@@ -18,9 +18,8 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.KeyHeader;
 
 /**
- * The last filter before the layer. Rejects the request if a part of the layer is missing, and
- * gives a scope to the keys of callers that have no tenant: that of their principal, else one for
- * all of them.
+ * The last filter before the idempotency filter. Rejects the request if one of the library's
+ * filters is missing, and lets {@link KeyScopes} assign a key scope to callers that have no tenant.
  */
 @Idempotent
 @Provider
@@ -31,7 +30,7 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
   @Context private HttpServletRequest request;
   @Context private ResourceInfo resource;
   @Context private Configuration configuration;
-  @Inject private RoutedOperation routed;
+  @Inject private RoutedOperation routedOperation;
   @Inject private KeyScopes scopes;
   @Inject private LateFilters lateFilters;
 
@@ -43,25 +42,28 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
     }
     if (!configuration.isRegistered(IdempotencyFilter.class)
         || !configuration.isRegistered(AnswerRecorder.class)) {
-      throw Remedy.NO_FILTER.rejection(resource.getResourceMethod());
+      throw RejectionReason.NO_FILTER.reject(resource.getResourceMethod());
     }
     if (mayReadTheServletRequest(context)
         && !WebModuleSetup.hasGuard(request.getServletContext())) {
-      throw Remedy.NO_SERVLET_FILTER.rejection(resource.getResourceMethod());
+      throw RejectionReason.NO_SERVLET_FILTER.reject(resource.getResourceMethod());
     }
     lateFilters.reportOnce(configuration);
-    routed.isCalledBy(caller);
+    routedOperation.setCaller(caller);
   }
 
-  /** The layer consumes the body, and hands it on by itself only to an entity parameter. */
+  /**
+   * The idempotency filter consumes the body. Without the servlet filter, an operation can then
+   * read the body only through an entity parameter.
+   */
   private boolean mayReadTheServletRequest(ContainerRequestContext context) {
     return (context.getLength() > 0 || context.getHeaderString("Transfer-Encoding") != null)
         && Stream.of(resource.getResourceMethod().getParameters())
-            .allMatch(UnknownCallerFilter::isNoEntity);
+            .allMatch(UnknownCallerFilter::isNotEntityParameter);
   }
 
-  private static boolean isNoEntity(Parameter parameter) {
+  private static boolean isNotEntityParameter(Parameter parameter) {
     return Stream.of(parameter.getAnnotations())
-        .anyMatch(one -> one.annotationType().getName().startsWith("jakarta.ws.rs."));
+        .anyMatch(annotation -> annotation.annotationType().getName().startsWith("jakarta.ws.rs."));
   }
 }

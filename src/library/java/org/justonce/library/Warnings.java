@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.justonce.platform.Log;
 
-/** Tells an application's developers about their code, with each text once after each start. */
+/** Logs warnings about the application's code. Each text is logged once per start. */
 final class Warnings {
 
   private static final Log LOG = Log.of(Warnings.class);
@@ -14,14 +14,15 @@ final class Warnings {
   private Warnings() {}
 
   /** The text is kept in memory, so it must name only code, and no data of a request. */
-  static void once(String text) {
+  static void logOnce(String text) {
     if (LOGGED.add(text)) {
       LOG.warn(text);
     }
   }
 
-  /** Begins the text with the name of the operation. */
-  static void once(Method operation, String text) {
-    once("%s.%s %s".formatted(operation.getDeclaringClass().getName(), operation.getName(), text));
+  /** Logs the text, prefixed with the name of the operation. */
+  static void logOnce(Method operation, String text) {
+    logOnce(
+        "%s.%s %s".formatted(operation.getDeclaringClass().getName(), operation.getName(), text));
   }
 }

@@ -29,12 +29,12 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
 
   private static volatile boolean inUse;
 
-  /** For the server, which makes one for each web module before any starts. */
+  /** Called by the server, which creates an instance for each web module before any starts. */
   public WebModuleSetup() {
-    noteUse();
+    markInUse();
   }
 
-  private static void noteUse() {
+  private static void markInUse() {
     inUse = true;
   }
 
@@ -44,16 +44,16 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
   }
 
   @Override
-  public void onStartup(Set<Class<?>> annotated, ServletContext module) {
+  public void onStartup(Set<Class<?>> annotatedClasses, ServletContext module) {
     ContainerCheck.requireContainer();
-    if (annotated != null) {
-      annotated.forEach(AnnotatedOperations::requireNoneMisplaced);
+    if (annotatedClasses != null) {
+      annotatedClasses.forEach(AnnotatedOperations::requireNoneMisplaced);
       TransactionBoundaries boundaries = new TransactionBoundaries();
-      annotated.forEach(
-          type -> AnnotatedOperations.reportThoseWithoutTransaction(type, boundaries));
+      annotatedClasses.forEach(
+          type -> AnnotatedOperations.warnIfNotTransactional(type, boundaries));
     }
     setUp(module);
-    module.addListener(new Start());
+    module.addListener(new StartListener());
   }
 
   @Override
@@ -72,27 +72,29 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
     addPage(module, PolicyPage.class);
   }
 
-  /** Whether the module has the filter that ends each protected call. */
+  /** Whether the module has the servlet filter {@link ProtectedCallGuard}. */
   static boolean hasGuard(ServletContext module) {
-    return has(module.getFilterRegistrations(), ProtectedCallGuard.class);
+    return isRegistered(module.getFilterRegistrations(), ProtectedCallGuard.class);
   }
 
   private static void addPage(ServletContext module, Class<? extends Servlet> page) {
-    if (!has(module.getServletRegistrations(), page)) {
+    if (!isRegistered(module.getServletRegistrations(), page)) {
       module
           .addServlet(page.getName(), page)
           .addMapping(page.getAnnotation(WebServlet.class).value());
     }
   }
 
-  private static boolean has(Map<String, ? extends Registration> known, Class<?> type) {
-    return known.values().stream().anyMatch(one -> type.getName().equals(one.getClassName()));
+  private static boolean isRegistered(
+      Map<String, ? extends Registration> registrations, Class<?> type) {
+    return registrations.values().stream()
+        .anyMatch(one -> type.getName().equals(one.getClassName()));
   }
 
-  private static final class Start implements ServletContextListener {
+  private static final class StartListener implements ServletContextListener {
     @Override
     public void contextInitialized(ServletContextEvent event) {
-      CDI.current().select(StartupBeans.class).get().webModuleStarts();
+      CDI.current().select(StartupBeans.class).get().onWebModuleStart();
     }
   }
 }

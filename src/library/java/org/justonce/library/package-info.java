@@ -1,6 +1,6 @@
 /**
- * What the layers need as a guest in another application, and only {@code justonce-layers} has:
- * their set-up and its checks, a scope for the keys of each caller, what keeps ordinary code as it
- * is under a key, and error responses for protected operations alone. No part of the archive.
+ * The code that integrates the layers into another application: set-up, start checks, key scopes
+ * for callers, transaction handling, and error responses for protected operations. It is only in
+ * {@code justonce-layers}, and not in the WAR.
  */
 package org.justonce.library;

@@ -90,7 +90,7 @@ class AnnotatedOperationsTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Generic.class, BoundFilter.class, NoteResource.class})
-  void whatJakartaRestReadsIsInItsPlace(Class<?> type) {
+  void anAnnotationThatJakartaRestReadsIsAccepted(Class<?> type) {
     assertThatCode(() -> AnnotatedOperations.requireNoneMisplaced(type)).doesNotThrowAnyException();
   }
 

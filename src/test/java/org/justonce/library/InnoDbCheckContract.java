@@ -11,9 +11,9 @@ import org.apache.commons.dbcp2.BasicDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.library.TableCheck.Gap;
+import org.justonce.library.TableCheck.Defect;
 
-/** What only MariaDB and MySQL can get wrong. */
+/** Tests the start check for the table and session settings of MariaDB and MySQL. */
 abstract class InnoDbCheckContract extends TableCheckContract {
 
   @ParameterizedTest
@@ -24,31 +24,35 @@ abstract class InnoDbCheckContract extends TableCheckContract {
         "idempotency_record MODIFY body BLOB",
         "outbox MODIFY payload TEXT"
       })
-  void aUsualDefinitionIsNamedAndMended(String change, DataSource database) throws SQLException {
-    mend(database, gaps(database));
+  void anUnsafeTableDefinitionIsReportedAndRepaired(String change, DataSource database)
+      throws SQLException {
+    repair(database, defects(database));
     run(database, List.of("ALTER TABLE " + change));
 
-    assertThat(gaps(database))
+    assertThat(defects(database))
         .singleElement()
-        .extracting(Gap::what)
+        .extracting(Defect::description)
         .asString()
         .contains(change.split(" ", 2)[0]);
-    mend(database, gaps(database));
-    assertThat(gaps(database)).isEmpty();
+    repair(database, defects(database));
+    assertThat(defects(database)).isEmpty();
   }
 
   @Test
-  void eachWrongSettingOfASessionIsNamed(DataSource database) throws SQLException {
-    assertThat(InnoDbCheck.ofSession(new Asked(kind(), database), ZoneId.of("UTC"))).isEmpty();
+  void eachWrongSessionSettingIsReported(DataSource database) throws SQLException {
+    assertThat(InnoDbCheck.checkSession(new JdbcInspector(kind(), database), ZoneId.of("UTC")))
+        .isEmpty();
     try (Connection connection = database.getConnection();
-        BasicDataSource careless = new BasicDataSource()) {
-      careless.setUrl(connection.getMetaData().getURL());
-      careless.setConnectionInitSqls(
+        BasicDataSource misconfigured = new BasicDataSource()) {
+      misconfigured.setUrl(connection.getMetaData().getURL());
+      misconfigured.setConnectionInitSqls(
           List.of(
               "SET sql_mode = '', time_zone = '+01:00'",
               "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
 
-      assertThat(InnoDbCheck.ofSession(new Asked(kind(), careless), ZoneId.of("Europe/London")))
+      assertThat(
+              InnoDbCheck.checkSession(
+                  new JdbcInspector(kind(), misconfigured), ZoneId.of("Europe/London")))
           .hasSize(4)
           .asString()
           .contains("sql_mode", "time_zone", "read committed", "user.timezone");

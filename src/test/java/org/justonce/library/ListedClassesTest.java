@@ -33,7 +33,7 @@ class ListedClassesTest {
     }
   }
 
-  /** Registers all of them at once. */
+  /** Registers all providers through the feature. */
   public static class WithFeature extends WithoutServices {
     @Override
     public Set<Class<?>> getClasses() {
@@ -41,7 +41,7 @@ class ListedClassesTest {
     }
   }
 
-  /** Counts on a scan, which does not reach the library outside a WAR. */
+  /** Relies on class scanning, which does not find the library outside a WAR. */
   public static class Scanning extends WithoutServices {}
 
   /** Lists a resource whose sub-resource is protected. */
@@ -52,7 +52,7 @@ class ListedClassesTest {
     }
   }
 
-  /** Its provider is annotated like a protected resource, and is none. */
+  /** Lists no protected resource, but a provider that has {@code @Idempotent} as its binding. */
   public static class Unprotected extends WithoutServices {
     @Override
     public Set<Class<?>> getClasses() {
@@ -63,19 +63,19 @@ class ListedClassesTest {
   /** Lists an instance. */
   public static class WithSingleton extends WithoutServices {
     @Override
-    @SuppressWarnings("deprecation") // servers still serve singletons
+    @SuppressWarnings("deprecation") // servers still support getSingletons
     public Set<Object> getSingletons() {
       return Set.of(new NoteResource());
     }
   }
 
   @Test
-  void aListOfInstancesLacksThemToo() {
+  void anApplicationThatListsOnlySingletonsLacksAllProviders() {
     assertThat(ListedClasses.missingIn(Set.of(WithSingleton.class))).isEqualTo(PROVIDERS);
   }
 
   @Test
-  void soDoesOneWhoseProtectedOperationsAreInNoList() {
+  void anApplicationWithUnlistedProtectedOperationsLacksAllProviders() {
     assertThat(ListedClasses.missingIn(Set.of(Scanning.class))).isEqualTo(PROVIDERS);
     assertThat(ListedClasses.missingIn(Set.of(WithLocator.class))).isEqualTo(PROVIDERS);
   }
@@ -94,13 +94,13 @@ class ListedClassesTest {
   }
 
   @Test
-  void norDoesOneThatGetsTheFeatureAsAServiceOrListsIt() {
+  void anApplicationThatLoadsOrListsTheFeatureLacksNoProvider() {
     assertThat(ListedClasses.missingIn(Set.of(ListingApplication.class, WithFeature.class)))
         .isEmpty();
   }
 
   @Test
-  void itKnowsEachProviderOfTheLibrary() {
+  void theFeatureListsEveryProviderOfTheLibrary() {
     assertThat(
             new ClassFileImporter()
                     .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

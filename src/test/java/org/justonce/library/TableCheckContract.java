@@ -15,17 +15,18 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.justonce.library.TableCheck.Gap;
+import org.justonce.library.TableCheck.Defect;
 
-/** The check names all that the tables lack, and its SQL mends that. */
+/** Tests that {@link TableCheck} reports each defect of a table, and that its SQL repairs it. */
 abstract class TableCheckContract {
 
-  private static final List<String> OF_KEYS = List.of("idempotency_record", "fail_fast_switch");
-  private static final List<String> OF_MESSAGES = List.of("inbox", "message_failure", "outbox");
+  private static final List<String> IDEMPOTENCY_TABLES =
+      List.of("idempotency_record", "fail_fast_switch");
+  private static final List<String> MESSAGE_TABLES = List.of("inbox", "message_failure", "outbox");
 
   abstract String kind();
 
-  record Asked(String kind, DataSource database) implements TableCheck.Questions {
+  record JdbcInspector(String kind, DataSource database) implements TableCheck.Inspector {
     @Override
     public TableShape shape(String table) {
       try (Connection connection = database.getConnection()) {
@@ -47,10 +48,10 @@ abstract class TableCheckContract {
     }
   }
 
-  List<Gap> gaps(DataSource database) {
-    TableCheck check = new TableCheck(new Asked(kind(), database));
-    return Stream.concat(OF_KEYS.stream(), OF_MESSAGES.stream())
-        .flatMap(table -> check.gaps(table).stream())
+  List<Defect> defects(DataSource database) {
+    TableCheck check = new TableCheck(new JdbcInspector(kind(), database));
+    return Stream.concat(IDEMPOTENCY_TABLES.stream(), MESSAGE_TABLES.stream())
+        .flatMap(table -> check.defects(table).stream())
         .toList();
   }
 
@@ -63,30 +64,32 @@ abstract class TableCheckContract {
     }
   }
 
-  static void mend(DataSource database, List<Gap> gaps) throws SQLException {
-    run(database, gaps.stream().flatMap(gap -> gap.remedy().stream()).toList());
+  static void repair(DataSource database, List<Defect> defects) throws SQLException {
+    run(database, defects.stream().flatMap(defect -> defect.remedy().stream()).toList());
   }
 
   @Test
   void anEmptyDatabaseLacksEachTableUntilTheRemedyHasRun(DataSource database) throws SQLException {
-    List<Gap> gaps = gaps(database);
-    assertThat(gaps).hasSize(5).allMatch(gap -> gap.what().endsWith(" is missing."));
-    mend(database, gaps);
-    assertThat(gaps(database)).isEmpty();
+    List<Defect> defects = defects(database);
+    assertThat(defects)
+        .hasSize(5)
+        .allMatch(defect -> defect.description().endsWith(" is missing."));
+    repair(database, defects);
+    assertThat(defects(database)).isEmpty();
   }
 
   @Test
-  void theTableOfTombstonesHasARemedyToo(DataSource database) throws SQLException {
-    TableCheck check = new TableCheck(new Asked(kind(), database));
-    List<Gap> gaps = check.gaps("idempotency_tombstone");
-    assertThat(gaps).hasSize(1);
-    mend(database, gaps);
-    assertThat(check.gaps("idempotency_tombstone")).isEmpty();
+  void aMissingTombstoneTableIsReportedAndCreated(DataSource database) throws SQLException {
+    TableCheck check = new TableCheck(new JdbcInspector(kind(), database));
+    List<Defect> defects = check.defects("idempotency_tombstone");
+    assertThat(defects).hasSize(1);
+    repair(database, defects);
+    assertThat(check.defects("idempotency_tombstone")).isEmpty();
   }
 
   @Test
-  void missingColumnsAndTheRowOfTheSwitchAreNamedTogether(DataSource database) throws SQLException {
-    mend(database, gaps(database));
+  void missingColumnsAndAMissingRowAreReportedTogether(DataSource database) throws SQLException {
+    repair(database, defects(database));
     run(
         database,
         List.of(
@@ -94,24 +97,24 @@ abstract class TableCheckContract {
             "ALTER TABLE idempotency_record DROP COLUMN body",
             "ALTER TABLE outbox DROP COLUMN trace_context",
             "DELETE FROM fail_fast_switch"));
-    List<Gap> gaps = gaps(database);
-    assertThat(gaps)
-        .extracting(Gap::what)
+    List<Defect> defects = defects(database);
+    assertThat(defects)
+        .extracting(Defect::description)
         .containsExactly(
             "The table idempotency_record lacks the column body.",
             "The table idempotency_record lacks the column owner.",
             "The table fail_fast_switch lacks its row.",
             "The table outbox lacks the column trace_context.");
-    mend(database, gaps);
-    assertThat(gaps(database)).isEmpty();
+    repair(database, defects);
+    assertThat(defects(database)).isEmpty();
   }
 
   @Test
-  void missingKeysAndNarrowColumnsAreNamedAndMended(DataSource database) throws SQLException {
+  void missingKeysAndNarrowColumnsAreReportedAndRepaired(DataSource database) throws SQLException {
     run(
         database,
-        gaps(database).stream()
-            .flatMap(gap -> gap.remedy().stream())
+        defects(database).stream()
+            .flatMap(defect -> defect.remedy().stream())
             .map(
                 sql ->
                     sql.replaceAll(
@@ -123,51 +126,51 @@ abstract class TableCheckContract {
                         .replace("VARCHAR(1024)", "VARCHAR(255)"))
             .toList());
 
-    List<Gap> gaps = gaps(database);
+    List<Defect> defects = defects(database);
 
-    assertThat(gaps)
-        .map(gap -> gap.what().replaceFirst(": it must.*", ""))
+    assertThat(defects)
+        .map(defect -> defect.description().replaceFirst(": it must.*", ""))
         .containsExactly(
             "The table idempotency_record lacks a unique key on (tenant, idempotency_key).",
             "The table inbox lacks a unique key on (consumer, message_id).",
             "The column message_failure.reason is too narrow",
             "The column outbox.payload is too narrow",
             "The table outbox lacks a unique key on (stream, sequence).");
-    mend(database, gaps);
-    assertThat(gaps(database)).isEmpty();
+    repair(database, defects);
+    assertThat(defects(database)).isEmpty();
   }
 
   @Test
-  void aMissingIndexIsNamedAndStopsNoStart(DataSource database) throws SQLException {
+  void aMissingIndexIsReportedButIsNotADefect(DataSource database) throws SQLException {
     run(
         database,
-        gaps(database).stream()
-            .flatMap(gap -> gap.remedy().stream())
+        defects(database).stream()
+            .flatMap(defect -> defect.remedy().stream())
             .filter(sql -> !sql.contains("outbox_sent"))
             .toList());
 
-    assertThat(gaps(database)).isEmpty();
-    assertThat(new TableCheck(new Asked(kind(), database)).missingIndexes("outbox"))
+    assertThat(defects(database)).isEmpty();
+    assertThat(new TableCheck(new JdbcInspector(kind(), database)).missingIndexes("outbox"))
         .containsExactly("CREATE INDEX outbox_sent ON outbox (sent_at, id)");
   }
 
   @Test
-  void aTableFromBeforeRequestsWereKeptIsComplete(DataSource database) throws SQLException {
-    mend(database, gaps(database));
+  void theFirstRequestColumnIsOptional(DataSource database) throws SQLException {
+    repair(database, defects(database));
     run(database, List.of("ALTER TABLE idempotency_record DROP COLUMN first_request"));
-    assertThat(gaps(database)).isEmpty();
+    assertThat(defects(database)).isEmpty();
   }
 
   @Test
-  void aDatabaseThatIsDownLacksNoTable() {
-    RuntimeException down = new PersistenceException(new SQLException("refused", "08001"));
+  void anOutageIsNotReportedAsAMissingTable() {
+    RuntimeException outage = new PersistenceException(new SQLException("refused", "08001"));
     String kind = kind();
     TableCheck check =
         new TableCheck(
-            new TableCheck.Questions() {
+            new TableCheck.Inspector() {
               @Override
               public TableShape shape(String table) {
-                throw down;
+                throw outage;
               }
 
               @Override
@@ -177,16 +180,16 @@ abstract class TableCheckContract {
 
               @Override
               public boolean hasRows(String query) {
-                throw down;
+                throw outage;
               }
             });
-    assertThatThrownBy(() -> check.gaps("inbox")).isSameAs(down);
+    assertThatThrownBy(() -> check.defects("inbox")).isSameAs(outage);
   }
 
   @Test
-  void theFileOfEachLayerHasItsStatementsOfTheWholeSchema() throws IOException {
-    assertThat(statementsIn("keys")).isEqualTo(statementsOf(OF_KEYS));
-    assertThat(statementsIn("messages")).isEqualTo(statementsOf(OF_MESSAGES));
+  void theDdlFileOfEachLayerDefinesExactlyItsTables() throws IOException {
+    assertThat(statementsIn("keys")).isEqualTo(statementsOf(IDEMPOTENCY_TABLES));
+    assertThat(statementsIn("messages")).isEqualTo(statementsOf(MESSAGE_TABLES));
   }
 
   private List<String> statementsIn(String part) throws IOException {

@@ -7,13 +7,13 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Asks the application's database.
+ * Runs the queries of {@link TableCheck} in the application's database.
  *
- * <p>Transaction: a new one for each question, since PostgreSQL ends one in which a query fails.
+ * <p>Transaction: a new one for each call, since a failed query aborts a PostgreSQL transaction.
  */
 @ApplicationScoped
 @Transactional(Transactional.TxType.REQUIRES_NEW)
-class Probes implements TableCheck.Questions {
+class DatabaseInspector implements TableCheck.Inspector {
 
   @Inject private Database database;
 

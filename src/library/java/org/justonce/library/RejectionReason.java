@@ -7,7 +7,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 
 /** Why a request to a protected operation is rejected, and what its developer has to change. */
-enum Remedy {
+enum RejectionReason {
   NO_FILTER(
       "the idempotency filter has not admitted the request. Let Jakarta REST load services"
           + " (jakarta.ws.rs.loadServices) or register org.justonce.library.LibraryFeature, and run"
@@ -32,23 +32,25 @@ enum Remedy {
           + " the operation. Otherwise change a copy."
           + Compatibility.HINT);
 
-  private static final Log LOG = Log.of(Remedy.class);
+  private static final Log LOG = Log.of(RejectionReason.class);
 
   private final String text;
 
-  Remedy(String text) {
+  RejectionReason(String text) {
     this.text = text;
   }
 
-  /** Writes one line to the server's log. */
   void log(Method operation) {
     LOG.warn(
         "Rejected a request to %s.%s: %s"
             .formatted(operation.getDeclaringClass().getName(), operation.getName(), text));
   }
 
-  /** Logs, and ends a request before its operation. In bytes, since providers may be missing. */
-  AnswerException rejection(Method operation) {
+  /**
+   * Logs the reason, and returns the exception that rejects a request before its operation runs.
+   * The body is already serialized, because the provider that writes problems may be missing.
+   */
+  AnswerException reject(Method operation) {
     log(operation);
     Problem problem = LibraryProblem.unsupported();
     return new AnswerException(

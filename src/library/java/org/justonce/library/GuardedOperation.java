@@ -7,14 +7,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Binds {@link OperationInterceptor}. {@link HostApplication} puts it there; nobody writes it. */
+/** The binding of {@link OperationInterceptor}. {@link HostApplication} adds it at deployment. */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@interface AnswersFailures {
+@interface GuardedOperation {
 
-  /** The annotation itself. */
-  final class Literal extends AnnotationLiteral<AnswersFailures> implements AnswersFailures {
+  final class Literal extends AnnotationLiteral<GuardedOperation> implements GuardedOperation {
     static final Literal INSTANCE = new Literal();
     private static final long serialVersionUID = 1L;
   }
