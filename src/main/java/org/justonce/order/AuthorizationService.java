@@ -20,9 +20,8 @@ import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Takes what providers report of the money that they hold, once, however often and in whichever
- * order it comes. It counts only for orders that are captured manually: a shop that holds money by
- * its own means also captures and releases it.
+ * Applies providers' reports about authorization holds, once each and in any order of arrival. It
+ * handles only orders with manual capture: a shop that places its own holds also ends them.
  *
  * <p>Transaction: mandatory. The order's row is locked first.
  */
@@ -32,10 +31,10 @@ public class AuthorizationService {
 
   private OrderStore orders;
   private AuthorizationStore store;
-  private AuthorizationLedger ledger;
+  private AuthorizationLedger lifecycle;
   private PaymentReversalLedger reversals;
   private PaymentResolutionService resolutions;
-  private ProviderTenants accounts;
+  private ProviderTenants providerTenants;
 
   /** For the container. */
   public AuthorizationService() {}
@@ -44,19 +43,19 @@ public class AuthorizationService {
   AuthorizationService(
       OrderStore orders,
       AuthorizationStore store,
-      AuthorizationLedger ledger,
+      AuthorizationLedger lifecycle,
       PaymentReversalLedger reversals,
       PaymentResolutionService resolutions,
-      ProviderTenants accounts) {
+      ProviderTenants providerTenants) {
     this.orders = orders;
     this.store = store;
-    this.ledger = ledger;
+    this.lifecycle = lifecycle;
     this.reversals = reversals;
     this.resolutions = resolutions;
-    this.accounts = accounts;
+    this.providerTenants = providerTenants;
   }
 
-  /** Whether the order that the money names takes holds of its provider under this reference. */
+  /** Whether the order uses manual capture, allows the provider, and may use this reference. */
   public boolean takesHolds(PaymentFact money) {
     return lock(money).isPresent();
   }
@@ -67,19 +66,17 @@ public class AuthorizationService {
         .filter(
             order ->
                 order.isManualCapture()
-                    && accounts.refusal(money.provider(), order.tenant()).isEmpty())
+                    && providerTenants.refusal(money.provider(), order.tenant()).isEmpty())
         .filter(order -> store.orderOf(money).orElse(order.id()).equals(order.id()));
   }
 
-  /**
-   * By its reference, else by its page, on which a customer may pay again after a hold has ended.
-   */
-  private List<PaymentAuthorization> meant(Order order, AuthorizationFact fact) {
-    List<PaymentAuthorization> all = ledger.of(order);
-    List<PaymentAuthorization> named =
+  /** Matches by reference, or else by page. A page may be paid again after a hold was released. */
+  private List<PaymentAuthorization> matchingHolds(Order order, AuthorizationFact fact) {
+    List<PaymentAuthorization> all = lifecycle.of(order);
+    List<PaymentAuthorization> byReference =
         all.stream().filter(hold -> hold.isOf(fact.money())).toList();
-    return !named.isEmpty()
-        ? named
+    return !byReference.isEmpty()
+        ? byReference
         : all.stream()
             .filter(hold -> hold.status().isLive() || hold.is(AuthorizationStatus.CAPTURED))
             .filter(hold -> hold.isOnPage(fact.money().provider(), fact.pageId()))
@@ -87,60 +84,63 @@ public class AuthorizationService {
   }
 
   /**
-   * Takes a hold, for an order that {@link #takesHolds}.
+   * Records a hold, for an order that {@link #takesHolds}.
    *
-   * @param likelyPage counts if the fact names no page and no other hold has this one; null for
-   *     none
+   * @param likelyPage the page to assume if the fact names none and no other hold has it; may be
+   *     null
    */
   public void take(AuthorizationFact fact, String likelyPage, Arrival arrival) {
     Order order = lock(fact.money()).orElseThrow();
-    List<PaymentAuthorization> known = meant(order, fact);
+    List<PaymentAuthorization> known = matchingHolds(order, fact);
     for (PaymentAuthorization hold : known) {
       hold.learn(fact);
-      ledger.show(order, hold);
+      lifecycle.show(order, hold);
     }
     if (known.isEmpty()) {
-      boolean isLikely = fact.pageId() == null && meant(order, fact.on(likelyPage)).isEmpty();
+      boolean isLikely =
+          fact.pageId() == null && matchingHolds(order, fact.on(likelyPage)).isEmpty();
       PaymentAuthorization hold =
           store.add(isLikely ? fact.on(likelyPage) : fact, StoredInstant.now());
       Optional<Payment> reported =
-          ledger.payment(hold).filter(payment -> payment.door().keepsRefused());
+          lifecycle.payment(hold).filter(payment -> payment.door().keepsRefused());
       reported.ifPresentOrElse(
-          payment -> collect(order, hold, payment), () -> ledger.admit(order, hold, arrival));
+          payment -> applyEarlyCapture(order, hold, payment),
+          () -> lifecycle.admit(order, hold, arrival));
     }
   }
 
   /**
-   * Takes the end of a hold without money, for an order that {@link #takesHolds}.
+   * Records that a hold ended without a capture, for an order that {@link #takesHolds}.
    *
-   * @param isCancelled whether the provider says that somebody has cancelled it
+   * @param isCancelled whether the provider reports the hold as cancelled rather than expired
    */
   public void end(AuthorizationFact fact, boolean isCancelled, Arrival arrival) {
     Order order = lock(fact.money()).orElseThrow();
-    List<PaymentAuthorization> known = meant(order, fact);
+    List<PaymentAuthorization> known = matchingHolds(order, fact);
     if (known.isEmpty()) {
-      // so that the report of its beginning, which may still come, holds nothing
-      PaymentAuthorization unseen = store.add(fact, StoredInstant.now());
-      unseen.end(isCancelled, StoredInstant.now());
-      store.forgetRelease(unseen);
+      // Store the hold as ended, so that a late report of its authorization does not revive it.
+      PaymentAuthorization endedHold = store.add(fact, StoredInstant.now());
+      endedHold.end(isCancelled, StoredInstant.now());
+      store.forgetRelease(endedHold);
     }
     known.stream()
         .filter(hold -> hold.status().isLive())
-        .forEach(hold -> ledger.end(order, hold, isCancelled, arrival));
+        .forEach(hold -> lifecycle.end(order, hold, isCancelled, arrival));
   }
 
   /**
-   * Ties a payment to the hold on its page, before it goes to {@link OrderService#markPaid} or is
-   * found to be booked. For an order that {@link #takesHolds}.
+   * Links a payment to the hold on its page, before it goes to {@link OrderService#markPaid} or is
+   * found to be booked. The order must be one that {@link #takesHolds}.
    *
-   * @param pageId null when the payment does not name it
+   * @param pageId null when the payment does not name its page
    * @param capturedAt null when the provider does not say
-   * @param isOwnPage whether the page was opened for the order, and so has held its total even if
-   *     nobody has reported that
+   * @param isOwnPage whether the page was opened for the order, which implies a hold of the order's
+   *     total even if none was reported
    */
   public void noteCapture(PaymentFact money, String pageId, Instant capturedAt, boolean isOwnPage) {
     Order order = lock(money).orElseThrow();
-    List<PaymentAuthorization> holds = meant(order, new AuthorizationFact(money, pageId, null));
+    List<PaymentAuthorization> holds =
+        matchingHolds(order, new AuthorizationFact(money, pageId, null));
     if (holds.isEmpty() && isOwnPage) {
       PaymentFact held =
           new PaymentFact(
@@ -154,15 +154,15 @@ public class AuthorizationService {
     for (PaymentAuthorization hold : holds) {
       if (!hold.is(AuthorizationStatus.CAPTURED)) {
         hold.isPaidAs(money.providerRef(), capturedAt);
-        ledger.payment(hold).ifPresent(payment -> collect(order, hold, payment));
+        lifecycle.payment(hold).ifPresent(payment -> applyEarlyCapture(order, hold, payment));
       }
     }
   }
 
-  /** Of a capture that was booked before its hold was known: a part then fitted no order. */
-  private void collect(Order order, PaymentAuthorization hold, Payment payment) {
+  /** Handles a capture that was booked before its hold was known, perhaps as an amount mismatch. */
+  private void applyEarlyCapture(Order order, PaymentAuthorization hold, Payment payment) {
     PaymentFact money = payment.factFor(order);
-    ledger.captured(order, hold, money);
+    lifecycle.captured(order, hold, money);
     if (OrderProblem.AMOUNT_MISMATCH.code().equals(payment.reason())
         && payment.isFor(order.id())
         && order.canAccept(money)
@@ -178,17 +178,17 @@ public class AuthorizationService {
               PaymentReversalLedger.BY_PROVIDER + money.provider(),
               "It was captured from the order's authorization."));
     }
-    ledger.follow(order);
+    lifecycle.follow(order);
   }
 
-  /** As {@link AuthorizationStore#isRelease}; such a refund moves no money. */
+  /** Matches a refund to the release of a hold; see {@link AuthorizationStore#isRelease}. */
   public boolean isRelease(PaymentReversalFact refund) {
     return !refund.change().isOfDispute()
         && refund.details().occurredAt() != null
         && holdOf(refund.payment()).filter(hold -> store.isRelease(hold, refund)).isPresent();
   }
 
-  /** Whether this money is an authorization whose end is not known yet. */
+  /** Whether the payment's reference belongs to a hold that is not known to have ended. */
   public boolean isLive(PaymentFact money) {
     return holdOf(money).filter(hold -> hold.status().isLive()).isPresent();
   }
@@ -197,6 +197,7 @@ public class AuthorizationService {
     return store
         .orderOf(money)
         .flatMap(id -> orders.lock(TenantScope.ALL, id))
-        .flatMap(order -> ledger.of(order).stream().filter(hold -> hold.isOf(money)).findFirst());
+        .flatMap(
+            order -> lifecycle.of(order).stream().filter(hold -> hold.isOf(money)).findFirst());
   }
 }

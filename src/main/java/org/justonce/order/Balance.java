@@ -10,8 +10,8 @@ import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.PaymentFact;
 
 /**
- * What an order costs, and what has become of its money: in minor units of its currency. It knows
- * nothing of the order's state; who changes it has asked for that.
+ * An order's total and its paid, refunded and disputed amounts, in minor units of its currency.
+ * Callers must check the order's status before they change the balance.
  */
 @Embeddable
 public class Balance {
@@ -24,7 +24,7 @@ public class Balance {
   @Column(name = "partial_payments")
   private int partialPayments;
 
-  /** Null for nothing, or for the total once the order is paid. */
+  /** Null while nothing is paid, and again once exactly the total is paid. */
   @Column(name = "paid_minor")
   private Long paidMinor;
 
@@ -38,7 +38,7 @@ public class Balance {
   protected Balance() {}
 
   /**
-   * Of an order that is placed.
+   * The balance of a new order.
    *
    * @throws ArithmeticException when the total does not fit a {@code long}
    */
@@ -48,7 +48,7 @@ public class Balance {
     this.partialPayments = details.partialPayments() ? 1 : 0;
   }
 
-  /** As the row of its order has it. */
+  /** Reads the balance from an order's row. */
   Balance(ResultSet row) throws SQLException {
     currency = row.getString("currency");
     totalMinor = row.getLong("total_minor");
@@ -69,35 +69,34 @@ public class Balance {
     return total;
   }
 
-  /** Whether the payment is in the currency and, without parts, exactly what is due. */
+  /** Whether the currency matches and the amount is due exactly, or is an allowed partial one. */
   boolean fits(PaymentFact fact) {
     return fact.currency().equals(currency)
         && (takesParts() ? fact.amountMinor() <= dueMinor() : fact.amountMinor() == dueMinor());
   }
 
-  /** Whether the payment is in the currency, but not what is due. */
+  /** Whether the currency matches, but the amount differs from the amount due. */
   boolean differsFrom(PaymentFact fact) {
     return fact.currency().equals(currency) && fact.amountMinor() != dueMinor();
   }
 
-  /** Adds a payment that fits; whether nothing more is due. */
+  /** Adds a payment that {@link #fits}, and returns whether the total is now paid. */
   boolean take(PaymentFact fact) {
     long paid = paidMinor(false) + fact.amountMinor();
     paidMinor = paid == totalMinor ? null : paid;
     return paidMinor == null;
   }
 
-  /** Adds a payment of any amount, after which nothing more is asked for. */
+  /** Adds a final payment of any amount, whose difference from the amount due is accepted. */
   void accept(PaymentFact fact) {
     paidMinor = paidMinor(false) + fact.amountMinor();
   }
 
-  /** Forgets the payments, which are the caller's to give back. */
+  /** Resets the paid amount. The caller must release the payments themselves. */
   void giveUp() {
     paidMinor = null;
   }
 
-  /** Takes how much of the money is missing. */
   void miss(long refunded, long disputed) {
     refundedMinor = refunded;
     disputedMinor = disputed;
@@ -111,27 +110,26 @@ public class Balance {
     return totalMinor;
   }
 
-  /** Whether payments of any amount add up. */
   boolean takesParts() {
     return partialPayments == 1;
   }
 
-  /** What was paid of an order that is paid, or is not. */
+  /** The amount paid. {@code isPaid} says whether the order's status is paid. */
   long paidMinor(boolean isPaid) {
     return paidMinor != null ? paidMinor : isPaid ? totalMinor : 0;
   }
 
-  /** What is still to be paid while the order waits. */
+  /** The amount still due; valid only while the order is unpaid. */
   long dueMinor() {
     return totalMinor - paidMinor(false);
   }
 
-  /** What was given back, whatever was paid. */
+  /** The amount refunded, which may exceed the amount paid. */
   long refundedMinor() {
     return refundedMinor;
   }
 
-  /** What customers' banks want back or have got back. */
+  /** The amount in open or lost disputes. */
   long disputedMinor() {
     return disputedMinor;
   }

@@ -21,15 +21,15 @@ import org.justonce.platform.Outcome;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Records a capture in the transaction of whoever asks for it, and decides what is sent to the
- * provider of an authorization. Each method locks the order first.
+ * Records capture requests in the caller's transaction, and decides which capture or release is
+ * sent to the provider of an authorization hold. Each method locks the order first.
  */
 @ApplicationScoped
 @Transactional(Transactional.TxType.REQUIRES_NEW)
 public class CaptureService {
 
   private OrderStore orders;
-  private AuthorizationLedger ledger;
+  private AuthorizationLedger lifecycle;
   private PaymentLedger payments;
   private Database database;
   private Event<Outcome> outcomes;
@@ -40,19 +40,19 @@ public class CaptureService {
   @Inject
   CaptureService(
       OrderStore orders,
-      AuthorizationLedger ledger,
+      AuthorizationLedger lifecycle,
       PaymentLedger payments,
       Database database,
       Event<Outcome> outcomes) {
     this.orders = orders;
-    this.ledger = ledger;
+    this.lifecycle = lifecycle;
     this.payments = payments;
     this.database = database;
     this.outcomes = outcomes;
   }
 
   /**
-   * Records the one capture of an order. Whoever asks for the same amount again gets that one.
+   * Requests the order's only capture. A repeated request for the same amount changes nothing.
    *
    * <p>Rejected: 404 {@code order-not-found}; 409 {@code capture-conflict}; 422 {@code
    * capture-too-high}.
@@ -68,17 +68,17 @@ public class CaptureService {
       return new ChangeResult.Refused(Refusal.orderNotFound(orderId));
     }
     PaymentAuthorization hold =
-        ledger.of(order).stream().filter(order::shows).findFirst().orElse(null);
+        lifecycle.of(order).stream().filter(order::shows).findFirst().orElse(null);
     if (hold == null) {
       return conflict("No payment of the order is authorized.");
     }
     long heldMinor = hold.money().amountMinor();
-    long minor = command.amountOf(heldMinor);
-    if (hold.hasCapture(minor)) {
+    long captureMinor = command.amountOf(heldMinor);
+    if (hold.hasCapture(captureMinor)) {
       outcomes.fire(DuplicateRequest.CAPTURE_ALREADY_REQUESTED);
       return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), true);
     }
-    if (minor > heldMinor) {
+    if (captureMinor > heldMinor) {
       return new ChangeResult.Refused(
           new Refusal(
               OrderProblem.CAPTURE_TOO_HIGH,
@@ -95,7 +95,7 @@ public class CaptureService {
     if (hasLapsed(hold)) {
       return conflict("The order's authorization has lapsed.");
     }
-    ledger.capture(order, hold, minor, arrival);
+    lifecycle.capture(order, hold, captureMinor, arrival);
     orders.flush();
     return new ChangeResult.Changed(OrderView.of(order, List.of()), false);
   }
@@ -108,34 +108,35 @@ public class CaptureService {
     return !hold.lapsesAt().isAfter(StoredInstant.now());
   }
 
-  /** The holds of an order at a provider that have not ended, the first ones first. */
+  /** The holds of an order at a provider that have not ended, oldest first. */
   public List<AuthorizationRequest> live(String orderId, String provider) {
     database.connect();
-    return orders.lock(TenantScope.ALL, orderId).map(ledger::of).orElse(List.of()).stream()
+    return orders.lock(TenantScope.ALL, orderId).map(lifecycle::of).orElse(List.of()).stream()
         .filter(hold -> hold.status().isLive() && hold.money().provider().equals(provider))
         .map(PaymentAuthorization::request)
         .toList();
   }
 
   /**
-   * Decides by the order as it is now what is to be done with a hold, and notes that it is sent.
+   * Decides from the order's current state whether to capture or release a hold, and marks that
+   * call as sent.
    *
    * @param isStillHeld whether a lookup has just shown that nothing was captured
    */
   public AuthorizationRequest beginSending(AuthorizationRequest request, boolean isStillHeld) {
     Order order = lock(request.orderId());
     PaymentAuthorization hold = find(order, request);
-    // a node of release 1.0.0 may have ended the order
-    ledger.follow(order);
+    // A node of release 1.0.0 may have ended the order without releasing its holds.
+    lifecycle.follow(order);
     if (hold.isSpare() && order.isWaiting() && !order.isHeld()) {
-      ledger.admit(order, hold, Arrival.byNobody());
+      lifecycle.admit(order, hold, Arrival.byNobody());
     }
     if (hold.is(AuthorizationStatus.HELD) && hasLapsed(hold)) {
-      ledger.release(order, hold, PaymentAuthorization.EXPIRED);
+      lifecycle.release(order, hold, PaymentAuthorization.EXPIRED);
     } else if (hold.is(AuthorizationStatus.CAPTURING)
         && (isStillHeld || hasLapsed(hold))
         && !order.isWaiting()) {
-      ledger.release(order, hold, "order-ended");
+      lifecycle.release(order, hold, "order-ended");
     }
     if (hold.is(AuthorizationStatus.CAPTURING) || hold.is(AuthorizationStatus.RELEASING)) {
       hold.noteSending(StoredInstant.now());
@@ -143,9 +144,9 @@ public class CaptureService {
     return hold.request();
   }
 
-  /** Has the provider asked again after this time, unless other work was begun meanwhile. */
-  public void checkAgain(AuthorizationRequest request, Duration after) {
-    ifUnchanged(request, (order, hold) -> hold.checkAt(StoredInstant.now().plus(after)));
+  /** Schedules the hold's next lookup, unless its status or key has changed meanwhile. */
+  public void checkAgain(AuthorizationRequest request, Duration delay) {
+    ifUnchanged(request, (order, hold) -> hold.checkAt(StoredInstant.now().plus(delay)));
   }
 
   /** Gives a capture a new key, after a lookup has shown that the old one has captured nothing. */
@@ -162,9 +163,9 @@ public class CaptureService {
     ifUnchanged(
         request,
         (order, hold) -> {
-          ledger.failCapture(order, hold, reason, Arrival.byNobody());
+          lifecycle.failCapture(order, hold, reason, Arrival.byNobody());
           if (!order.isWaiting()) {
-            ledger.release(order, hold, "order-ended");
+            lifecycle.release(order, hold, "order-ended");
           }
         });
   }
@@ -184,7 +185,7 @@ public class CaptureService {
   }
 
   private PaymentAuthorization find(Order order, AuthorizationRequest request) {
-    return ledger.of(order).stream()
+    return lifecycle.of(order).stream()
         .filter(hold -> hold.id().equals(request.id()))
         .findFirst()
         .orElseThrow();

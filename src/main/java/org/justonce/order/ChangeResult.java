@@ -8,15 +8,15 @@ import org.justonce.platform.FieldError;
 public sealed interface ChangeResult {
 
   /**
-   * The order is as it was asked to be.
+   * The order is in the requested state.
    *
-   * @param isRepeat whether it was so before, and nothing was changed
+   * @param isRepeat whether the order was already in that state, so that nothing changed
    */
   record Changed(OrderView order, boolean isRepeat) implements ChangeResult {}
 
-  /** Nothing was changed. */
+  /** The command was rejected, and nothing was changed. */
   record Refused(Refusal refusal) implements ChangeResult {}
 
-  /** The command does not fit the order, which is as it was. */
+  /** The command's fields are invalid for this order, and nothing was changed. */
   record Invalid(List<FieldError> errors) implements ChangeResult {}
 }

@@ -18,7 +18,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.StoredInstant;
 
-/** The dates of unpaid orders. Transaction: required. */
+/** Extends unpaid orders, and announces overdue invoices. Transaction: required. */
 @ApplicationScoped
 @Transactional
 public class DeadlineService {
@@ -47,7 +47,8 @@ public class DeadlineService {
   }
 
   /**
-   * Moves the due date or the expiry of an order. An expiry that holds the order's row wins.
+   * Moves the due date or the expiry of an order. A concurrent expiry wins if it locks the order
+   * first.
    *
    * <p>Rejected: 404 {@code order-not-found}; 409 {@code order-state-conflict} unless it is unpaid.
    */
@@ -87,9 +88,7 @@ public class DeadlineService {
             : placement.latestExpiry(dueAt.isPresent(), order.holdsStock(), order.createdAt()));
   }
 
-  /**
-   * Sends {@code order.overdue} once for each due date that passes. The database's clock judges.
-   */
+  /** Sends {@code order.overdue} once for each due date that passes on the database's clock. */
   public void announceOverdue(String orderId) {
     database.connect();
     Optional<Order> found = orders.lockPastDue(orderId);

@@ -28,8 +28,8 @@ import org.justonce.platform.StrictJson;
 @ApplicationScoped
 public class MetadataErasure {
   /**
-   * Matches the indexes of V45, which know the responses that show metadata by their order. A
-   * response of an unknown form stands under the empty id, and is read by every erasure.
+   * Matches the indexes of migration V45, which index responses with metadata by their order id. A
+   * response in an unknown format is indexed under the empty id, and is read by every erasure.
    */
   private static final String SHOWS_METADATA_OF =
       """
@@ -49,7 +49,7 @@ public class MetadataErasure {
   }
 
   /**
-   * Erases it. On Derby it reads all stored responses and replies.
+   * Erases the order's personal data. On Derby this scans all stored responses and replies.
    *
    * <p>Transaction: required.
    *
@@ -81,7 +81,8 @@ public class MetadataErasure {
         id.getBytes(UTF_8),
         row -> {
           Optional<String> body =
-              without(new String(row.getBytes(1), UTF_8), object -> has(object, "id", id));
+              withoutMetadata(
+                  new String(row.getBytes(1), UTF_8), object -> hasField(object, "id", id));
           return body.isEmpty()
               ? null
               : new Object[] {body.get().getBytes(UTF_8), row.getString(2), row.getString(3)};
@@ -91,53 +92,56 @@ public class MetadataErasure {
 
   private void eraseInReplies(String id) {
     boolean isIndexed = database.hasExpressionIndexes();
-    eraseInTexts(
+    eraseInTable(
         "reply",
         isIndexed ? SHOWS_METADATA_OF : "body LIKE ?",
         isIndexed ? id : "%" + id + "%",
-        object -> has(object, "id", id));
+        object -> hasField(object, "id", id));
   }
 
   private void eraseInDiscardedMessages(Order order) {
-    eraseInTexts(
+    eraseInTable(
         "closed_message",
         "body LIKE ?",
         "%metadata%",
         object ->
-            has(object, "tenant", order.tenant()) && has(object, "reference", order.reference()));
+            hasField(object, "tenant", order.tenant())
+                && hasField(object, "reference", order.reference()));
   }
 
-  private void eraseInTexts(
-      String table, String condition, String searched, Predicate<JsonObject> isTheOrder) {
+  private void eraseInTable(
+      String table, String condition, String searchValue, Predicate<JsonObject> isTheOrder) {
     rewrite(
         "SELECT body, id FROM " + table + " WHERE " + condition,
-        searched,
+        searchValue,
         row -> {
-          Optional<String> body = without(row.getString(1), isTheOrder);
+          Optional<String> body = withoutMetadata(row.getString(1), isTheOrder);
           return body.isEmpty() ? null : new Object[] {body.get(), row.getString(2)};
         },
         "UPDATE " + table + " SET body = ? WHERE id = ?");
   }
 
-  /** The reader gives the values of the update, or null for a row that stays. */
+  /** The reader returns the update's parameters, or null to leave the row unchanged. */
   private void rewrite(
-      String select, Object searched, SqlQuery.RowReader<Object[]> reader, String update) {
+      String select, Object searchValue, SqlQuery.RowReader<Object[]> reader, String update) {
     database.executeBatch(
         update,
-        database.read(new SqlQuery<>(select + database.withoutWaiting(), reader), searched).stream()
+        database
+            .read(new SqlQuery<>(select + database.withoutWaiting(), reader), searchValue)
+            .stream()
             .filter(Objects::nonNull)
             .toList());
   }
 
-  private static boolean has(JsonObject object, String member, String text) {
-    return text.equals(Nfc.of(object.getString(member, null)));
+  private static boolean hasField(JsonObject object, String field, String text) {
+    return text.equals(Nfc.of(object.getString(field, null)));
   }
 
-  /** Empty if there is nothing to erase in it. */
-  private static Optional<String> without(String text, Predicate<JsonObject> isTheOrder) {
+  /** Returns the JSON without the order's metadata; empty if there is nothing to erase. */
+  private static Optional<String> withoutMetadata(String text, Predicate<JsonObject> isTheOrder) {
     try {
       JsonObject stored = StrictJson.object(text);
-      return Optional.of(without(stored, isTheOrder))
+      return Optional.of(withoutMetadata(stored, isTheOrder))
           .filter(erased -> !erased.equals(stored))
           .map(JsonObject::toString);
     } catch (StrictJson.Malformed e) {
@@ -145,7 +149,7 @@ public class MetadataErasure {
     }
   }
 
-  private static JsonObject without(JsonObject object, Predicate<JsonObject> isTheOrder) {
+  private static JsonObject withoutMetadata(JsonObject object, Predicate<JsonObject> isTheOrder) {
     JsonObjectBuilder copy = JSON.createObjectBuilder(object);
     object.forEach(
         (name, value) -> {
@@ -154,7 +158,7 @@ public class MetadataErasure {
                 name,
                 name.equals("metadata") && isTheOrder.test(object)
                     ? JsonValue.EMPTY_JSON_OBJECT
-                    : without(inner, isTheOrder));
+                    : withoutMetadata(inner, isTheOrder));
           }
         });
     return copy.build();

@@ -11,9 +11,7 @@ import org.justonce.order.value.Refusal;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
-/**
- * Gives an unpaid order up. All methods join the caller's transaction, which has locked the order.
- */
+/** Cancels or expires an unpaid order, in the caller's transaction, which has locked the order. */
 @NodeSingleton
 class OrderEnding {
 
@@ -37,7 +35,7 @@ class OrderEnding {
     this.history = history;
   }
 
-  /** Only an operator gives up a capture: its money may have been taken. */
+  /** Only an operator may cancel during a capture, because the money may already be taken. */
   ChangeResult cancel(Order order, Arrival arrival) {
     Optional<Refusal> refusal = order.refusalToCancel();
     if (refusal.isPresent()) {

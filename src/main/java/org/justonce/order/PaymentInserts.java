@@ -8,7 +8,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlChange;
 
-/** The statements that make a payment's row; {@link PaymentLedger} runs them. */
+/** The statements that insert a payment's row; {@link PaymentLedger} runs them. */
 final class PaymentInserts {
 
   private static final String INSERT =
@@ -20,7 +20,7 @@ final class PaymentInserts {
 
   private PaymentInserts() {}
 
-  /** Of a fact that settles the order that it names. */
+  /** Inserts a payment that is applied to the order that it names. */
   static SqlChange applied(String id, PaymentFact fact, Door door, Instant now) {
     return SqlChange.of(
         INSERT,
@@ -39,7 +39,7 @@ final class PaymentInserts {
         null);
   }
 
-  /** Of a fact that no order takes; the tenant is null when its provider does not tell it. */
+  /** Inserts a payment that no order accepts. The tenant is null unless the provider implies it. */
   static SqlChange unapplied(
       PaymentFact fact, String reason, Arrival arrival, Instant now, String tenant) {
     return SqlChange.of(
@@ -59,7 +59,7 @@ final class PaymentInserts {
         tenant);
   }
 
-  /** Of an event without readable data; {@code claimedOrderId} is null when it names no order. */
+  /** Inserts an unreadable payment event; {@code claimedOrderId} is null if it names no order. */
   static SqlChange unreadable(
       String provider, String claimedOrderId, Arrival arrival, Instant now, String tenant) {
     return SqlChange.of(

@@ -16,7 +16,7 @@ import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PaymentReversalFact.Kind;
 import org.justonce.order.value.PaymentReversalFact.State;
 
-/** A refund or a dispute of money that an order got. */
+/** A booked refund or dispute of a payment. */
 @Entity
 @Table(name = "money_back")
 public class PaymentReversal {
@@ -37,7 +37,7 @@ public class PaymentReversal {
   @Column(name = "back_ref")
   private String reference;
 
-  /** Of the payment. */
+  /** The provider's reference of the original payment. */
   @Column(name = "provider_ref")
   private String providerRef;
 
@@ -63,35 +63,35 @@ public class PaymentReversal {
 
   private String reason;
 
-  /** The states and amounts that it has left, such as {@code OPEN:500 WON:500}; null for none. */
+  /** The earlier states and amounts, such as {@code OPEN:500 WON:500}; null for none. */
   @Column(name = "former_states")
   private String formerStates;
 
   /** For JPA. */
   protected PaymentReversal() {}
 
-  /** Whether it belongs to the order, null for none. */
+  /** Whether the reversal belongs to this order or, if the argument is null, to no order. */
   boolean isAt(Order order) {
     return Objects.equals(orderId, order == null ? null : order.id());
   }
 
-  /** Whether it was made, and is of the order and the amount of this one. */
+  /** Whether the reversal is completed, and has the refund's order and amount. */
   boolean isDoneFor(Refund refund) {
     return state == State.DONE && isLike(refund);
   }
 
-  /** Whether it is of the order and the amount of this one. */
+  /** Whether the reversal has the refund's order and amount. */
   boolean isLike(Refund refund) {
     return Objects.equals(refund.orderId(), orderId) && refund.amountMinor() == amountMinor;
   }
 
-  /** Gives it to an order, null for none. */
+  /** Assigns the reversal to this order or, if the argument is null, to no order. */
   void moveTo(Order order) {
     orderId = order == null ? null : order.id();
   }
 
-  boolean is(Kind one) {
-    return kind == one;
+  boolean is(Kind expected) {
+    return kind == expected;
   }
 
   String provider() {
@@ -106,16 +106,16 @@ public class PaymentReversal {
     return reference;
   }
 
-  /** Takes the provider's name of it, which was not known. */
-  void isNamed(String itsReference) {
-    reference = itsReference;
+  /** Sets the provider's id of a refund that an operator recorded without one. */
+  void isNamed(String newReference) {
+    reference = newReference;
   }
 
   String providerRef() {
     return providerRef;
   }
 
-  /** As the last event about it says. */
+  /** The reversal's current state, in the form of a provider's report. */
   PaymentReversalFact fact() {
     PaymentReversalFact.Change change =
         Stream.of(PaymentReversalFact.Change.values())
@@ -130,21 +130,17 @@ public class PaymentReversal {
         new PaymentReversalFact.Details(providerTime, dueBy, reason));
   }
 
-  /**
-   * Takes what is reported later, unless it is stale.
-   *
-   * @return whether its state or amount has changed
-   */
+  /** Applies a later report unless it is stale; returns whether the state or amount changed. */
   boolean turn(PaymentReversalFact fact) {
     if (isStale(fact)) {
       return false;
     }
     long reportedMinor =
         currency.equals(fact.payment().currency()) ? fact.payment().amountMinor() : amountMinor;
-    boolean changes = fact.change().state() != state || reportedMinor != amountMinor;
+    boolean isChanged = fact.change().state() != state || reportedMinor != amountMinor;
     PaymentReversalFact.Details details = fact.details();
-    if (changes) {
-      String all = formerStates == null ? standing() : formerStates + " " + standing();
+    if (isChanged) {
+      String all = formerStates == null ? stateAndAmount() : formerStates + " " + stateAndAmount();
       formerStates = all.substring(Math.max(0, all.length() - FORMER_STATES_LENGTH));
     }
     state = fact.change().state();
@@ -152,13 +148,13 @@ public class PaymentReversal {
     providerTime = details.occurredAt() == null ? providerTime : details.occurredAt();
     dueBy = details.dueBy() == null ? dueBy : details.dueBy();
     reason = details.reason() == null ? reason : details.reason();
-    return changes;
+    return isChanged;
   }
 
   /**
    * Events come in any order. A failed refund stays failed, and a decided dispute does not open
-   * again. Between verdicts the provider's clock judges; within one of its ticks, money only
-   * returns. Without times the last to arrive counts.
+   * again. Otherwise the later provider timestamp wins, and at equal timestamps the reversed amount
+   * may not grow. Without timestamps the last event to arrive wins.
    */
   private boolean isStale(PaymentReversalFact fact) {
     State reported = fact.change().state();
@@ -174,22 +170,22 @@ public class PaymentReversal {
         : time.isBefore(providerTime);
   }
 
-  /** Whether nobody can say yet, or in this currency, what it leaves of its payment. */
+  /** Whether this dispute blocks refunds, because it is open or was lost in another currency. */
   boolean holdsRefunds(String currencyOfPayment) {
     return state == State.OPEN || (state == State.LOST && !currency.equals(currencyOfPayment));
   }
 
   /**
-   * How often it had this state and amount before. A dispute that is lost, won, and lost again has
-   * two facts of being lost.
+   * How often the reversal had its current state and amount before. This distinguishes the two
+   * losses of a dispute that is lost, won, and lost again.
    */
   int round() {
     return formerStates == null
         ? 0
-        : Collections.frequency(List.of(formerStates.split(" ", -1)), standing());
+        : Collections.frequency(List.of(formerStates.split(" ", -1)), stateAndAmount());
   }
 
-  private String standing() {
+  private String stateAndAmount() {
     return state + ":" + amountMinor;
   }
 
@@ -197,7 +193,7 @@ public class PaymentReversal {
     return amountMinor;
   }
 
-  /** How much of the order's money is gone, or may be, by this. */
+  /** The amount that is refunded or disputed; 0 for a failed refund or a won dispute. */
   long missingMinor() {
     return state == State.WON || state == State.FAILED ? 0 : amountMinor;
   }

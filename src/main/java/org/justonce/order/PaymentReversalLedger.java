@@ -23,14 +23,15 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.Outcome;
 
 /**
- * The refunds and disputes. Each belongs to the order that its payment has settled; while no such
- * payment is known, to the order that the provider names; and to none while the payment is
- * unapplied. All methods join the caller's transaction, which has locked the order.
+ * Stores refunds and disputes. A reversal belongs to the order that its payment has settled. While
+ * the payment is unknown it belongs to the order that the provider names, and while the payment is
+ * unapplied it belongs to no order. All methods join the caller's transaction, which has locked the
+ * order.
  */
 @ApplicationScoped
 public class PaymentReversalLedger {
 
-  /** Stands before the provider's name where an operator's would stand. */
+  /** The prefix of the actor's name when a provider, not an operator, resolved a payment. */
   public static final String BY_PROVIDER = "payment provider ";
 
   @PersistenceContext(unitName = "justonce")
@@ -64,7 +65,7 @@ public class PaymentReversalLedger {
     return find(fact.payment().provider(), fact.change().kind(), fact.reference());
   }
 
-  /** The refund that a provider calls so. */
+  /** Finds a refund by the provider's id of it. */
   Optional<PaymentReversal> find(String provider, String refundRef) {
     return find(provider, PaymentReversalFact.Kind.REFUND, refundRef);
   }
@@ -85,8 +86,8 @@ public class PaymentReversalLedger {
   }
 
   /**
-   * A refund that an operator has noted without the provider's name for it, and that this fact is
-   * about: it has the same payment and amount.
+   * Finds a refund with the fact's payment and amount that an operator recorded without the
+   * provider's id.
    */
   Optional<PaymentReversal> findUnnamed(PaymentReversalFact fact) {
     return entityManager
@@ -104,8 +105,9 @@ public class PaymentReversalLedger {
   }
 
   /**
-   * A refund that the provider has told of since this one was asked for, or one of ours that a
-   * restore has lost, that fits it and that no other one has claimed.
+   * Finds a reported refund with the same payment and amount that is linked to no refund request.
+   * It must have been reported since this request, or carry a refund id of ours, as after a
+   * restore.
    */
   Optional<PaymentReversal> findUnclaimed(Refund refund) {
     PaymentReversalFact fact = refund.fact(PaymentReversalFact.Change.REFUNDED, null);
@@ -127,10 +129,10 @@ public class PaymentReversalLedger {
   }
 
   /**
-   * Records what is told for the first time.
+   * Records a reversal that is reported for the first time.
    *
    * @param order null for none
-   * @return false when a rival has recorded it
+   * @return false when a concurrent transaction has recorded the reversal
    */
   boolean add(PaymentReversalFact fact, Order order, Instant now) {
     return database.insertIfAbsent(
@@ -149,12 +151,12 @@ public class PaymentReversalLedger {
         fact.change().state().name(),
         Timestamp.from(now),
         fact.refundId(),
-        column(fact.details().occurredAt()),
-        column(fact.details().dueBy()),
+        timestamp(fact.details().occurredAt()),
+        timestamp(fact.details().dueBy()),
         fact.details().reason());
   }
 
-  private static Timestamp column(Instant time) {
+  private static Timestamp timestamp(Instant time) {
     return time == null ? null : Timestamp.from(time);
   }
 
@@ -176,19 +178,19 @@ public class PaymentReversalLedger {
         .getResultList();
   }
 
-  /** Writes into the order how much of its money is missing. */
+  /** Recomputes the order's refunded and disputed amounts. */
   void count(Order order) {
     count(order, ofOrder(order));
   }
 
-  /** As {@link #count}, with what is about to {@link #join} it: {@code order.paid} must say it. */
+  /** Also counts the reversals of a payment being applied, which {@code order.paid} must show. */
   void countWith(Order order, Payment payment) {
-    count(order, Stream.concat(ofOrder(order).stream(), joining(payment).stream()).toList());
+    count(order, Stream.concat(ofOrder(order).stream(), unassigned(payment).stream()).toList());
   }
 
-  private List<PaymentReversal> joining(Payment payment) {
+  private List<PaymentReversal> unassigned(Payment payment) {
     return ofPayment(payment.provider(), payment.providerRef()).stream()
-        .filter(one -> one.isAt(null) && one.currency().equals(payment.currency()))
+        .filter(reversal -> reversal.isAt(null) && reversal.currency().equals(payment.currency()))
         .toList();
   }
 
@@ -200,55 +202,57 @@ public class PaymentReversalLedger {
   }
 
   private static long sum(List<PaymentReversal> all, PaymentReversalFact.Kind kind) {
-    return all.stream().filter(one -> one.is(kind)).mapToLong(PaymentReversal::missingMinor).sum();
+    return all.stream()
+        .filter(reversal -> reversal.is(kind))
+        .mapToLong(PaymentReversal::missingMinor)
+        .sum();
   }
 
-  /** Gives an order what was told about its payment while that was unapplied. */
+  /** Assigns to an order the reversals that were reported before its payment was applied. */
   void join(Order order, Payment payment, Instant now) {
-    List<PaymentReversal> told = joining(payment);
-    told.forEach(one -> one.moveTo(order));
-    if (!told.isEmpty()) {
+    List<PaymentReversal> reversals = unassigned(payment);
+    reversals.forEach(reversal -> reversal.moveTo(order));
+    if (!reversals.isEmpty()) {
       count(order);
-      told.forEach(one -> orders.tellMoneyBack(order, one.fact(), one.round(), now));
-      told.stream()
-          .map(one -> one.fact().note(Arrival.byNobody()))
+      reversals.forEach(
+          reversal -> orders.tellMoneyBack(order, reversal.fact(), reversal.round(), now));
+      reversals.stream()
+          .map(reversal -> reversal.fact().note(Arrival.byNobody()))
           .filter(note -> !history.has(order.id(), note))
           .forEach(note -> history.noted(order.id(), note, now));
     }
   }
 
-  /** Whether more of it is gone, or may be, than there was. */
+  /** Whether refunds and disputes exceed the payment's amount. */
   boolean isOverdrawn(Payment payment) {
     return missing(payment) > payment.amountMinor();
   }
 
-  /** How much of the payment's money is gone, or may be. */
+  /** The amount of the payment that is refunded or disputed. */
   public long missing(Payment payment) {
     return ofPayment(payment.provider(), payment.providerRef()).stream()
         .mapToLong(PaymentReversal::missingMinor)
         .sum();
   }
 
-  /**
-   * Takes from an order what was told about a payment that it did not get.
-   *
-   * @param order null when there is none
-   */
+  /** Removes from an order, which may be null, the reversals of a payment that is unapplied. */
   void leave(Order order, Payment payment, Instant now) {
-    List<PaymentReversal> told = ofPayment(payment.provider(), payment.providerRef());
-    if (told.isEmpty()) {
+    List<PaymentReversal> reversals = ofPayment(payment.provider(), payment.providerRef());
+    if (reversals.isEmpty()) {
       return;
     }
     if (order != null) {
-      told.stream().filter(one -> one.isAt(order)).forEach(one -> one.moveTo(null));
+      reversals.stream()
+          .filter(reversal -> reversal.isAt(order))
+          .forEach(reversal -> reversal.moveTo(null));
       count(order);
     }
     endIfRefunded(payment, now);
   }
 
   /**
-   * Takes the payments from an order that is about to be given up: parts, for an operator to give
-   * back if the provider has not told that they are.
+   * Makes the partial payments of an order unapplied before it is cancelled or expires. An operator
+   * must refund them, unless the provider has already reported a full refund.
    */
   void release(Order order, String reason, Arrival arrival, Instant now) {
     long paid = order.paidMinor();
@@ -256,8 +260,8 @@ public class PaymentReversalLedger {
       return;
     }
     payments.release(order.id(), reason);
-    for (PaymentReversal one : ofOrder(order)) {
-      Optional<Payment> payment = payments.find(one.provider(), one.providerRef());
+    for (PaymentReversal reversal : ofOrder(order)) {
+      Optional<Payment> payment = payments.find(reversal.provider(), reversal.providerRef());
       if (payment.isPresent()) {
         entityManager.refresh(payment.get());
         leave(order, payment.get(), now);
@@ -271,50 +275,51 @@ public class PaymentReversalLedger {
   }
 
   /**
-   * Money that is back with the customer needs no operator to give it back.
+   * Resolves an unapplied payment once the provider has refunded all of it.
    *
-   * @return whether it needs none
+   * @return whether the payment is resolved as refunded, now or earlier
    */
   boolean endIfRefunded(Payment payment, Instant now) {
-    long refunded = refunded(payment);
-    Payment money = bookedAs(payment);
-    if (money.refusalTo(ResolutionAction.REFUND).isEmpty() && refunded >= money.amountMinor()) {
+    long refunded = refundedMinor(payment);
+    Payment bookedPayment = bookedAs(payment);
+    if (bookedPayment.refusalTo(ResolutionAction.REFUND).isEmpty()
+        && refunded >= bookedPayment.amountMinor()) {
       Decision decision =
           new Decision(BY_PROVIDER + payment.provider(), "The provider has told of it.");
-      money.end(ResolutionAction.REFUND, decision, now);
+      bookedPayment.end(ResolutionAction.REFUND, decision, now);
     }
-    return money.isResolvedBy(ResolutionAction.REFUND);
+    return bookedPayment.isResolvedBy(ResolutionAction.REFUND);
   }
 
   /**
-   * Money that the provider could not give back after all needs an operator again. What an operator
-   * has marked as refunded stays so: it may have gone back in another way.
+   * Makes a payment unapplied again if the refund that resolved it has failed. A payment that an
+   * operator marked as refunded stays resolved, since it may have been repaid in another way.
    *
-   * @return whether it waits again by this call
+   * @return whether this call reopened the payment
    */
   boolean reopenUnlessRefunded(Payment payment) {
-    long refunded = refunded(payment);
-    Payment money = bookedAs(payment);
+    long refunded = refundedMinor(payment);
+    Payment bookedPayment = bookedAs(payment);
     boolean isOwed =
-        money.isResolvedBy(ResolutionAction.REFUND)
-            && money.resolvedBy().equals(BY_PROVIDER + payment.provider())
-            && refunded < money.amountMinor();
+        bookedPayment.isResolvedBy(ResolutionAction.REFUND)
+            && bookedPayment.resolvedBy().equals(BY_PROVIDER + payment.provider())
+            && refunded < bookedPayment.amountMinor();
     if (isOwed) {
-      money.reopen();
+      bookedPayment.reopen();
       outcomes.fire(PaymentOutcome.UNAPPLIED);
     }
     return isOwed;
   }
 
-  private long refunded(Payment payment) {
-    List<PaymentReversal> told =
+  private long refundedMinor(Payment payment) {
+    List<PaymentReversal> reversals =
         ofPayment(payment.provider(), payment.providerRef()).stream()
-            .filter(one -> one.currency().equals(payment.currency()))
+            .filter(reversal -> reversal.currency().equals(payment.currency()))
             .toList();
-    return sum(told, PaymentReversalFact.Kind.REFUND);
+    return sum(reversals, PaymentReversalFact.Kind.REFUND);
   }
 
-  /** The payment itself, or the one in which its money stands, as it is now. */
+  /** The payment itself or, locked and refreshed, the payment as which its money was booked. */
   private Payment bookedAs(Payment payment) {
     Payment booked = payment.settledAs();
     if (booked == null) {

@@ -21,15 +21,15 @@ import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Counts the money that providers give back, and that customers' banks want back. The order stays
- * in its state: what was shipped is the shop's to decide.
+ * Books the refunds and disputes that providers report. They do not change the order's status,
+ * because the shop decides what happens to the goods.
  */
 @ApplicationScoped
 public class PaymentReversalService {
 
   private OrderStore orders;
   private PaymentLedger payments;
-  private PaymentReversalLedger ledger;
+  private PaymentReversalLedger store;
   private RefundStore refunds;
   private OrderHistory history;
   private Database database;
@@ -41,57 +41,63 @@ public class PaymentReversalService {
   PaymentReversalService(
       OrderStore orders,
       PaymentLedger payments,
-      PaymentReversalLedger ledger,
+      PaymentReversalLedger store,
       RefundStore refunds,
       OrderHistory history,
       Database database) {
     this.orders = orders;
     this.payments = payments;
-    this.ledger = ledger;
+    this.store = store;
     this.refunds = refunds;
     this.history = history;
     this.database = database;
   }
 
   /**
-   * Takes a fact, once, however often and in which order such facts are told. The order that the
-   * payment has settled counts, else the one that the provider names. When all money of an
-   * unapplied payment is refunded, that payment is resolved; when such a refund fails, it waits
-   * again.
+   * Applies a report once, however often and in whatever order reports arrive. It is booked to the
+   * order that the payment has settled, or otherwise to the order that the provider names. A full
+   * refund resolves an unapplied payment, and the failure of that refund reopens the payment.
    *
-   * <p>Transaction: mandatory. The order's row is locked, then the payment's; of rivals the others
-   * see what the first has left.
+   * <p>Transaction: mandatory. The order's row is locked, then the payment's, so concurrent reports
+   * are applied one after the other.
    *
-   * @return other than {@code TAKEN} when an operator must look at it, as when it is about an
-   *     unapplied payment and does not resolve that
-   * @throws PessimisticLockException when the payment is applied to an order, or taken from one, at
-   *     this moment
+   * @return anything but {@link PaymentReversalResult#TAKEN} when an operator must look, for
+   *     example when the report is about an unapplied payment and does not resolve it
+   * @throws PessimisticLockException when the payment is concurrently applied to an order, or
+   *     removed from one
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public PaymentReversalResult take(PaymentReversalFact reported, Arrival arrival) {
     database.connect();
-    PaymentReversalFact routed = atItsShare(reported);
-    PaymentFact told = routed.payment();
-    Optional<String> settled = payments.settledOrderId(told);
-    Optional<Order> named = orders.lock(TenantScope.ALL, settled.orElse(told.orderId()));
-    Optional<Payment> payment = payments.find(told).flatMap(found -> payments.lock(found.id()));
-    if (!payments.settledOrderId(told).equals(settled)) {
-      String why = "The payment has found or lost an order meanwhile.";
-      throw new PessimisticLockException(why, new SQLTransactionRollbackException(why, "40001"));
+    PaymentReversalFact routed = routeToShare(reported);
+    PaymentFact reportedPayment = routed.payment();
+    Optional<String> settledOrderId = payments.settledOrderId(reportedPayment);
+    Optional<Order> namedOrder =
+        orders.lock(TenantScope.ALL, settledOrderId.orElse(reportedPayment.orderId()));
+    Optional<Payment> payment =
+        payments.find(reportedPayment).flatMap(found -> payments.lock(found.id()));
+    if (!payments.settledOrderId(reportedPayment).equals(settledOrderId)) {
+      String message = "The payment has found or lost an order meanwhile.";
+      throw new PessimisticLockException(
+          message, new SQLTransactionRollbackException(message, "40001"));
     }
     PaymentReversalFact fact =
-        payment.isPresent() && namesRefundOfAnother(routed) ? routed.withRefundId(null) : routed;
+        payment.isPresent() && namesRefundOfOtherPayment(routed)
+            ? routed.withRefundId(null)
+            : routed;
     if (!fact.change().isOfDispute()
-        && payment.filter(found -> !told.currency().equals(found.currency())).isPresent()) {
+        && payment
+            .filter(found -> !reportedPayment.currency().equals(found.currency()))
+            .isPresent()) {
       return PaymentReversalResult.UNKNOWN_SUBJECT;
     }
-    if (isOfAnotherAmount(fact)) {
+    if (hasAmountMismatch(fact)) {
       return PaymentReversalResult.OTHER_AMOUNT;
     }
     PaymentReversalResult result =
         fact.change().state() == null
-            ? note(fact, named, arrival)
-            : book(fact, payment, settled, named, arrival);
+            ? recordPending(fact, namedOrder, arrival)
+            : book(fact, payment, settledOrderId, namedOrder, arrival);
     if (isDoubled(fact)) {
       return PaymentReversalResult.DOUBLED;
     }
@@ -101,20 +107,24 @@ public class PaymentReversalService {
   }
 
   /**
-   * Of payments with one reference, a fact is about the one where it is booked or was requested,
-   * else about that of the order which it names, else about what a split has left over, else about
-   * the first.
+   * Chooses among payments that share a reference. In order of preference: the payment for which
+   * the reversal is booked or was requested, the named order's payment, a split's remainder, the
+   * first.
    */
-  private PaymentReversalFact atItsShare(PaymentReversalFact fact) {
-    PaymentFact told = fact.payment();
-    List<Payment> shares = payments.shared().sharesOf(told.provider(), told.providerRef());
+  private PaymentReversalFact routeToShare(PaymentReversalFact fact) {
+    PaymentFact reportedPayment = fact.payment();
+    List<Payment> shares =
+        payments.shared().sharesOf(reportedPayment.provider(), reportedPayment.providerRef());
     if (shares.isEmpty()) {
       return fact;
     }
     Optional<String> known = refunds.paymentOf(fact);
-    return Stream.concat(payments.find(told).stream(), shares.stream())
+    return Stream.concat(payments.find(reportedPayment).stream(), shares.stream())
         .filter(
-            one -> known.map(one.providerRef()::equals).orElseGet(() -> one.isFor(told.orderId())))
+            one ->
+                known
+                    .map(one.providerRef()::equals)
+                    .orElseGet(() -> one.isFor(reportedPayment.orderId())))
         .findFirst()
         .or(() -> shares.stream().filter(one -> known.isEmpty() && one.isRemainder()).findFirst())
         .filter(Payment::isShare)
@@ -122,31 +132,31 @@ public class PaymentReversalService {
         .orElse(fact);
   }
 
-  /** After a restore, a repeated request has its old id, and may take another payment's money. */
-  private boolean namesRefundOfAnother(PaymentReversalFact fact) {
+  /** After a restore, a repeated request has its old id but may refund a different payment. */
+  private boolean namesRefundOfOtherPayment(PaymentReversalFact fact) {
     return Optional.ofNullable(fact.refundId())
         .flatMap(refunds::find)
         .filter(refund -> !Nfc.of(refund.providerRef()).equals(fact.payment().providerRef()))
         .isPresent();
   }
 
-  /** Of a pending refund or an inquiry, by which no money has moved. */
-  private PaymentReversalResult note(
-      PaymentReversalFact fact, Optional<Order> named, Arrival arrival) {
+  /** Records a pending refund or an inquiry, neither of which has moved money. */
+  private PaymentReversalResult recordPending(
+      PaymentReversalFact fact, Optional<Order> namedOrder, Arrival arrival) {
     boolean isInquiry = fact.change().isOfDispute();
     MoneyNote note = fact.note(arrival);
-    if (isInquiry || (ledger.find(fact).isEmpty() && refunds.addPending(fact))) {
-      named
+    if (isInquiry || (store.find(fact).isEmpty() && refunds.addPending(fact))) {
+      namedOrder
           .filter(order -> !history.has(order.id(), note))
           .ifPresent(order -> history.noted(order.id(), note, StoredInstant.now()));
     }
     if (!isInquiry) {
       refunds
           .told(fact)
-          .filter(asked -> asked.isPending() && asked.backRef() == null)
-          .ifPresent(asked -> asked.isKnownAs(fact.reference()));
+          .filter(requested -> requested.isPending() && requested.backRef() == null)
+          .ifPresent(requested -> requested.isKnownAs(fact.reference()));
     }
-    return result(!isInquiry || named.isPresent());
+    return result(!isInquiry || namedOrder.isPresent());
   }
 
   private boolean isDoubled(PaymentReversalFact fact) {
@@ -164,102 +174,111 @@ public class PaymentReversalService {
   private PaymentReversalResult book(
       PaymentReversalFact fact,
       Optional<Payment> payment,
-      Optional<String> settled,
-      Optional<Order> named,
+      Optional<String> settledOrderId,
+      Optional<Order> namedOrder,
       Arrival arrival) {
-    PaymentFact told = fact.payment();
+    PaymentFact reportedPayment = fact.payment();
     Instant now = StoredInstant.now();
-    boolean isUnapplied = payment.isPresent() && settled.isEmpty();
-    Optional<Order> home =
-        named.filter(order -> !isUnapplied && order.currency().equals(told.currency()));
-    if (!record(fact, home.orElse(null), named, arrival, now)) {
+    boolean isUnapplied = payment.isPresent() && settledOrderId.isEmpty();
+    Optional<Order> owningOrder =
+        namedOrder.filter(
+            order -> !isUnapplied && order.currency().equals(reportedPayment.currency()));
+    if (!tryRecord(fact, owningOrder.orElse(null), namedOrder, arrival, now)) {
       return PaymentReversalResult.UNKNOWN_SUBJECT;
     }
-    if (settled.isPresent() && fact.change().isOfDispute()) {
-      // a bank may take more than is left, and in another currency
+    if (settledOrderId.isPresent() && fact.change().isOfDispute()) {
+      // A dispute may exceed the refundable amount, and may be in another currency.
       return PaymentReversalResult.TAKEN;
     }
     if (!isUnapplied) {
-      boolean isTooMuch = payment.filter(ledger::isOverdrawn).isPresent();
-      return isTooMuch ? PaymentReversalResult.OTHER_AMOUNT : result(home.isPresent());
+      boolean isTooMuch = payment.filter(store::isOverdrawn).isPresent();
+      return isTooMuch ? PaymentReversalResult.OTHER_AMOUNT : result(owningOrder.isPresent());
     }
-    if (ledger.reopenUnlessRefunded(payment.get())) {
+    if (store.reopenUnlessRefunded(payment.get())) {
       return PaymentReversalResult.TAKEN;
     }
-    boolean isGivenBack = ledger.endIfRefunded(payment.get(), now);
-    if (payment.get().isRemainder() && ledger.isOverdrawn(payment.get())) {
-      // the rest is gone of orders, and only an operator can find out of which
+    boolean isRefunded = store.endIfRefunded(payment.get(), now);
+    if (payment.get().isRemainder() && store.isOverdrawn(payment.get())) {
+      // The excess came out of the orders' shares, and only an operator can find out which.
       return PaymentReversalResult.OTHER_AMOUNT;
     }
-    return result(fact.change() == PaymentReversalFact.Change.REFUNDED && isGivenBack);
+    return result(fact.change() == PaymentReversalFact.Change.REFUNDED && isRefunded);
   }
 
-  private static PaymentReversalResult result(boolean isTaken) {
-    return isTaken ? PaymentReversalResult.TAKEN : PaymentReversalResult.UNKNOWN_SUBJECT;
+  private static PaymentReversalResult result(boolean isRecorded) {
+    return isRecorded ? PaymentReversalResult.TAKEN : PaymentReversalResult.UNKNOWN_SUBJECT;
   }
 
-  /** A refund has one amount, whoever tells of it and how often. */
-  private boolean isOfAnotherAmount(PaymentReversalFact fact) {
+  /** Whether the report's amount contradicts the known amount of the refund. */
+  private boolean hasAmountMismatch(PaymentReversalFact fact) {
     if (fact.change().kind() != PaymentReversalFact.Kind.REFUND) {
       return false;
     }
-    long told = fact.payment().amountMinor();
-    return ledger.find(fact).filter(known -> known.amountMinor() != told).isPresent()
-        || refunds.told(fact).filter(asked -> asked.amountMinor() != told).isPresent();
+    long reportedMinor = fact.payment().amountMinor();
+    return store.find(fact).filter(known -> known.amountMinor() != reportedMinor).isPresent()
+        || refunds
+            .told(fact)
+            .filter(requested -> requested.amountMinor() != reportedMinor)
+            .isPresent();
   }
 
   /**
-   * Records it at an order.
+   * Stores or updates the reversal.
    *
-   * @param order null for none
-   * @param named in whose history it stands
-   * @return false when it was told about another order, or is told by a rival at this moment
+   * @param order the order whose balance changes; null for none
+   * @param namedOrder the order that gets the history entry
+   * @return false when the reversal belongs to another order, or is being recorded concurrently
    */
-  private boolean record(
-      PaymentReversalFact fact, Order order, Optional<Order> named, Arrival arrival, Instant now) {
-    Optional<PaymentReversal> known = ledger.find(fact).or(() -> named(fact));
+  private boolean tryRecord(
+      PaymentReversalFact fact,
+      Order order,
+      Optional<Order> namedOrder,
+      Arrival arrival,
+      Instant now) {
+    Optional<PaymentReversal> known = store.find(fact).or(() -> linkManualRefund(fact));
     if (known.isPresent() && !known.get().isAt(order)) {
       return false;
     }
     if (known.isPresent() && !known.get().turn(fact)) {
       return true;
     }
-    if (known.isEmpty() && !ledger.add(fact, order, now)) {
+    if (known.isEmpty() && !store.add(fact, order, now)) {
       return false;
     }
-    Optional<Refund> asked = fact.change().isOfDispute() ? Optional.empty() : refunds.told(fact);
-    asked.ifPresent(refund -> refund.endAs(fact, now));
+    Optional<Refund> requested =
+        fact.change().isOfDispute() ? Optional.empty() : refunds.told(fact);
+    requested.ifPresent(refund -> refund.endAs(fact, now));
     if (order != null) {
-      ledger.count(order);
+      store.count(order);
       orders.tellMoneyBack(
           order,
-          asked.map(refund -> fact.withRefundId(refund.id())).orElse(fact),
+          requested.map(refund -> fact.withRefundId(refund.id())).orElse(fact),
           known.map(PaymentReversal::round).orElse(0),
           now);
     }
-    named.ifPresent(found -> history.noted(found.id(), fact.note(arrival), now));
+    namedOrder.ifPresent(found -> history.noted(found.id(), fact.note(arrival), now));
     orders.flush();
     return true;
   }
 
-  /** What an operator has noted before gets the name that the provider tells now. */
-  private Optional<PaymentReversal> named(PaymentReversalFact fact) {
-    Optional<PaymentReversal> noted = noted(fact);
-    noted.ifPresent(
+  /** Gives the provider's id to a refund that an operator recorded without one. */
+  private Optional<PaymentReversal> linkManualRefund(PaymentReversalFact fact) {
+    Optional<PaymentReversal> manualRefund = findManualRefund(fact);
+    manualRefund.ifPresent(
         found -> {
           refunds.find(found.reference()).ifPresent(refund -> refund.isKnownAs(fact.reference()));
           found.isNamed(fact.reference());
         });
-    return noted;
+    return manualRefund;
   }
 
-  /** A provider that does not say which refund it means can mean one that has no name yet. */
-  private Optional<PaymentReversal> noted(PaymentReversalFact fact) {
+  /** Finds an operator's refund by our id or, if the report has none, by payment and amount. */
+  private Optional<PaymentReversal> findManualRefund(PaymentReversalFact fact) {
     if (fact.refundId() != null) {
-      return ledger.find(fact.payment().provider(), fact.refundId());
+      return store.find(fact.payment().provider(), fact.refundId());
     }
     boolean isNew =
         fact.change() == PaymentReversalFact.Change.REFUNDED && refunds.told(fact).isEmpty();
-    return isNew ? ledger.findUnnamed(fact) : Optional.empty();
+    return isNew ? store.findUnnamed(fact) : Optional.empty();
   }
 }

@@ -23,9 +23,10 @@ import org.justonce.platform.StoredInstant;
 
 /**
  * Divides an unapplied payment among orders: all shares are applied, or none. Each share becomes a
- * payment with the same reference at the provider, and so does what is left over, which waits.
+ * payment with the same reference at the provider, and so does any remainder, which stays
+ * unapplied.
  *
- * <p>Transaction: required. The orders are locked by their ids, then the payment.
+ * <p>Transaction: required. The orders are locked in the order of their ids, then the payment.
  */
 @ApplicationScoped
 @Transactional
@@ -35,7 +36,7 @@ public class PaymentSplitService {
   private PaymentLedger payments;
   private Refundables refundables;
   private PaymentResolutionService resolutions;
-  private ProviderTenants accounts;
+  private ProviderTenants providerTenants;
   private Database database;
 
   /** For the container. */
@@ -47,18 +48,18 @@ public class PaymentSplitService {
       PaymentLedger payments,
       Refundables refundables,
       PaymentResolutionService resolutions,
-      ProviderTenants accounts,
+      ProviderTenants providerTenants,
       Database database) {
     this.orders = orders;
     this.payments = payments;
     this.refundables = refundables;
     this.resolutions = resolutions;
-    this.accounts = accounts;
+    this.providerTenants = providerTenants;
     this.database = database;
   }
 
   /**
-   * Splits it once; the same shares again change nothing.
+   * Splits the payment. Repeating the request with the same shares changes nothing.
    *
    * <p>Rejected: 404 {@code payment-not-found}, {@code order-not-found}; 409 {@code
    * payment-state-conflict}, {@code order-state-conflict}; 422 {@code amount-mismatch}, also when
@@ -69,29 +70,31 @@ public class PaymentSplitService {
     if (unchanged.isPresent()) {
       return unchanged.get();
     }
-    Payment whole = payments.find(paymentId).orElseThrow();
-    whole.end(ResolutionAction.SPLIT, decision, StoredInstant.now());
+    Payment original = payments.find(paymentId).orElseThrow();
+    original.end(ResolutionAction.SPLIT, decision, StoredInstant.now());
     orders.flush();
-    long left = whole.amountMinor();
-    int number = payments.shared().sharesOf(whole.provider(), whole.reportedRef()).size() + 2;
+    long remainderMinor = original.amountMinor();
+    int number = payments.shared().sharesOf(original.provider(), original.reportedRef()).size() + 2;
     for (PaymentShare share : shares) {
       String id =
           payments
               .shared()
-              .carve(whole, number++, share.orderId(), share.amountMinor(), Payment.SHARE);
+              .carve(original, number++, share.orderId(), share.amountMinor(), Payment.SHARE);
       if (!(resolutions.apply(id, share.orderId(), null, share.acceptDifference(), decision)
           instanceof ResolutionResult.Resolved)) {
         throw new IllegalStateException("a share that was checked cannot be applied");
       }
-      left -= share.amountMinor();
+      remainderMinor -= share.amountMinor();
     }
-    if (left > 0) {
-      payments.shared().carve(whole, number, whole.claimedOrderId(), left, Payment.REMAINDER);
+    if (remainderMinor > 0) {
+      payments
+          .shared()
+          .carve(original, number, original.claimedOrderId(), remainderMinor, Payment.REMAINDER);
     }
-    return new ResolutionResult.Resolved(PaymentView.of(whole), false);
+    return new ResolutionResult.Resolved(PaymentView.of(original), false);
   }
 
-  /** Takes the locks. Returns the result of a split that would change nothing. */
+  /** Takes the locks. Returns the result of a rejected or repeated split, otherwise empty. */
   Optional<ResolutionResult> obstacle(String paymentId, List<PaymentShare> shares) {
     database.connect();
     shares.stream()
@@ -107,22 +110,22 @@ public class PaymentSplitService {
     }
     return payment
         .refusalTo(ResolutionAction.SPLIT)
-        .or(() -> refusalOfWhole(payment, shares))
-        .or(() -> shares.stream().flatMap(share -> refusalOf(share, payment).stream()).findFirst())
+        .or(() -> checkPayment(payment, shares))
+        .or(() -> shares.stream().flatMap(share -> checkShare(share, payment).stream()).findFirst())
         .map(ResolutionResult.Refused::new);
   }
 
   private boolean isSplitInto(Payment payment, List<PaymentShare> shares) {
-    Map<String, Long> made = new HashMap<>();
+    Map<String, Long> existingShares = new HashMap<>();
     payments.splitInto(payment).stream()
         .filter(share -> !Payment.REMAINDER.equals(share.reason()))
-        .forEach(share -> made.put(share.claimedOrderId(), share.amountMinor()));
-    return made.equals(
+        .forEach(share -> existingShares.put(share.claimedOrderId(), share.amountMinor()));
+    return existingShares.equals(
         shares.stream()
             .collect(Collectors.toMap(PaymentShare::orderId, PaymentShare::amountMinor)));
   }
 
-  private Optional<Refusal> refusalOfWhole(Payment payment, List<PaymentShare> shares) {
+  private Optional<Refusal> checkPayment(Payment payment, List<PaymentShare> shares) {
     if (!payment.isReadable()
         || payment.isOfOtherApplication()
         || payments.shared().isCopy(payment)) {
@@ -148,7 +151,7 @@ public class PaymentSplitService {
     return Optional.of(new Refusal(OrderProblem.PAYMENT_STATE_CONFLICT, detail));
   }
 
-  private Optional<Refusal> refusalOf(PaymentShare share, Payment payment) {
+  private Optional<Refusal> checkShare(PaymentShare share, Payment payment) {
     Order order = orders.find(TenantScope.ALL, share.orderId()).orElse(null);
     if (order == null) {
       return Optional.of(Refusal.orderNotFound(share.orderId()));
@@ -161,7 +164,7 @@ public class PaymentSplitService {
             share.amountMinor(),
             payment.currency());
     String name = Objects.requireNonNullElse(order.reference(), order.id());
-    return accounts
+    return providerTenants
         .refusal(payment.provider(), order.tenant())
         .or(
             () ->

@@ -20,9 +20,8 @@ import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Decides whether a refund may be sent, and takes the provider's response. A refund is sent again
- * until there is one, or until an operator must look, since the provider may have forgotten its
- * key.
+ * Decides whether a refund may be sent, and records its result. A refund is retried until the
+ * provider responds, or is left to an operator once the provider may have forgotten its key.
  */
 @ApplicationScoped
 public class RefundOutcomeService {
@@ -31,7 +30,7 @@ public class RefundOutcomeService {
 
   private OrderStore orders;
   private PaymentLedger payments;
-  private PaymentReversalLedger ledger;
+  private PaymentReversalLedger reversalStore;
   private PaymentReversalService reversals;
   private RefundStore refunds;
   private Refundables refundables;
@@ -45,7 +44,7 @@ public class RefundOutcomeService {
   RefundOutcomeService(
       OrderStore orders,
       PaymentLedger payments,
-      PaymentReversalLedger ledger,
+      PaymentReversalLedger reversalStore,
       PaymentReversalService reversals,
       RefundStore refunds,
       Refundables refundables,
@@ -53,7 +52,7 @@ public class RefundOutcomeService {
       Database database) {
     this.orders = orders;
     this.payments = payments;
-    this.ledger = ledger;
+    this.reversalStore = reversalStore;
     this.reversals = reversals;
     this.refunds = refunds;
     this.refundables = refundables;
@@ -62,8 +61,8 @@ public class RefundOutcomeService {
   }
 
   /**
-   * Decides under the lock whether the refund is sent now. If less is left of its payment by now,
-   * it fails; one that the provider may have made is left to an operator instead.
+   * Decides under the lock whether to send the refund now. A refund that exceeds the refundable
+   * amount by now fails, or is left to an operator if the provider may already have made it.
    *
    * <p>Transaction: a new one.
    */
@@ -78,7 +77,7 @@ public class RefundOutcomeService {
       refund.beginSending(StoredInstant.now());
       return true;
     }
-    if (refund.wasSent() || ledger.findUnclaimed(refund).isPresent()) {
+    if (refund.wasSent() || reversalStore.findUnclaimed(refund).isPresent()) {
       LOG.warn("Refund " + id + " needs an operator: less is left of its payment");
       refund.needsDecision();
     } else {
@@ -87,7 +86,7 @@ public class RefundOutcomeService {
     return false;
   }
 
-  /** Notes that its provider was asked how it stands. Transaction: a new one. */
+  /** Records that the refund's status was looked up. Transaction: a new one. */
   public void noteChecked(String id) {
     refunds.noteChecked(id);
   }
@@ -108,7 +107,7 @@ public class RefundOutcomeService {
   }
 
   /**
-   * Whether its provider has an equal refund of ours that this database has lost by a restore.
+   * Whether the provider has a refund of ours, of the same amount, that a database restore lost.
    *
    * <p>Transaction: a new one.
    */
@@ -128,12 +127,12 @@ public class RefundOutcomeService {
   }
 
   /**
-   * Takes what the provider has answered; what it has told otherwise meanwhile counts more. A name
-   * that belongs to another refund tells nothing about this one, which is left to an operator.
+   * Records the provider's response, unless an event has already reported a result. If the response
+   * has the id of a different refund, this refund is left to an operator.
    *
    * <p>Transaction: a new one.
    *
-   * @param reference the provider's name of the refund
+   * @param reference the provider's id of the refund
    * @param failure the provider's code, up to 64 characters; null for none
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
@@ -142,8 +141,9 @@ public class RefundOutcomeService {
     if (!refund.isPending()) {
       return;
     }
-    Optional<PaymentReversal> told = ledger.find(refund.provider(), reference);
-    if (isAnothers(refund, reference) || told.filter(one -> !one.isLike(refund)).isPresent()) {
+    Optional<PaymentReversal> reversal = reversalStore.find(refund.provider(), reference);
+    if (belongsToOtherRefund(refund, reference)
+        || reversal.filter(one -> !one.isLike(refund)).isPresent()) {
       LOG.warn(
           "The provider calls refund " + refund.id() + " as it calls another one: " + reference);
       refund.needsDecision();
@@ -152,8 +152,8 @@ public class RefundOutcomeService {
     }
     refund.isKnownAs(reference);
     orders.flush();
-    if (told.isPresent()) {
-      refund.endAs(told.get().fact(), StoredInstant.now());
+    if (reversal.isPresent()) {
+      refund.endAs(reversal.get().fact(), StoredInstant.now());
     } else if (status != RefundStatus.PENDING) {
       reversals.take(
           refund.fact(PaymentReversalFact.Change.to(status), failure), Arrival.byNobody());
@@ -163,43 +163,43 @@ public class RefundOutcomeService {
   /**
    * Ends a refund that the provider will not make. Transaction: a new one.
    *
-   * @param why a code, up to 64 characters
+   * @param failureCode a code, up to 64 characters
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void refuse(RefundRequest request, String why) {
+  public void refuse(RefundRequest request, String failureCode) {
     Refund refund = lock(request.id());
     if (refund.isPending()) {
-      fail(refund, why, Arrival.byNobody());
+      fail(refund, failureCode, Arrival.byNobody());
     }
   }
 
-  private void fail(Refund refund, String why, Arrival arrival) {
+  private void fail(Refund refund, String failureCode, Arrival arrival) {
     Instant now = StoredInstant.now();
     Optional<Order> found = orders.lock(TenantScope.ALL, refund.orderId());
-    refund.end(RefundStatus.FAILED, why, now);
+    refund.end(RefundStatus.FAILED, failureCode, now);
     found.ifPresent(
         order -> {
           history.noted(order.id(), refund.note("refund-failed", arrival), now);
           orders.tellMoneyBack(
-              order, refund.fact(PaymentReversalFact.Change.REFUND_FAILED, why), 0, now);
+              order, refund.fact(PaymentReversalFact.Change.REFUND_FAILED, failureCode), 0, now);
         });
     orders.flush();
   }
 
   /**
-   * Ends a refund by an operator's word: the provider takes no such orders from here, or nobody
-   * knows whether it has made the refund.
+   * Ends a refund by an operator's decision, when the provider cannot be called, or nobody knows
+   * whether it has made the refund.
    *
-   * <p>Refused: 404 {@code refund-not-found}; 409 {@code refund-state-conflict} while the provider
-   * is asked, and when it has ended otherwise.
+   * <p>Rejected: 404 {@code refund-not-found}; 409 {@code refund-state-conflict} while the refund
+   * is being sent, or if it has the opposite result.
    *
    * <p>Transaction: required.
    *
-   * @param isMade whether the customer has the money back
-   * @param reference the provider's name of the refund; null for none
+   * @param isRefunded whether the customer has the money back
+   * @param reference the provider's id of the refund; null for none
    */
   @Transactional
-  public RefundResult decide(String id, boolean isMade, String reference, Decision decision) {
+  public RefundResult decide(String id, boolean isRefunded, String reference, Decision decision) {
     database.connect();
     Optional<Refund> found = refunds.find(id);
     if (found.isEmpty()) {
@@ -207,19 +207,19 @@ public class RefundOutcomeService {
           new Refusal(OrderProblem.REFUND_NOT_FOUND, "No refund has the id '" + id + "'."));
     }
     Refund refund = lock(found.get().id());
-    RefundStatus wanted = isMade ? RefundStatus.DONE : RefundStatus.FAILED;
+    RefundStatus wanted = isRefunded ? RefundStatus.DONE : RefundStatus.FAILED;
     if (refund.is(wanted)) {
       return new RefundResult.DoneBefore(refund);
     }
     if (!refund.isPending() || refund.isToBeTried()) {
       return new RefundResult.Refused(refund.conflict());
     }
-    if (!isMade) {
+    if (!isRefunded) {
       refund.decide(decision);
       fail(refund, Refund.BY_OPERATOR, Arrival.byOperator(decision));
       return new RefundResult.Asked(refund);
     }
-    return isMadeAs(refund, Nfc.of(reference), decision)
+    return tryRecordRefund(refund, Nfc.of(reference), decision)
         ? new RefundResult.Asked(refund)
         : new RefundResult.Refused(
             new Refusal(
@@ -228,25 +228,30 @@ public class RefundOutcomeService {
   }
 
   /**
-   * Ends a refund as made: as the one that the provider has told of, if it has, or as a new one.
+   * Completes a refund. It is linked to a refund that the provider has reported, or else booked
+   * anew.
    *
-   * @param reference the provider's name of it; null when it is known, or there is none
-   * @return false when the name belongs to something else, and nothing was changed
+   * @param reference the provider's id of the refund; null if it is already stored or is unknown
+   * @return false when the id belongs to a different or failed refund, and nothing was changed
    */
-  private boolean isMadeAs(Refund refund, String reference, Decision decision) {
-    String name = reference == null ? refund.backRef() : reference;
-    Optional<PaymentReversal> told =
-        name == null ? ledger.findUnclaimed(refund) : ledger.find(refund.provider(), name);
-    if ((name != null && isAnothers(refund, name))
-        || told.filter(one -> !one.isDoneFor(refund)).isPresent()) {
+  private boolean tryRecordRefund(Refund refund, String reference, Decision decision) {
+    String refundRef = reference == null ? refund.backRef() : reference;
+    Optional<PaymentReversal> reversal =
+        refundRef == null
+            ? reversalStore.findUnclaimed(refund)
+            : reversalStore.find(refund.provider(), refundRef);
+    if ((refundRef != null && belongsToOtherRefund(refund, refundRef))
+        || reversal.filter(one -> !one.isDoneFor(refund)).isPresent()) {
       return false;
     }
     Arrival arrival = Arrival.byOperator(decision);
     refund.decide(decision);
     refund.isKnownAs(
-        told.map(PaymentReversal::reference).orElse(name == null ? refund.id() : name));
+        reversal
+            .map(PaymentReversal::reference)
+            .orElse(refundRef == null ? refund.id() : refundRef));
     orders.flush();
-    if (told.isPresent()) {
+    if (reversal.isPresent()) {
       Instant now = StoredInstant.now();
       refund.end(RefundStatus.DONE, null, now);
       if (refund.orderId() != null) {
@@ -259,14 +264,14 @@ public class RefundOutcomeService {
     return refund.is(RefundStatus.DONE);
   }
 
-  private boolean isAnothers(Refund refund, String name) {
+  private boolean belongsToOtherRefund(Refund refund, String refundRef) {
     return refunds
-        .find(refund.provider(), name)
+        .find(refund.provider(), refundRef)
         .filter(other -> !other.id().equals(refund.id()))
         .isPresent();
   }
 
-  /** Locks its order, or its payment and the order that this names, and reads it anew. */
+  /** Locks the refund's order, or its unapplied payment and claimed order, then reloads it. */
   Refund lock(String id) {
     database.connect();
     Refund refund = refunds.find(id).orElseThrow();

@@ -3,25 +3,23 @@ package org.justonce.order;
 import java.util.List;
 import org.justonce.order.value.Refusal;
 
-/**
- * How a command about a refund ended. A refund has a part for each payment whose money it takes.
- */
+/** The result of a refund command. A refund has one part for each payment that it draws on. */
 public sealed interface RefundResult {
 
-  /** It is recorded, and its provider will be asked. */
+  /** The command took effect. A new refund is sent to its provider after the commit. */
   record Asked(List<Refund> parts) implements RefundResult {
     Asked(Refund refund) {
       this(List.of(refund));
     }
   }
 
-  /** The same was done before, and nothing more now. */
+  /** The same command had already taken effect, and nothing was changed. */
   record DoneBefore(List<Refund> parts) implements RefundResult {
     DoneBefore(Refund refund) {
       this(List.of(refund));
     }
   }
 
-  /** Nothing was changed. */
+  /** The command was rejected, and nothing was changed. */
   record Refused(Refusal refusal) implements RefundResult {}
 }

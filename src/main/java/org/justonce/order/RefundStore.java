@@ -20,7 +20,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 
-/** The refunds that were asked for here, and what providers report of refunds. */
+/** Stores the refunds that were requested here, and reads the refunds that providers reported. */
 @ApplicationScoped
 class RefundStore {
 
@@ -67,7 +67,7 @@ class RefundStore {
     this.database = database;
   }
 
-  /** One that is to be sent is due at once by the database's clock, which judges the claim. */
+  /** Stores a refund. Its due time comes from the database's clock, which workers compare it to. */
   void add(Refund refund) {
     entityManager.persist(refund);
     entityManager.flush();
@@ -77,7 +77,7 @@ class RefundStore {
     }
   }
 
-  /** All of an order, the first ones first. */
+  /** All refunds of an order, oldest first. */
   List<Refund> ofOrder(String orderId) {
     return entityManager
         .createQuery(
@@ -87,17 +87,15 @@ class RefundStore {
         .getResultList();
   }
 
-  /** As it is committed, or as this transaction has changed it. */
   Optional<Refund> find(String id) {
     return Optional.ofNullable(entityManager.find(Refund.class, id));
   }
 
-  /** Reads it as it is committed now. */
   void refresh(Refund refund) {
     entityManager.refresh(refund);
   }
 
-  /** The one that a provider tells of, by its own name or by ours. */
+  /** Finds the refund that a provider's report is about, by our id or by the provider's. */
   Optional<Refund> told(PaymentReversalFact fact) {
     String provider = fact.payment().provider();
     return Optional.ofNullable(fact.refundId())
@@ -106,28 +104,24 @@ class RefundStore {
         .or(() -> find(provider, fact.reference()));
   }
 
-  /** The one that a provider calls so. */
-  Optional<Refund> find(String provider, String backRef) {
+  /** Finds a refund by the provider's id of it. */
+  Optional<Refund> find(String provider, String refundRef) {
     return entityManager
         .createQuery(
             "SELECT r FROM Refund r WHERE r.provider = :provider AND r.backRef IN :references",
             Refund.class)
         .setParameter("provider", provider)
-        .setParameter("references", Nfc.stored(backRef))
+        .setParameter("references", Nfc.stored(refundRef))
         .getResultStream()
         .findFirst();
   }
 
-  /**
-   * A page of them.
-   *
-   * @param status null for any
-   */
+  /** Returns a page of refunds. A null status matches any. */
   List<Refund> page(TenantScope tenant, RefundStatus status, TimeSlice slice, int limit) {
     database.limitStatements();
     Comparator<Refund> oldestFirst =
         Comparator.comparing(Refund::askedAt).thenComparing(Refund::id);
-    // several queries: for one with OR, PostgreSQL reads all orders of the tenant first
+    // These are separate queries, because with OR PostgreSQL reads all the tenant's orders first.
     return Stream.of(BY_ORDER_OF_TENANT, BY_PAYMENT_OF_TENANT, BY_PROVIDER_OF_TENANT)
         .limit(tenant.isAll() ? 1 : 3)
         .map(
@@ -149,7 +143,7 @@ class RefundStore {
     database.execute("UPDATE refund SET due_at = NULL WHERE id = ?", id);
   }
 
-  /** All that take money of a payment, the first ones first. */
+  /** All refunds that were requested for a payment, oldest first. */
   List<Refund> ofPayment(String provider, String providerRef) {
     return entityManager
         .createQuery(
@@ -160,10 +154,10 @@ class RefundStore {
         .getResultList();
   }
 
-  /** The refunds that its provider has reported of a payment. */
+  /** The refunds that the provider has reported for a payment. */
   List<ReportedRefund> reported(String provider, String providerRef) {
     String payment = Nfc.of(providerRef);
-    // Derby may scan the rows of other payments, whose writers must not be waited for
+    // Derby may scan the rows of other payments, and must not wait for their locks.
     return database.read(
         new SqlQuery<>(REPORTED.sql() + database.withoutWaiting(), REPORTED.reader()),
         provider,
@@ -173,8 +167,8 @@ class RefundStore {
   }
 
   /**
-   * The reference of the payment at which a fact is booked, or its refund was requested. It loads
-   * no entity, which would be stale once the order is locked.
+   * The reference of the payment for which the reversal is booked or was requested. This loads no
+   * entity, which would be stale once the order is locked.
    */
   Optional<String> paymentOf(PaymentReversalFact fact) {
     String query =
@@ -194,7 +188,7 @@ class RefundStore {
         .findFirst();
   }
 
-  /** Records that a provider is working on a refund; false when that was known. */
+  /** Records that a refund is pending at the provider; false if that was already known. */
   boolean addPending(PaymentReversalFact fact) {
     return database.insertIfAbsent(
         "INSERT INTO pending_refund (provider, provider_ref, back_ref, amount_minor, refund_id) VALUES (?, ?, ?, ?, ?)",

@@ -12,66 +12,67 @@ import org.justonce.order.value.Refundable;
 import org.justonce.order.value.ReportedRefund;
 import org.justonce.order.value.ResolutionAction;
 
-/** What can still be given back of an order's money. */
+/** Computes the refundable amounts of payments. */
 @ApplicationScoped
 class Refundables {
 
   private PaymentLedger payments;
-  private PaymentReversalLedger ledger;
+  private PaymentReversalLedger reversalStore;
   private RefundStore refunds;
 
   /** For the container. */
   Refundables() {}
 
   @Inject
-  Refundables(PaymentLedger payments, PaymentReversalLedger ledger, RefundStore refunds) {
+  Refundables(PaymentLedger payments, PaymentReversalLedger reversalStore, RefundStore refunds) {
     this.payments = payments;
-    this.ledger = ledger;
+    this.reversalStore = reversalStore;
     this.refunds = refunds;
   }
 
   /**
-   * The payments that have settled an order, the first ones first. What a provider has given back
-   * for the order under a reference that none of them has is taken from its own payments, then from
-   * others: it may be the same money by another name.
+   * The refundable amount of each payment of an order, oldest first. A reversal on the order whose
+   * reference matches no payment may be the same money under another reference. It is therefore
+   * deducted from that provider's payments first, then from the others.
    *
    * <p>Transaction: the caller's, which has locked the order.
    *
-   * @param asked the refunds of the order that were asked for here
+   * @param requested the order's refunds that were requested here
    */
-  List<Refundable> of(Order order, List<Refund> asked) {
-    List<PaymentReversal> ofNoPayment = new ArrayList<>(ledger.ofOrder(order));
-    List<Refundable> left = new ArrayList<>();
+  List<Refundable> of(Order order, List<Refund> requested) {
+    List<PaymentReversal> unmatched = new ArrayList<>(reversalStore.ofOrder(order));
+    List<Refundable> refundables = new ArrayList<>();
     for (Payment payment : payments.settling(order.id())) {
       String reference = payments.providersName(payment);
-      List<PaymentReversal> told = ledger.ofPayment(payment.provider(), reference);
-      ofNoPayment.removeAll(told);
-      left.add(left(payment, reference, told, asked));
+      List<PaymentReversal> reversals = reversalStore.ofPayment(payment.provider(), reference);
+      unmatched.removeAll(reversals);
+      refundables.add(refundable(payment, reference, reversals, requested));
     }
-    for (PaymentReversal gone : ofNoPayment) {
-      long rest = take(gone.missingMinor(), left, gone.provider()::equals);
-      take(rest, left, anyProvider -> true);
+    for (PaymentReversal reversal : unmatched) {
+      long uncoveredMinor =
+          deduct(reversal.missingMinor(), refundables, reversal.provider()::equals);
+      deduct(uncoveredMinor, refundables, anyProvider -> true);
     }
-    return left;
+    return refundables;
   }
 
-  /** Of a payment without an order, which the caller has locked. */
+  /** The refundable amount of an unapplied payment, which the caller has locked. */
   Refundable of(Payment payment) {
     String reference = payments.providersName(payment);
-    return left(
+    return refundable(
         payment,
         reference,
-        ledger.ofPayment(payment.provider(), reference),
+        reversalStore.ofPayment(payment.provider(), reference),
         refunds.ofPayment(payment.provider(), reference));
   }
 
-  /** What is left of its payment beside this refund; the caller has locked its order or payment. */
+  /** The refundable amount, ignoring this refund itself. The caller locks its order or payment. */
   long leftFor(Refund refund, Optional<Order> order) {
     List<Refund> others =
         refunds.ofPayment(refund.provider(), refund.providerRef()).stream()
             .filter(one -> !one.id().equals(refund.id()))
             .toList();
-    List<Refundable> left =
+    List<Refundable> refundables =
         order.isPresent()
             ? of(order.get(), others)
             : payments
@@ -80,49 +81,60 @@ class Refundables {
                 .stream()
                 .map(
                     payment ->
-                        left(
+                        refundable(
                             payment,
                             refund.providerRef(),
-                            ledger.ofPayment(refund.provider(), refund.providerRef()),
+                            reversalStore.ofPayment(refund.provider(), refund.providerRef()),
                             others))
                 .toList();
-    return left.stream()
+    return refundables.stream()
         .filter(one -> refund.isPendingOf(one.provider(), one.providerRef()))
         .mapToLong(Refundable::leftMinor)
         .sum();
   }
 
-  /** How much of a payment is gone, or may be; of a share, also what overdraws the others. */
+  /**
+   * The refunded or disputed amount. A split's remainder or a reported share also bears the excess
+   * reversals of the other payments with its reference.
+   */
   long missing(Payment payment) {
-    return ledger.missing(payment)
+    return reversalStore.missing(payment)
         + (payment.isShare() && !Payment.SHARE.equals(payment.reason())
-            ? overdraftBeside(payment)
+            ? siblingExcessMinor(payment)
             : 0);
   }
 
-  /** Whether a refund of it was asked for, here or at its provider, and has not ended. */
+  /** Whether the payment has a pending refund, requested here or at the provider. */
   boolean isBeingRefunded(Payment payment) {
     String reference = payments.providersName(payment);
-    return pending(payment.provider(), reference, refunds.ofPayment(payment.provider(), reference))
+    return pendingRefundsMinor(
+            payment.provider(), reference, refunds.ofPayment(payment.provider(), reference))
         > 0;
   }
 
-  private Refundable left(
-      Payment payment, String reference, List<PaymentReversal> told, List<Refund> asked) {
-    long rest = rest(payment, reference, told, asked) - overdraftBeside(payment);
-    return new Refundable(payment.id(), payment.provider(), reference, Math.max(0, rest));
+  private Refundable refundable(
+      Payment payment, String reference, List<PaymentReversal> reversals, List<Refund> requested) {
+    long netMinor =
+        netMinor(payment, reference, reversals, requested) - siblingExcessMinor(payment);
+    return new Refundable(payment.id(), payment.provider(), reference, Math.max(0, netMinor));
   }
 
-  /** Below 0 when more is gone than it had; at most 0 while a dispute holds it. */
-  private long rest(
-      Payment payment, String reference, List<PaymentReversal> told, List<Refund> asked) {
-    long rest = payment.ownMinor() - missing(told) - pending(payment.provider(), reference, asked);
-    boolean isHeld = told.stream().anyMatch(one -> one.holdsRefunds(payment.currency()));
-    return isHeld ? Math.min(0, rest) : rest;
+  /** The amount less reversals and pending refunds; at most 0 while a dispute blocks refunds. */
+  private long netMinor(
+      Payment payment, String reference, List<PaymentReversal> reversals, List<Refund> requested) {
+    long netMinor =
+        payment.ownMinor()
+            - missing(reversals)
+            - pendingRefundsMinor(payment.provider(), reference, requested);
+    boolean isBlocked = reversals.stream().anyMatch(one -> one.holdsRefunds(payment.currency()));
+    return isBlocked ? Math.min(0, netMinor) : netMinor;
   }
 
-  /** Payments with one reference are one at the provider, so what overdraws one is gone of all. */
-  private long overdraftBeside(Payment payment) {
+  /**
+   * The amount by which reversals exceed the other payments with this reference. The provider sees
+   * all of them as one payment, so the excess reduces this payment too.
+   */
+  private long siblingExcessMinor(Payment payment) {
     String provider = payment.provider();
     return Stream.concat(
             payment.isShare()
@@ -132,42 +144,45 @@ class Refundables {
         .filter(other -> !other.id().equals(payment.id()))
         .mapToLong(
             other ->
-                rest(
+                netMinor(
                     other,
                     other.providerRef(),
-                    ledger.ofPayment(provider, other.providerRef()),
+                    reversalStore.ofPayment(provider, other.providerRef()),
                     refunds.ofPayment(provider, other.providerRef())))
-        .map(rest -> Math.max(0, -rest))
+        .map(netMinor -> Math.max(0, -netMinor))
         .sum();
   }
 
-  private long pending(String provider, String reference, List<Refund> asked) {
-    long here =
-        asked.stream()
+  private long pendingRefundsMinor(String provider, String reference, List<Refund> requested) {
+    long requestedMinor =
+        requested.stream()
             .filter(one -> one.isPendingOf(provider, reference))
             .mapToLong(Refund::amountMinor)
             .sum();
-    return here
+    return requestedMinor
         + refunds.reported(provider, reference).stream()
             .filter(one -> one.status() == RefundStatus.PENDING)
-            .filter(one -> asked.stream().noneMatch(own -> one.refundRef().equals(own.backRef())))
+            .filter(
+                one -> requested.stream().noneMatch(own -> one.refundRef().equals(own.backRef())))
             .mapToLong(ReportedRefund::amountMinor)
             .sum();
   }
 
-  private static long missing(List<PaymentReversal> told) {
-    return told.stream().mapToLong(PaymentReversal::missingMinor).sum();
+  private static long missing(List<PaymentReversal> reversals) {
+    return reversals.stream().mapToLong(PaymentReversal::missingMinor).sum();
   }
 
-  /** Lessens what is left of the providers' payments, and gives what they did not have. */
-  private static long take(long minor, List<Refundable> payments, Predicate<String> providers) {
-    long toTake = minor;
+  /** Deducts an amount from the matching providers' payments; returns the part not covered. */
+  private static long deduct(
+      long amountMinor, List<Refundable> payments, Predicate<String> providers) {
+    long uncoveredMinor = amountMinor;
     for (int i = 0; i < payments.size(); i++) {
       Refundable one = payments.get(i);
-      long taken = providers.test(one.provider()) ? Math.min(toTake, one.leftMinor()) : 0;
-      toTake -= taken;
-      payments.set(i, one.limitedTo(one.leftMinor() - taken));
+      long deductedMinor =
+          providers.test(one.provider()) ? Math.min(uncoveredMinor, one.leftMinor()) : 0;
+      uncoveredMinor -= deductedMinor;
+      payments.set(i, one.limitedTo(one.leftMinor() - deductedMinor));
     }
-    return toTake;
+    return uncoveredMinor;
   }
 }

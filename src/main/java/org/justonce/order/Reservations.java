@@ -12,10 +12,11 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 
 /**
- * The stock rows of whoever puts pieces of an order back. All methods join the caller's
- * transaction, and wait for rivals up to the database's lock timeout.
+ * Locks and releases the stock of orders. All methods join the caller's transaction, and wait for
+ * concurrent transactions up to the database's lock timeout.
  *
- * <p>They are locked before the order: a repeated placement reads the order while it holds them.
+ * <p>Products are locked before the order, because a repeated placement reads the order while it
+ * holds the product locks.
  */
 @ApplicationScoped
 class Reservations {
@@ -44,10 +45,7 @@ class Reservations {
     this.database = database;
   }
 
-  /**
-   * Locks the products of an order that waits for its payment. Not by JPA, which would keep the
-   * order as it was before its lock.
-   */
+  /** Locks an unpaid order's products. JPA is avoided, since it would cache the unlocked order. */
   void lockBeforeOrder(String orderId) {
 
     OrderStore.known(orderId)
@@ -55,13 +53,13 @@ class Reservations {
         .ifPresent(id -> inventory.lock(database.read(SKUS, id)));
   }
 
-  /** Locks the products of lines that come back. */
+  /** Locks the products of returned lines. */
   void lockBeforeOrder(List<PlaceOrder.Line> returned) {
 
     inventory.lock(returned.stream().map(PlaceOrder.Line::sku).toList());
   }
 
-  /** Puts back all pieces of an order that the caller has locked. */
+  /** Releases all reserved units of an order that the caller has locked. */
   void release(Order order) {
     List<OrderLine> lines = order.lines().stream().filter(OrderLine::holdsStock).toList();
     Map<String, Product> products = inventory.lock(lines.stream().map(OrderLine::sku).toList());

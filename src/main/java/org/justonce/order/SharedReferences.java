@@ -13,17 +13,21 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
-/** Payments that have the reference of another one. All methods join the caller's transaction. */
+/**
+ * Stores shares: payments that have the same provider reference as an earlier payment, because it
+ * was split or was reported with another order or amount. All methods join the caller's
+ * transaction.
+ */
 record SharedReferences(PaymentLedger payments, Database database) {
 
   /**
-   * Records a fact whose reference is taken as a further share of it, unless it is recorded.
+   * Records a payment whose reference is in use as a new share, unless it is already recorded.
    *
-   * @param kept the fact as it is to be stored
+   * @param toStore the fact in the form in which it is stored
    */
-  void recordShare(PaymentFact fact, PaymentFact kept, Arrival arrival, Instant now) {
+  void recordShare(PaymentFact fact, PaymentFact toStore, Arrival arrival, Instant now) {
     for (int number = 2; !has(fact); number++) {
-      PaymentFact share = kept.asShare(number);
+      PaymentFact share = toStore.asShare(number);
       if (payments.recordUnapplied(share, arrival, now, OrderProblem.PAYMENT_REFERENCE_USED)) {
         database.execute(
             "UPDATE payment SET shared_ref = ? WHERE provider = ? AND provider_ref = ?",
@@ -39,34 +43,34 @@ record SharedReferences(PaymentLedger payments, Database database) {
    * Records an unapplied share of a payment that is split. It has the payment's time, so that the
    * sums of that day stay as they were.
    *
-   * @param from the number from which a free one is sought
-   * @return its id
+   * @param firstNumber the first share number to try
+   * @return the share's id
    */
-  String carve(Payment whole, int from, String orderId, long amountMinor, String reason) {
+  String carve(Payment original, int firstNumber, String orderId, long amountMinor, String reason) {
     String id = Identifiers.next();
-    int number = from;
+    int number = firstNumber;
     while (!database.insertIfAbsent(
         """
         INSERT INTO payment (id, provider, provider_ref, shared_ref, split_id, status, claimed_order_id, amount_minor,
           currency, reason, door, recorded_at, tenant)
         VALUES (?, ?, ?, ?, ?, 'UNAPPLIED', ?, ?, ?, ?, 'OPERATOR', ?, ?)""",
         id,
-        whole.provider(),
-        PaymentFact.shareOf(whole.reportedRef(), number),
-        whole.reportedRef(),
-        whole.id(),
+        original.provider(),
+        PaymentFact.shareOf(original.reportedRef(), number),
+        original.reportedRef(),
+        original.id(),
         orderId,
         amountMinor,
-        whole.currency(),
+        original.currency(),
         reason,
-        Timestamp.from(whole.recordedAt()),
-        whole.tenant())) {
+        Timestamp.from(original.recordedAt()),
+        original.tenant())) {
       number++;
     }
     return id;
   }
 
-  /** The further payments that came under a reference, the first ones first. */
+  /** The shares of a reference, oldest first, without the original payment. */
   List<Payment> sharesOf(String provider, String providerRef) {
     List<Payment> shares = new ArrayList<>();
     for (int number = 2; ; number++) {
@@ -78,7 +82,7 @@ record SharedReferences(PaymentLedger payments, Database database) {
     }
   }
 
-  /** Whether this very money is recorded, under its reference or as a share of it. */
+  /** Whether this exact payment is recorded, under its reference or as a share. */
   boolean has(PaymentFact fact) {
     return payments
         .find(fact)
@@ -91,7 +95,7 @@ record SharedReferences(PaymentLedger payments, Database database) {
         .isPresent();
   }
 
-  /** Whether another provider has this payment of Stripe, whose ids are unique across accounts. */
+  /** Whether another provider has booked this Stripe payment. Stripe's ids are globally unique. */
   boolean isCopy(Payment payment) {
     return payment.providerRef().startsWith("pi_")
         && !database

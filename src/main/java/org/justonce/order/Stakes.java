@@ -22,9 +22,9 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
 /**
- * What is at stake in operators' decisions. Each method but {@link #preview} takes the locks of its
- * decision, so the result holds until the transaction ends. It is empty if the decision would
- * change nothing.
+ * Computes the money at stake in an operator's decision, which determines whether it needs
+ * approval. Each method except {@link #preview} takes the decision's locks, so the result holds
+ * until the transaction ends. The result is empty if the decision would change nothing.
  *
  * <p>Transaction: mandatory.
  */
@@ -32,29 +32,29 @@ import org.justonce.platform.SqlQuery;
 @Transactional(Transactional.TxType.MANDATORY)
 public class Stakes {
 
-  /** Only the provider's word takes a refund out of the sum. */
-  private static final String COUNTS =
+  /** Selects operators' refunds. A failed refund still counts if an operator marked it failed. */
+  private static final String OPERATOR_REFUND =
       "(r.asked_by IS NOT NULL OR r.ended_by IS NOT NULL) AND (r.status <> 'FAILED' OR r.failure = '%s') AND r.id <> ?"
           .formatted(Refund.BY_OPERATOR);
 
   private static final String REFUNDS_OF_ORDER =
-      "SELECT SUM(r.amount_minor) FROM refund r WHERE r.order_id = ? AND " + COUNTS;
+      "SELECT SUM(r.amount_minor) FROM refund r WHERE r.order_id = ? AND " + OPERATOR_REFUND;
 
-  /** With the column of the payments that are meant. */
+  /** The placeholder is the column that selects the payments. */
   private static final String REFUNDS_OF_UNAPPLIED =
       """
       SELECT SUM(r.amount_minor) FROM payment p JOIN refund r ON r.provider = p.provider AND r.provider_ref = p.provider_ref
       WHERE p.%s = ? AND r.order_id IS NULL AND\s"""
-          + COUNTS;
+          + OPERATOR_REFUND;
 
-  private static final String ENDED_PAYMENTS =
+  private static final String RESOLVED_PAYMENTS =
       """
       SELECT SUM(amount_minor) FROM payment
       WHERE claimed_order_id = ? AND status IN ('REFUNDED', 'DISMISSED') AND settled_as IS NULL AND (split_id IS NULL OR split_id <> id)
         AND resolved_by <> '%s' || provider"""
           .formatted(PaymentReversalLedger.BY_PROVIDER);
 
-  /** Those that no provider has reported for this order. */
+  /** Sums the payments of an order that no provider has reported for that order. */
   private static final String UNPROVEN_PAYMENTS =
       """
       SELECT SUM(amount_minor) FROM payment WHERE order_id = ?
@@ -92,33 +92,33 @@ public class Stakes {
     this.database = database;
   }
 
-  /** Of {@link RefundService#ask}. */
+  /** The stake of {@link RefundService#ask}. */
   public Optional<Stake> ofRefund(String orderId, AskRefund command, String operator) {
     return refunds.plan(TenantScope.ALL, orderId, command, operator) instanceof RefundResult.Asked
         ? orders
             .lock(TenantScope.ALL, orderId)
-            .map(order -> outOf(order, command.amountMinor(), ""))
+            .map(order -> outgoing(order, command.amountMinor(), ""))
         : Optional.empty();
   }
 
-  /** Of refunding all that is left of an order, or paying all that is due. Takes no lock. */
+  /** The stake of refunding an order in full, or paying all that is due. Takes no lock. */
   public Optional<Stake> preview(String orderId) {
-    List<Refund> asked = refunds.ofOrder(TenantScope.ALL, orderId).orElse(List.of());
+    List<Refund> requested = refunds.ofOrder(TenantScope.ALL, orderId).orElse(List.of());
     return orders
         .find(TenantScope.ALL, orderId)
         .map(
             order ->
                 order.refusalToRefund().isPresent()
-                    ? into(order, order.dueMinor(), order.dueMinor())
-                    : outOf(
+                    ? incoming(order, order.dueMinor(), order.dueMinor())
+                    : outgoing(
                         order,
-                        refundables.of(order, asked).stream()
+                        refundables.of(order, requested).stream()
                             .mapToLong(Refundable::leftMinor)
                             .sum(),
                         ""));
   }
 
-  /** Of {@link RefundOutcomeService#decide}, whichever way it is to end. */
+  /** The stake of {@link RefundOutcomeService#decide}, for either result. */
   public Optional<Stake> ofEndingRefund(String refundId) {
     return refunds
         .find(refundId)
@@ -128,10 +128,10 @@ public class Stakes {
             refund ->
                 orders
                     .lock(TenantScope.ALL, refund.orderId())
-                    .map(order -> outOf(order, refund.amountMinor(), refund.id()))
+                    .map(order -> outgoing(order, refund.amountMinor(), refund.id()))
                     .orElseGet(
                         () ->
-                            outOf(
+                            outgoing(
                                 payments
                                     .find(refund.provider(), refund.providerRef())
                                     .orElseThrow(),
@@ -140,25 +140,28 @@ public class Stakes {
   }
 
   /**
-   * Of {@link UnappliedPayments#refund}: the whole payment, since a dispute that is won makes more
-   * of it refundable.
+   * The stake of {@link UnappliedPayments#refund}: the whole payment, since a dispute that is won
+   * makes more of it refundable.
    */
   public Optional<Stake> ofUnappliedRefund(String paymentId) {
     return lockWithItsOrder(paymentId)
         .filter(payment -> payment.isReadable() && !payment.isOfOtherApplication())
         .filter(payment -> refundables.of(payment).leftMinor() > 0)
-        .map(payment -> outOf(payment, payment.amountMinor(), ""));
+        .map(payment -> outgoing(payment, payment.amountMinor(), ""));
   }
 
-  /** Of marking an unapplied payment as refunded, or dismissing it. */
+  /** The stake of marking an unapplied payment as refunded, or dismissing it. */
   public Optional<Stake> ofEndingPayment(String paymentId, ResolutionAction action) {
     return lockWithItsOrder(paymentId)
         .filter(payment -> payment.refusalTo(action).isEmpty())
         .filter(payment -> !payment.isReadable() || !refundables.isBeingRefunded(payment))
-        .map(payment -> outOf(payment, payment.isReadable() ? payment.amountMinor() : 0, ""));
+        .map(payment -> outgoing(payment, payment.isReadable() ? payment.amountMinor() : 0, ""));
   }
 
-  /** Of {@link OrderService#markPaid}; with an accepted difference, at least all that is due. */
+  /**
+   * The stake of {@link OrderService#markPaid}; at least the amount due if a difference is
+   * accepted.
+   */
   public Optional<Stake> ofPayment(PaymentFact fact, boolean acceptsDifference) {
     database.connect();
     return orders
@@ -169,22 +172,22 @@ public class Stakes {
         .filter(order -> payments.find(fact).isEmpty())
         .map(
             order ->
-                into(
+                incoming(
                     order,
                     fact.amountMinor(),
                     Math.max(fact.amountMinor(), acceptsDifference ? order.dueMinor() : 0)));
   }
 
-  /** Of {@link OrderService#cancel}: what is no longer owed, and the parts that it takes off. */
+  /** The stake of {@link OrderService#cancel}: the amount due plus any partial payments. */
   public Optional<Stake> ofCancellation(String orderId) {
     reservations.lockBeforeOrder(orderId);
     return orders
         .lock(TenantScope.ALL, orderId)
         .filter(Order::isWaiting)
-        .map(order -> into(order, order.totalMinor(), order.totalMinor()));
+        .map(order -> incoming(order, order.totalMinor(), order.totalMinor()));
   }
 
-  /** Of {@link CaptureService#capture}: what is given up. The customer has authorized the rest. */
+  /** The stake of {@link CaptureService#capture}: the authorized amount that is not captured. */
   public Optional<Stake> ofCapture(String orderId, CapturePayment command) {
     database.connect();
     return orders
@@ -192,40 +195,41 @@ public class Stakes {
         .filter(order -> order.isHeld() && !order.isCapturing())
         .map(
             order -> {
-              long minor = command.amountOf(order.totalMinor());
-              return into(order, minor, Math.max(0, order.totalMinor() - minor));
+              long captureMinor = command.amountOf(order.totalMinor());
+              return incoming(order, captureMinor, Math.max(0, order.totalMinor() - captureMinor));
             });
   }
 
   /**
-   * Of {@link PaymentSplitService#split}: the whole payment, so that it cannot be moved in small
-   * steps, and the differences that are accepted.
+   * The stake of {@link PaymentSplitService#split}: the whole payment, so that it cannot be moved
+   * in small steps, and the differences that are accepted.
    */
   public Optional<Stake> ofSplit(String paymentId, List<PaymentShare> shares) {
     if (splits.obstacle(paymentId, shares).isPresent()) {
       return Optional.empty();
     }
     Payment payment = payments.find(paymentId).orElseThrow();
-    long minor = payment.amountMinor();
-    long earlier = 0;
+    long atRiskMinor = payment.amountMinor();
+    long earlierMinor = 0;
     Set<String> tenants = new HashSet<>();
     for (PaymentShare share : shares) {
       Order order = orders.find(TenantScope.ALL, share.orderId()).orElseThrow();
-      minor =
+      atRiskMinor =
           Math.addExact(
-              minor,
+              atRiskMinor,
               share.acceptDifference() ? Math.max(0, order.dueMinor() - share.amountMinor()) : 0);
-      earlier = Math.max(earlier, sum(UNPROVEN_PAYMENTS, order.id()));
+      earlierMinor = Math.max(earlierMinor, sum(UNPROVEN_PAYMENTS, order.id()));
       tenants.add(order.tenant());
     }
     String tenant = tenants.size() == 1 ? tenants.iterator().next() : null;
     return Optional.of(
-        new Stake(null, tenant, payment.amountMinor(), minor, earlier, payment.currency()));
+        new Stake(
+            null, tenant, payment.amountMinor(), atRiskMinor, earlierMinor, payment.currency()));
   }
 
   /**
-   * Of {@link PaymentResolutionService#apply}: an accepted difference, and the payment itself
-   * unless a provider or the shop has reported it for this order.
+   * The stake of {@link PaymentResolutionService#apply}: an accepted difference, and the payment
+   * itself unless a provider or the shop has reported it for this order.
    */
   public Optional<Stake> ofApplying(
       String paymentId, String orderId, FoundData found, boolean acceptsDifference) {
@@ -236,7 +240,7 @@ public class Stakes {
       return Optional.empty();
     }
     PaymentFact fact = found == null ? payment.factFor(order) : payment.factFor(order, found);
-    boolean isTaken =
+    boolean isApplicable =
         order.refusalToPay(fact).isEmpty()
             || (acceptsDifference && order.canAccept(fact))
             || (found != null && payments.find(fact).isPresent());
@@ -247,8 +251,10 @@ public class Stakes {
             && !payment.isShare();
     long proven = isProven ? refundables.of(payment).leftMinor() : 0;
     long difference = acceptsDifference ? Math.abs(order.dueMinor() - proven) : 0;
-    long minor = Math.max(difference, isProven ? 0 : fact.amountMinor());
-    return isTaken ? Optional.of(into(order, fact.amountMinor(), minor)) : Optional.empty();
+    long atRiskMinor = Math.max(difference, isProven ? 0 : fact.amountMinor());
+    return isApplicable
+        ? Optional.of(incoming(order, fact.amountMinor(), atRiskMinor))
+        : Optional.empty();
   }
 
   private Optional<Payment> lockWithItsOrder(String paymentId) {
@@ -263,32 +269,36 @@ public class Stakes {
     return payments.lock(paymentId).filter(payment -> payment.status() == Payment.Status.UNAPPLIED);
   }
 
-  private Stake into(Order order, long amountMinor, long minor) {
-    long earlier = sum(UNPROVEN_PAYMENTS, order.id());
-    return new Stake(order.id(), order.tenant(), amountMinor, minor, earlier, order.currency());
+  private Stake incoming(Order order, long amountMinor, long atRiskMinor) {
+    long earlierMinor = sum(UNPROVEN_PAYMENTS, order.id());
+    return new Stake(
+        order.id(), order.tenant(), amountMinor, atRiskMinor, earlierMinor, order.currency());
   }
 
-  /** The earlier sum leaves out the refund with this id. */
-  private Stake outOf(Order order, long minor, String refundId) {
-    long earlier =
+  /**
+   * The stake of money leaving an order. The sum of earlier decisions excludes the given refund.
+   */
+  private Stake outgoing(Order order, long atRiskMinor, String refundId) {
+    long earlierMinor =
         sum(REFUNDS_OF_ORDER, order.id(), refundId)
             + sum(REFUNDS_OF_UNAPPLIED.formatted("claimed_order_id"), order.id(), refundId)
-            + sum(ENDED_PAYMENTS, order.id());
-    return new Stake(order.id(), order.tenant(), minor, minor, earlier, order.currency());
+            + sum(RESOLVED_PAYMENTS, order.id());
+    return new Stake(
+        order.id(), order.tenant(), atRiskMinor, atRiskMinor, earlierMinor, order.currency());
   }
 
-  private Stake outOf(Payment payment, long minor, String refundId) {
+  private Stake outgoing(Payment payment, long atRiskMinor, String refundId) {
     Optional<Order> order = orders.lock(TenantScope.ALL, payment.claimedOrderId());
-    long earlier =
+    long earlierMinor =
         order
-            .map(named -> outOf(named, minor, refundId).earlierMinor())
+            .map(named -> outgoing(named, atRiskMinor, refundId).earlierMinor())
             .orElseGet(() -> sum(REFUNDS_OF_UNAPPLIED.formatted("id"), payment.id(), refundId));
     return new Stake(
         order.map(Order::id).orElse(null),
         order.map(Order::tenant).orElse(payment.tenant()),
-        minor,
-        minor,
-        earlier,
+        atRiskMinor,
+        atRiskMinor,
+        earlierMinor,
         payment.isReadable() ? payment.currency() : Stake.UNKNOWN);
   }
 

@@ -24,18 +24,18 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
-/** Money at a provider that no order has: ours, to be refunded, or another application's. */
+/** Refunds payments that belong to no order, and sets aside other applications' payments. */
 @ApplicationScoped
 @Transactional
 public class UnappliedPayments {
 
   private OrderStore orders;
   private PaymentLedger payments;
-  private PaymentReversalLedger ledger;
+  private PaymentReversalLedger reversalStore;
   private Refundables refundables;
   private RefundStore refunds;
   private Database database;
-  private Event<ProviderWorkDue> asked;
+  private Event<ProviderWorkDue> workDue;
 
   /** For the container. */
   public UnappliedPayments() {}
@@ -44,23 +44,23 @@ public class UnappliedPayments {
   UnappliedPayments(
       OrderStore orders,
       PaymentLedger payments,
-      PaymentReversalLedger ledger,
+      PaymentReversalLedger reversalStore,
       Refundables refundables,
       RefundStore refunds,
       Database database,
-      Event<ProviderWorkDue> asked) {
+      Event<ProviderWorkDue> workDue) {
     this.orders = orders;
     this.payments = payments;
-    this.ledger = ledger;
+    this.reversalStore = reversalStore;
     this.refundables = refundables;
     this.refunds = refunds;
     this.database = database;
-    this.asked = asked;
+    this.workDue = workDue;
   }
 
   /**
-   * Records a payment that lacks this installation's mark as another application's, for which no
-   * operator is called.
+   * Records a payment that lacks this installation's id as another application's, so that no
+   * operator is alerted.
    *
    * <p>Transaction: required.
    *
@@ -72,23 +72,23 @@ public class UnappliedPayments {
       return false;
     }
     if (payments.recordUnapplied(fact, arrival, now, Payment.OTHER_APPLICATION)) {
-      ledger.leave(null, payments.find(fact).orElseThrow(), now);
+      reversalStore.leave(null, payments.find(fact).orElseThrow(), now);
     }
     return payments.find(fact).orElseThrow().isOfOtherApplication();
   }
 
-  /** Whether this very money is in the books, applied or not. Transaction: required. */
+  /** Whether this exact payment is recorded, applied or not. Transaction: required. */
   public boolean isRecorded(PaymentFact fact) {
     return payments.shared().has(fact);
   }
 
   /**
-   * Has its provider refund what is left of an unapplied payment. Whoever asks again gets that
-   * refund, unless it has failed.
+   * Requests a refund of an unapplied payment's whole refundable amount. A repeated request gets
+   * that refund, unless it has failed.
    *
    * <p>Rejected: 404 {@code payment-not-found}; 409 {@code payment-state-conflict}.
    *
-   * <p>Transaction: required. Locks the order that it names, then the payment.
+   * <p>Transaction: required. Locks the order that the payment names, then the payment.
    */
   public RefundResult refund(String paymentId, Decision decision) {
     if (!Identifiers.isWellFormed(paymentId)) {
@@ -110,41 +110,41 @@ public class UnappliedPayments {
     if (payments.shared().isCopy(payment)) {
       return conflict("Another provider on the same account has this payment.");
     }
-    Refundable left = refundables.of(payment);
-    List<Refund> before = refunds.ofPayment(left.provider(), left.providerRef());
+    Refundable refundable = refundables.of(payment);
+    List<Refund> earlier = refunds.ofPayment(refundable.provider(), refundable.providerRef());
     Optional<Refund> known =
-        before.stream()
+        earlier.stream()
             .filter(one -> one.orderId() == null && !one.is(RefundStatus.FAILED))
             .reduce((first, later) -> later);
-    if (known.isPresent() && left.leftMinor() == 0) {
+    if (known.isPresent() && refundable.leftMinor() == 0) {
       return new RefundResult.DoneBefore(known.get());
     }
     return payment
         .refusalTo(ResolutionAction.REFUND)
         .<RefundResult>map(RefundResult.Refused::new)
-        .orElseGet(() -> ask(payment, left, before, decision));
+        .orElseGet(() -> requestRefund(payment, refundable, earlier, decision));
   }
 
-  private RefundResult ask(
-      Payment payment, Refundable left, List<Refund> before, Decision decision) {
-    if (left.leftMinor() == 0) {
+  private RefundResult requestRefund(
+      Payment payment, Refundable refundable, List<Refund> earlier, Decision decision) {
+    if (refundable.leftMinor() == 0) {
       return conflict("All of the payment is disputed, refunded or being refunded.");
     }
     String id =
         RefundIds.of(
-            left,
-            before.stream().map(Refund::id).toList(),
-            refunds.reported(left.provider(), left.providerRef()));
+            refundable,
+            earlier.stream().map(Refund::id).toList(),
+            refunds.reported(refundable.provider(), refundable.providerRef()));
     Refund refund =
         new Refund(
             id,
-            new RefundPart(id, left, left.leftMinor(), Optional.empty()),
+            new RefundPart(id, refundable, refundable.leftMinor(), Optional.empty()),
             null,
             payment.currency(),
-            new AskRefund(left.leftMinor(), decision.note(), null, List.of()),
+            new AskRefund(refundable.leftMinor(), decision.note(), null, List.of()),
             decision.operator());
     refunds.add(refund);
-    asked.fire(new ProviderWorkDue(refund.provider()));
+    workDue.fire(new ProviderWorkDue(refund.provider()));
     return new RefundResult.Asked(refund);
   }
 
