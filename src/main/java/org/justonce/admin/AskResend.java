@@ -13,8 +13,8 @@ import org.justonce.platform.ProblemException;
 public record AskResend(String endpointId, EventChoice choice, String reason) {
 
   /**
-   * Reads the command. It must name either an endpoint or the topic: every subscriber hears the
-   * topic, so a forgotten member must not mean it.
+   * Reads the command, which must name either an endpoint or the topic. The topic is not the
+   * default, because a resend to it reaches every subscriber.
    *
    * @throws ProblemException 422 {@code validation-failed}
    */

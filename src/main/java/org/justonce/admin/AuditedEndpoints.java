@@ -14,9 +14,9 @@ import org.justonce.platform.ProblemException;
 import org.justonce.security.AuditAction;
 
 /**
- * Switches webhook endpoints and sends events again, and notes who has done so and why.
+ * Enables or disables webhook endpoints and resends events, with an audit entry for each action.
  *
- * <p>Transaction: required; both are in it.
+ * <p>Transaction: required; the action and its audit entry commit together.
  */
 @ApplicationScoped
 @Transactional(dontRollbackOn = ProblemException.class)
@@ -26,7 +26,6 @@ public class AuditedEndpoints {
   @Inject private Resends resends;
   @Inject private AuditLog log;
 
-  /** As {@link EndpointService#change}. */
   public Endpoint setEnabled(String id, boolean enabled, String reason, String operator) {
     Endpoint endpoint = endpoints.change(TenantScope.ALL, id, EndpointChange.switching(enabled));
     log.record(
@@ -37,7 +36,6 @@ public class AuditedEndpoints {
     return endpoint;
   }
 
-  /** As {@link Resends#toEndpoint} or {@link Resends#toTopic}. */
   public Resend resend(AskResend command, String operator) {
     Resend resend =
         command.endpointId() == null

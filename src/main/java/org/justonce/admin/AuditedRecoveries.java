@@ -9,18 +9,18 @@ import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 import org.justonce.security.AuditAction;
 
-/** Closes a recovery, and notes who has done so and why. */
+/** Closes the record of a database restore or failover, and writes an audit entry. */
 @ApplicationScoped
 public class AuditedRecoveries {
   @Inject private Recoveries recoveries;
   @Inject private AuditLog log;
 
   /**
-   * Marks it as checked, unless it is.
+   * Marks the recovery as checked. A repeated call changes nothing.
    *
    * <p>Transaction: required.
    *
-   * @return as it is now; empty if no recovery has this id
+   * @return the recovery after the change; empty if no recovery has this id
    */
   @Transactional
   public Optional<Recovery> markChecked(String id, Reason reason, String operator) {

@@ -11,7 +11,7 @@ import org.justonce.inquiry.Backlogs;
 import org.justonce.platform.Meters;
 import org.justonce.platform.StoredInstant;
 
-/** Shows what waits for people as metrics: approval requests, and holds that will lapse. */
+/** Publishes metrics of waiting approval requests and of payment authorizations near expiry. */
 @ApplicationScoped
 public class BacklogMetrics {
 
@@ -20,38 +20,38 @@ public class BacklogMetrics {
   @Inject private Backlogs backlogs;
   @Inject private Meters metrics;
 
-  private volatile Backlog waiting = new Backlog(0, null);
+  private volatile Backlog approvals = new Backlog(0, null);
 
-  private volatile long lapsing;
+  private volatile long lapsingCount;
 
   void schedule(@Observes JobSchedule jobs) {
     metrics.gauge(
-        named("justonce_approvals_waiting", "Requests that wait for a second person."),
-        () -> (double) waiting.count());
+        metadata("justonce_approvals_waiting", "Requests that wait for a second person."),
+        () -> (double) approvals.count());
     metrics.gauge(
-        named(
+        metadata(
             "justonce_approvals_oldest_waiting_seconds",
             "For how long the oldest request has waited for a second person."),
-        () -> secondsOf(waiting));
-    jobs.every(INTERVAL, "Count of approval requests", () -> waiting = backlogs.approvals());
+        () -> ageSeconds(approvals));
+    jobs.every(INTERVAL, "Count of approval requests", () -> approvals = backlogs.approvals());
     metrics.gauge(
-        named(
+        metadata(
             "justonce_authorizations_lapsing",
             "Holds that are not captured, and lapse within a day."),
-        () -> (double) lapsing);
+        () -> (double) lapsingCount);
     jobs.every(
         INTERVAL,
         "Count of lapsing holds",
-        () -> lapsing = backlogs.lapsingAuthorizations().count());
+        () -> lapsingCount = backlogs.lapsingAuthorizations().count());
   }
 
-  private static double secondsOf(Backlog backlog) {
+  private static double ageSeconds(Backlog backlog) {
     return backlog.since() == null
         ? 0
         : (double) Math.max(0, Duration.between(backlog.since(), StoredInstant.now()).toSeconds());
   }
 
-  private static Metadata named(String name, String description) {
+  private static Metadata metadata(String name, String description) {
     return Metadata.builder().withName(name).withDescription(description).build();
   }
 }

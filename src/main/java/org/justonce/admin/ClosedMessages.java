@@ -16,13 +16,15 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.AuditAction;
 
-/** What is left of the messages that operators have given up. Each is also in the audit log. */
+/**
+ * Stores and audits the dead letters that operators discarded and the failures they acknowledged.
+ */
 @ApplicationScoped
 public class ClosedMessages {
 
   static final Duration KEPT = Duration.ofDays(90);
 
-  private static final String OF_FAILURE =
+  private static final String FROM_FAILURE =
       " FROM message_failure WHERE consumer = ? AND message_id = ? AND body_hash = ?";
 
   private static final String INSERT =
@@ -30,7 +32,7 @@ public class ClosedMessages {
       INSERT INTO closed_message (id, consumer, message_id, action, failure, body, actor, reason, closed_at, confirmed)
       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
-  private static final String NAMED =
+  private static final String BY_MESSAGE_ID =
       """
       SELECT consumer, action, failure, body, actor, reason, closed_at, confirmed FROM closed_message
       WHERE message_id = ? ORDER BY id DESC FETCH FIRST 25 ROWS ONLY""";
@@ -39,11 +41,11 @@ public class ClosedMessages {
   @Inject private AuditLog log;
 
   /**
-   * A message that was given up.
+   * A message that an operator discarded or acknowledged.
    *
-   * @param failure why it failed last; null when that is not known
-   * @param body of a dead letter, up to 65,536 characters; null for none
-   * @param isConfirmed false when the broker was asked to delete it, and has not said that it did
+   * @param failure the reason for the last failure; null if unknown
+   * @param body the text of a dead letter, up to 65,536 characters; null if there is none
+   * @param isConfirmed false if the broker has not confirmed that it deleted the dead letter
    */
   public record Closed(
       String consumer,
@@ -56,7 +58,7 @@ public class ClosedMessages {
       Instant at,
       boolean isConfirmed) {}
 
-  /** The last 25 with this id, the latest first. Transaction: required. */
+  /** Returns the latest 25 entries for the message id, newest first. Transaction: required. */
   @Transactional
   public List<Closed> named(String messageId) {
     SqlQuery.RowReader<Closed> reader =
@@ -71,28 +73,29 @@ public class ClosedMessages {
                 row.getString(6),
                 row.getTimestamp(7).toInstant(),
                 row.getInt(8) == 1);
-    return database.read(new SqlQuery<>(NAMED, reader), messageId);
+    return database.read(new SqlQuery<>(BY_MESSAGE_ID, reader), messageId);
   }
 
   /**
-   * Takes a message off the failed ones, until it fails again. The message itself is not touched.
+   * Removes a message from the list of failures until it fails again. The broker's copy stays.
    *
-   * <p>Transaction: required. Of rivals one does it.
+   * <p>Transaction: required. Only one of several concurrent calls succeeds.
    *
-   * @return false when it is not among them; nothing was changed
+   * @return false if the message is not in the list; nothing was changed
    */
   @Transactional
-  public boolean acknowledge(MessageCursor failed, String reason, String operator) {
-    Object[] name = {failed.consumer(), failed.messageId(), failed.bodyHash()};
+  public boolean acknowledge(MessageCursor message, String reason, String operator) {
+    Object[] failureKey = {message.consumer(), message.messageId(), message.bodyHash()};
     List<String> failure =
-        database.read(new SqlQuery<>("SELECT reason" + OF_FAILURE, row -> row.getString(1)), name);
-    if (failure.isEmpty() || database.execute("DELETE" + OF_FAILURE, name) == 0) {
+        database.read(
+            new SqlQuery<>("SELECT reason" + FROM_FAILURE, row -> row.getString(1)), failureKey);
+    if (failure.isEmpty() || database.execute("DELETE" + FROM_FAILURE, failureKey) == 0) {
       return false;
     }
-    keep(
+    insertAndAudit(
         new Closed(
-            failed.consumer(),
-            failed.messageId(),
+            message.consumer(),
+            message.messageId(),
             AuditAction.FAILURE_ACKNOWLEDGED,
             failure.get(0),
             null,
@@ -103,19 +106,17 @@ public class ClosedMessages {
     return true;
   }
 
-  /**
-   * Keeps a dead letter that is about to be discarded; the id to confirm. Transaction: a new one.
-   */
+  /** Saves a dead letter and returns the id to pass to {@link #confirm}. Transaction: new. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  String keepAhead(ConsumedQueue from, DeadLetter letter, String reason, String operator) {
+  String keepAhead(ConsumedQueue queue, DeadLetter letter, String reason, String operator) {
     String text = letter.message().text();
-    return keep(
+    return insertAndAudit(
         new Closed(
-            from.consumer(),
+            queue.consumer(),
             letter.message().id().name(),
             AuditAction.DEAD_LETTER_DISCARDED,
             letter.failure().map(DeadLetter.Failure::reason).orElse(null),
-            // PostgreSQL stores no NUL
+            // PostgreSQL cannot store NUL characters.
             text == null ? null : text.replace('\0', ' '),
             operator,
             reason,
@@ -123,27 +124,27 @@ public class ClosedMessages {
             false));
   }
 
-  /** Notes that the broker has deleted it. Transaction: a new one. */
+  /** Records that the broker has deleted the dead letter. Transaction: new. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void confirm(String id) {
     database.execute("UPDATE closed_message SET confirmed = 1 WHERE id = ?", id);
   }
 
-  private String keep(Closed one) {
+  private String insertAndAudit(Closed message) {
     String id = Identifiers.next();
     database.execute(
         INSERT,
         id,
-        one.consumer(),
-        one.messageId(),
-        one.action().name(),
-        one.failure(),
-        one.body(),
-        one.actor(),
-        one.reason(),
-        Timestamp.from(one.at()),
-        one.isConfirmed() ? 1 : 0);
-    log.record(one.actor(), one.action(), one.messageId(), one.reason());
+        message.consumer(),
+        message.messageId(),
+        message.action().name(),
+        message.failure(),
+        message.body(),
+        message.actor(),
+        message.reason(),
+        Timestamp.from(message.at()),
+        message.isConfirmed() ? 1 : 0);
+    log.record(message.actor(), message.action(), message.messageId(), message.reason());
     return id;
   }
 }

@@ -16,7 +16,7 @@ public final class ConsumedQueues {
 
   private ConsumedQueues() {}
 
-  /** All of them; payment results first. */
+  /** Returns all consumed queues, starting with the queue of payment results. */
   public static List<ConsumedQueue> all() {
     return Stream.of(
             PaymentResultsListener.CONSUMER,
@@ -27,10 +27,10 @@ public final class ConsumedQueues {
   }
 
   /**
-   * The queue with this name at the broker, or with this default name.
+   * Finds a queue by its configured name or its default name.
    *
-   * @param name null or empty for payment results
-   * @throws ProblemException 400 {@code invalid-parameter} when there is none
+   * @param name null or empty for the queue of payment results
+   * @throws ProblemException 400 {@code invalid-parameter} if no queue has this name
    */
   public static ConsumedQueue named(String name) {
     if (name == null || name.isEmpty()) {

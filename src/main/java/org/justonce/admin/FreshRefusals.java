@@ -11,44 +11,46 @@ import org.justonce.idempotency.KeyRefused;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Counts the refusals of keys in memory until they are stored, so that a refusal costs its request
- * no statement. Beyond a thousand keys at once, further keys are not counted.
+ * Counts rejections of idempotency keys in memory, so that a rejected request runs no extra SQL.
+ * When the buffer is full, new keys are not counted until the next flush.
  */
 @ApplicationScoped
 class FreshRefusals {
 
-  private static final int MOST = 1000;
+  private static final int MAX_ENTRIES = 1000;
 
-  private final Map<List<Object>, KeyRefusals.Refusals> counted = new HashMap<>();
+  private final Map<List<Object>, KeyRefusals.Refusals> counts = new HashMap<>();
 
-  void refused(@Observes KeyRefused refusal) {
+  void refused(@Observes KeyRefused rejection) {
     Instant now = StoredInstant.now();
-    count(new KeyRefusals.Refusals(refusal.id(), refusal.code(), 1, refusal.request(), now, now));
+    count(
+        new KeyRefusals.Refusals(
+            rejection.id(), rejection.code(), 1, rejection.request(), now, now));
   }
 
-  private synchronized void count(KeyRefusals.Refusals more) {
-    List<Object> name = List.of(more.id(), more.code());
-    if (counted.size() < MOST || counted.containsKey(name)) {
-      counted.merge(name, more, KeyRefusals.Refusals::plus);
+  private synchronized void count(KeyRefusals.Refusals increment) {
+    List<Object> keyAndCode = List.of(increment.id(), increment.code());
+    if (counts.size() < MAX_ENTRIES || counts.containsKey(keyAndCode)) {
+      counts.merge(keyAndCode, increment, KeyRefusals.Refusals::plus);
     }
   }
 
-  /** Hands over what was counted, if anything. When the store throws, it stays counted. */
+  /** Passes any buffered counts to the store. If the store throws, they stay in the buffer. */
   void handTo(Consumer<List<KeyRefusals.Refusals>> store) {
-    List<KeyRefusals.Refusals> taken = take();
+    List<KeyRefusals.Refusals> batch = drain();
     try {
-      if (!taken.isEmpty()) {
-        store.accept(taken);
+      if (!batch.isEmpty()) {
+        store.accept(batch);
       }
     } catch (RuntimeException e) {
-      taken.forEach(this::count);
+      batch.forEach(this::count);
       throw e;
     }
   }
 
-  private synchronized List<KeyRefusals.Refusals> take() {
-    List<KeyRefusals.Refusals> taken = List.copyOf(counted.values());
-    counted.clear();
-    return taken;
+  private synchronized List<KeyRefusals.Refusals> drain() {
+    List<KeyRefusals.Refusals> batch = List.copyOf(counts.values());
+    counts.clear();
+    return batch;
   }
 }

@@ -12,12 +12,15 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 
-/** How often requests were refused because of their key, on all nodes, as of some seconds ago. */
+/**
+ * Stores how often requests were rejected because of their idempotency key. The counts cover all
+ * nodes and lag by a few seconds.
+ */
 @ApplicationScoped
 @Transactional
 public class KeyRefusals {
 
-  /** After the last refusal. */
+  /** How long a count is kept after the last rejection. */
   static final Duration KEPT = Duration.ofDays(7);
 
   private static final String UPDATE =
@@ -30,7 +33,7 @@ public class KeyRefusals {
       INSERT INTO key_refusal (tenant, idempotency_key, code, times, last_request, first_at, last_at)
       VALUES (?, ?, ?, 0, '', ?, ?)""";
 
-  private static final String OF_KEY =
+  private static final String BY_KEY =
       """
       SELECT code, times, last_request, first_at, last_at FROM key_refusal
       WHERE tenant = ? AND idempotency_key = ? ORDER BY last_at DESC""";
@@ -38,9 +41,9 @@ public class KeyRefusals {
   @Inject private Database database;
 
   /**
-   * The refusals of one key with one problem code.
+   * The rejections of one key with one problem code.
    *
-   * @param request method and path of the last one
+   * @param request the method and path of the last rejected request
    */
   public record Refusals(
       RecordId id, String code, long times, String request, Instant first, Instant last) {
@@ -57,7 +60,7 @@ public class KeyRefusals {
     }
   }
 
-  /** Those of a key, the latest first. Transaction: required. */
+  /** Returns the rejections of a key, newest first. Transaction: required. */
   public List<Refusals> of(RecordId id) {
     SqlQuery.RowReader<Refusals> reader =
         row ->
@@ -69,22 +72,24 @@ public class KeyRefusals {
                 row.getTimestamp(4).toInstant(),
                 row.getTimestamp(5).toInstant());
     return database.read(
-        new SqlQuery<>(OF_KEY + database.withoutWaiting(), reader), id.tenant(), id.key());
+        new SqlQuery<>(BY_KEY + database.withoutWaiting(), reader), id.tenant(), id.key());
   }
 
-  /** Adds them, in an order in which no two nodes wait for one another. Transaction: required. */
-  void add(List<Refusals> more) {
-    more.stream()
+  /** Adds the counts in key order, so that two nodes cannot deadlock. Transaction: required. */
+  void add(List<Refusals> counts) {
+    counts.stream()
         .sorted(
-            Comparator.comparing((Refusals one) -> one.id().encode()).thenComparing(Refusals::code))
+            Comparator.comparing((Refusals count) -> count.id().encode())
+                .thenComparing(Refusals::code))
         .forEach(this::addOne);
   }
 
-  private void addOne(Refusals one) {
-    RecordId id = one.id();
-    Timestamp last = Timestamp.from(one.last());
+  private void addOne(Refusals count) {
+    RecordId id = count.id();
+    Timestamp last = Timestamp.from(count.last());
     database.insertIfAbsent(
-        INSERT, id.tenant(), id.key(), one.code(), Timestamp.from(one.first()), last);
-    database.execute(UPDATE, one.times(), one.request(), last, id.tenant(), id.key(), one.code());
+        INSERT, id.tenant(), id.key(), count.code(), Timestamp.from(count.first()), last);
+    database.execute(
+        UPDATE, count.times(), count.request(), last, id.tenant(), id.key(), count.code());
   }
 }

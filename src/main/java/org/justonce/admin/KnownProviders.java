@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.justonce.platform.Database;
 
-/** The names of the payment providers that are configured, or whose payments are here. */
+/** Lists the payment providers that are configured or that have stored payments. */
 @ApplicationScoped
 public class KnownProviders {
 
@@ -26,8 +26,7 @@ public class KnownProviders {
       Pattern.compile(
           "JUSTONCE_PAYMENT_PROVIDERS_([A-Z0-9_]{1,32})_(?:URL|API_KEY|WEBHOOK_SECRETS)");
 
-  /** Beyond so many names, a list of them helps nobody. */
-  private static final int MOST = 50;
+  private static final int MAX_STORED_NAMES = 50;
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -35,21 +34,21 @@ public class KnownProviders {
   @Inject private Database database;
   @Inject private Config config;
 
-  /** In the order of the alphabet. Transaction: required. */
+  /** Returns the provider names in alphabetical order. Transaction: required. */
   @Transactional
   public List<String> names() {
-    Set<String> names = configured(config.getPropertyNames());
+    Set<String> names = configuredNames(config.getPropertyNames());
     database.connect();
-    String last = next("");
-    for (int i = 0; i < MOST && last != null; i++) {
+    String last = nextStoredName("");
+    for (int i = 0; i < MAX_STORED_NAMES && last != null; i++) {
       names.add(last);
-      last = next(last);
+      last = nextStoredName(last);
     }
     return new ArrayList<>(names);
   }
 
-  /** Each name costs one look into the index, however many payments have it. */
-  private String next(String after) {
+  /** Costs one index lookup per provider, however many payments the provider has. */
+  private String nextStoredName(String after) {
     return entityManager
         .createQuery(
             "SELECT MIN(p.provider) FROM Payment p WHERE p.provider > :after", String.class)
@@ -57,7 +56,7 @@ public class KnownProviders {
         .getSingleResult();
   }
 
-  private static Set<String> configured(Iterable<String> settings) {
+  private static Set<String> configuredNames(Iterable<String> settings) {
     Set<String> names = new TreeSet<>();
     for (String setting : settings) {
       Matcher property = PROPERTY.matcher(setting);

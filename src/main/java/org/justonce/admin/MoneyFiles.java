@@ -27,15 +27,15 @@ import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TableWriter;
 
 /**
- * The money of days in files, to lay beside those of providers: amounts are decimal numbers, as the
- * given language writes them.
+ * Exports the reconciliation report as CSV or xlsx, for comparison with providers' statements.
+ * Amounts are decimal numbers in the format of the given language.
  */
 @ApplicationScoped
 public class MoneyFiles {
 
-  private static final int PAGE = 5000;
+  private static final int PAGE_SIZE = 5000;
 
-  private static final List<String> MOVEMENT =
+  private static final List<String> CSV_MOVEMENT_TITLES =
       List.of(
           "at",
           "type",
@@ -51,8 +51,8 @@ public class MoneyFiles {
   @Inject private MoneyByDay money;
   @Inject private OrderList orders;
 
-  /** CSV files are read by scripts too and have the names of the API; xlsx files are for people. */
-  private static List<String> plainMovement() {
+  /** An xlsx file has readable titles. CSV keeps the API's field names, because scripts read it. */
+  private static List<String> xlsxMovementTitles() {
     return List.of(
         BusinessTime.titled("Time"),
         "Type",
@@ -67,7 +67,7 @@ public class MoneyFiles {
         "Money in or out");
   }
 
-  private static List<String> plainDay() {
+  private static List<String> xlsxDayTitles() {
     return Stream.of(
             Stream.of(BusinessTime.titled("Day"), "Provider", "Currency"),
             Stream.of(MoneyFigure.values()).map(MoneyFigure::title),
@@ -77,12 +77,12 @@ public class MoneyFiles {
   }
 
   /**
-   * The sums of the days, as {@link MoneyDays#list}.
+   * Exports the daily totals of {@link MoneyDays#list}.
    *
    * @return a temporary file, to be deleted by the caller
    */
   public Path ofDays(MoneyDays days, TableFormat format, Locale language) throws IOException {
-    List<MoneyOfDay> found = days.list(money);
+    List<MoneyOfDay> dailyTotals = days.list(money);
     return format.write(
         "Days",
         language,
@@ -92,123 +92,128 @@ public class MoneyFiles {
             titles.add(figure.wireName());
           }
           titles.add("unreadable");
-          table.write(format == TableFormat.XLSX ? plainDay() : titles);
-          for (MoneyOfDay one : found) {
-            table.write(row(one));
+          table.write(format == TableFormat.XLSX ? xlsxDayTitles() : titles);
+          for (MoneyOfDay entry : dailyTotals) {
+            table.write(row(entry));
           }
         });
   }
 
-  private static List<Object> row(MoneyOfDay one) {
+  private static List<Object> row(MoneyOfDay entry) {
     List<Object> cells = new ArrayList<>();
-    cells.add(one.day());
-    cells.add(one.provider());
-    cells.add(one.currency());
+    cells.add(entry.day());
+    cells.add(entry.provider());
+    cells.add(entry.currency());
     for (MoneyFigure figure : MoneyFigure.values()) {
-      cells.add(amount(one.sum(figure), one.currency()));
+      cells.add(amount(entry.sum(figure), entry.currency()));
     }
-    cells.add(one.unreadable());
+    cells.add(entry.unreadable());
     return cells;
   }
 
   /**
-   * Which movements a file has.
+   * Selects the money movements to export.
    *
    * @param provider null for any
    * @param currency null for any
-   * @param hasReferences whether a last column names each order; the API's file has fixed columns
+   * @param hasReferences whether to add a column of order references, which the API's file lacks
    */
   public record Movements(
       MoneyDays days, String provider, String currency, boolean hasReferences) {}
 
   /**
-   * All movements of the days, the first ones first, as {@link MoneyByDay#ofDay}.
+   * Exports the selected movements, oldest first.
    *
-   * <p>Transaction: none; each page of movements has its own.
+   * <p>Transaction: none; each page of movements is read in its own.
    *
    * @return a temporary file, to be deleted by the caller
    */
-  public Path ofMovements(Movements wanted, TableFormat format, Locale language)
+  public Path ofMovements(Movements selection, TableFormat format, Locale language)
       throws IOException {
-    List<String> titles = new ArrayList<>(format == TableFormat.XLSX ? plainMovement() : MOVEMENT);
-    if (wanted.hasReferences()) {
+    List<String> titles =
+        new ArrayList<>(format == TableFormat.XLSX ? xlsxMovementTitles() : CSV_MOVEMENT_TITLES);
+    if (selection.hasReferences()) {
       titles.add(format == TableFormat.XLSX ? "Order reference" : "orderReference");
     }
-    MoneyDays days = wanted.days();
+    MoneyDays days = selection.days();
     return format.write(
         "Movements",
         language,
         table -> {
           table.write(titles);
           for (LocalDate day : days.from().datesUntil(days.to().plusDays(1)).toList()) {
-            writeDay(table, format, wanted, day);
+            writeDay(table, format, selection, day);
           }
         });
   }
 
-  private void writeDay(TableWriter table, TableFormat format, Movements wanted, LocalDate day)
+  private void writeDay(TableWriter table, TableFormat format, Movements selection, LocalDate day)
       throws IOException {
-    Function<ListCursor, List<MoneyMovement>> after =
+    Function<ListCursor, List<MoneyMovement>> pageAfter =
         cursor ->
             money.ofDay(
-                wanted.days().tenant(), day, wanted.provider(), wanted.currency(), cursor, PAGE);
-    List<MoneyMovement> page = after.apply(null);
+                selection.days().tenant(),
+                day,
+                selection.provider(),
+                selection.currency(),
+                cursor,
+                PAGE_SIZE);
+    List<MoneyMovement> page = pageAfter.apply(null);
     while (!page.isEmpty()) {
       Map<String, String> references =
-          wanted.hasReferences()
+          selection.hasReferences()
               ? orders.references(page.stream().map(MoneyMovement::orderId).toList())
               : Map.of();
-      for (MoneyMovement one : page) {
-        List<Object> cells = new ArrayList<>(format == TableFormat.XLSX ? withSign(one) : row(one));
-        if (wanted.hasReferences()) {
-          cells.add(references.get(one.orderId()));
+      for (MoneyMovement entry : page) {
+        List<Object> cells =
+            new ArrayList<>(format == TableFormat.XLSX ? rowWithSignedAmount(entry) : row(entry));
+        if (selection.hasReferences()) {
+          cells.add(references.get(entry.orderId()));
         }
         table.write(cells);
       }
-      page = after.apply(page.get(page.size() - 1).cursor());
+      page = pageAfter.apply(page.get(page.size() - 1).cursor());
     }
   }
 
-  /**
-   * With a cell that can be added up: what went back has a minus, and what counts nowhere is empty.
-   */
-  private static List<Object> withSign(MoneyMovement one) {
-    List<Object> cells = new ArrayList<>(row(one));
-    long sign = one.state().type().equals("payment") ? 1 : -1;
+  /** The added cell is negative for outgoing money, and empty if no total counts the movement. */
+  private static List<Object> rowWithSignedAmount(MoneyMovement entry) {
+    List<Object> cells = new ArrayList<>(row(entry));
+    long sign = entry.state().type().equals("payment") ? 1 : -1;
     cells.add(
-        one.countsAs() == null
+        entry.countsAs() == null
             ? null
-            : amount(BigInteger.valueOf(sign * one.amountMinor()), one.currency()));
+            : amount(BigInteger.valueOf(sign * entry.amountMinor()), entry.currency()));
     return cells;
   }
 
-  private static List<Object> row(MoneyMovement one) {
+  private static List<Object> row(MoneyMovement entry) {
     return Arrays.asList(
-        BusinessTime.cell(one.at()),
-        one.state().type(),
-        one.state().name(),
-        one.countsAs(),
-        one.provider(),
-        one.providerRef(),
-        one.backRef(),
-        one.orderId(),
-        one.currency(),
-        one.amountMinor() == null
+        BusinessTime.cell(entry.at()),
+        entry.state().type(),
+        entry.state().name(),
+        entry.countsAs(),
+        entry.provider(),
+        entry.providerRef(),
+        entry.backRef(),
+        entry.orderId(),
+        entry.currency(),
+        entry.amountMinor() == null
             ? null
-            : amount(BigInteger.valueOf(one.amountMinor()), one.currency()));
+            : amount(BigInteger.valueOf(entry.amountMinor()), entry.currency()));
   }
 
-  /** How a file with the sums of days is called, without its extension. */
+  /** Returns the name, without extension, of a file of daily totals. */
   public static String nameOf(MoneyDays days) {
     return "money-%s-%s".formatted(days.from(), days.to());
   }
 
-  /** How a file with the movements of a day is called, without its extension. */
+  /** Returns the name, without extension, of a file of one day's movements. */
   public static String nameOf(LocalDate day) {
     return "money-%s".formatted(day);
   }
 
-  /** Null without a currency. */
+  /** Converts minor units to a decimal amount. Returns null if the currency is null. */
   private static BigDecimal amount(BigInteger minor, String currency) {
     return currency == null
         ? null

@@ -10,19 +10,15 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.justonce.platform.Identifiers;
 
-/** The order that the text of an event names in its data. */
+/** Extracts {@code data.orderId} from the JSON of an event. */
 public final class NamedOrder {
 
-  private static final int IN_EVENT = 1;
-  private static final int IN_DATA = 2;
+  private static final int EVENT_DEPTH = 1;
+  private static final int DATA_DEPTH = 2;
 
   private NamedOrder() {}
 
-  /**
-   * Reads it, as far as the text goes: its end may be cut off.
-   *
-   * @param text null for none
-   */
+  /** Returns the order id, even if the JSON is truncated after it. The text may be null. */
   public static Optional<String> in(String text) {
     if (text == null) {
       return Optional.empty();
@@ -43,16 +39,16 @@ public final class NamedOrder {
         case END_OBJECT, END_ARRAY -> depth--;
         case KEY_NAME -> {
           String name = json.getString();
-          if (depth == IN_EVENT) {
+          if (depth == EVENT_DEPTH) {
             isData = name.equals("data");
-          } else if (isData && depth == IN_DATA && name.equals("orderId")) {
+          } else if (isData && depth == DATA_DEPTH && name.equals("orderId")) {
             return json.next() == Event.VALUE_STRING
                 ? Optional.of(json.getString())
                 : Optional.empty();
           }
         }
         default -> {
-          // a value
+          // Scalar values do not change the depth.
         }
       }
     }

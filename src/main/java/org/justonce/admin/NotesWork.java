@@ -9,14 +9,14 @@ import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Purge;
 import org.justonce.platform.PurgeRule;
 
-/** Stores the refusals of keys that this node has counted, and deletes old notes for operators. */
+/** Periodically stores this node's key rejections, and purges old ones and old closed messages. */
 @ApplicationScoped
 public class NotesWork {
 
-  private static final int BATCH = 1000;
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final int BATCH_SIZE = 1000;
+  private static final Duration PAUSE_BETWEEN_BATCHES = Duration.ofMillis(20);
 
-  private static final List<PurgeRule> OLD =
+  private static final List<PurgeRule> PURGE_RULES =
       List.of(
           new PurgeRule(
               "key_refusal",
@@ -27,15 +27,15 @@ public class NotesWork {
           new PurgeRule(
               "closed_message", List.of("id"), "closed_at", ClosedMessages.KEPT, "1 = 1"));
 
-  @Inject private FreshRefusals fresh;
-  @Inject private KeyRefusals refusals;
+  @Inject private FreshRefusals buffer;
+  @Inject private KeyRefusals rejections;
   @Inject private Purge purge;
 
   void schedule(@Observes JobSchedule jobs) {
-    jobs.every(Duration.ofSeconds(5), "Note of refused keys", () -> fresh.handTo(refusals::add));
+    jobs.every(Duration.ofSeconds(5), "Note of refused keys", () -> buffer.handTo(rejections::add));
     jobs.every(
         Duration.ofMinutes(10),
         "Purge of old notes for operators",
-        () -> OLD.forEach(rule -> purge.run(rule, BATCH, PAUSE)));
+        () -> PURGE_RULES.forEach(rule -> purge.run(rule, BATCH_SIZE, PAUSE_BETWEEN_BATCHES)));
   }
 }

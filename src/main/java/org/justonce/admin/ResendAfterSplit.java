@@ -9,7 +9,7 @@ import org.justonce.endpoint.Resend;
 import org.justonce.endpoint.Resends;
 import org.justonce.platform.Log;
 
-/** After a split of the brokers, orders the resend that an operator would have to ask for. */
+/** Resends the events that may have been lost during a split brain of the message brokers. */
 @ApplicationScoped
 class ResendAfterSplit {
 

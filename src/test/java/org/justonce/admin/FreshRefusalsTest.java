@@ -13,41 +13,41 @@ import org.justonce.idempotency.RecordId;
 
 class FreshRefusalsTest {
 
-  private final FreshRefusals fresh = new FreshRefusals();
+  private final FreshRefusals buffer = new FreshRefusals();
   private final List<KeyRefusals.Refusals> stored = new ArrayList<>();
 
-  private void refuse(String key) {
-    fresh.refused(new KeyRefused(new RecordId("acme", key), "idempotency-key-reused", "POST /"));
+  private void reject(String key) {
+    buffer.refused(new KeyRefused(new RecordId("acme", key), "idempotency-key-reused", "POST /"));
   }
 
   @Test
-  void whatTheStoreHasNotTakenIsHandedOverOnceLater() {
-    refuse("a");
-    refuse("a");
+  void countsSurviveAFailedFlushAndAreStoredOnce() {
+    reject("a");
+    reject("a");
     assertThatThrownBy(
             () ->
-                fresh.handTo(
+                buffer.handTo(
                     all -> {
                       throw new IllegalStateException("down");
                     }))
         .hasMessage("down");
-    refuse("a");
+    reject("a");
 
-    fresh.handTo(stored::addAll);
-    fresh.handTo(stored::addAll);
+    buffer.handTo(stored::addAll);
+    buffer.handTo(stored::addAll);
 
     assertThat(stored)
-        .extracting(one -> one.id().key(), KeyRefusals.Refusals::times)
+        .extracting(count -> count.id().key(), KeyRefusals.Refusals::times)
         .containsExactly(tuple("a", 3L));
   }
 
   @Test
   void aFloodOfKeysTakesBoundedMemory() {
-    IntStream.range(0, 1500).forEach(i -> refuse("k" + i));
-    refuse("k0");
+    IntStream.range(0, 1500).forEach(i -> reject("k" + i));
+    reject("k0");
 
-    fresh.handTo(stored::addAll);
+    buffer.handTo(stored::addAll);
 
-    assertThat(stored).hasSize(1000).filteredOn(one -> one.times() == 2).hasSize(1);
+    assertThat(stored).hasSize(1000).filteredOn(count -> count.times() == 2).hasSize(1);
   }
 }

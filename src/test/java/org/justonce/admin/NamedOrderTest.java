@@ -16,7 +16,7 @@ class NamedOrderTest {
         "{'orderId':'no','more':{'orderId':'no'},'data':{'orderId':'o-1'}}",
         "{'data':{'orderId':'o-1','reference':'cut o"
       })
-  void theOrderIsTheOneThatTheDataNames(String text) {
+  void theOrderIdIsReadFromTheDataObject(String text) {
     assertThat(NamedOrder.in(text.replace('\'', '"'))).contains("o-1");
   }
 
@@ -34,12 +34,12 @@ class NamedOrderTest {
         "{'data':{'orderId':'cu",
         "{'data':{'orderId':"
       })
-  void aTextThatNamesNoneHasNone(String text) {
+  void aMissingOrMalformedOrderIdGivesAnEmptyResult(String text) {
     assertThat(NamedOrder.in(text.replace('\'', '"'))).isEmpty();
   }
 
   @Test
-  void anIdInCapitalsIsTheSameOrder() {
+  void anUpperCaseIdIsConvertedToLowerCase() {
     assertThat(NamedOrder.in("{\"data\":{\"orderId\":\"018F0000-0000-7000-8000-00000000000A\"}}"))
         .contains("018f0000-0000-7000-8000-00000000000a");
     assertThat(NamedOrder.in(null)).isEmpty();

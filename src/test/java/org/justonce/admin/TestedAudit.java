@@ -2,12 +2,12 @@ package org.justonce.admin;
 
 import org.justonce.platform.Transactions;
 
-/** The audit log on the store harness. */
+/** Creates an {@link AuditLog} on a test database. */
 public final class TestedAudit {
 
   private TestedAudit() {}
 
-  /** It joins its caller's transaction. */
+  /** Returns a log that joins its caller's transaction. */
   public static AuditLog on(Transactions container) {
     return new AuditLog(container.entityManager, container.database);
   }

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** All pages are made of the same parts, and one page shows each of them. */
+/** Checks that console pages use the shared Facelets tags, and that a sample page shows each. */
 class PartsTest {
 
   private static final Path WEB = Path.of("src/main/webapp");
 
   @Test
-  void thePageOfPartsShowsEachPart() throws IOException {
+  void theSamplePageUsesEveryTag() throws IOException {
     List<String> parts =
         Pattern.compile("<tag-name>(\\w+)")
             .matcher(Files.readString(WEB.resolve("WEB-INF/console/parts.taglib.xml")))

@@ -29,7 +29,7 @@ import org.justonce.platform.Problem;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** Requests that wait for a second person: list, approve, reject. */
+/** Lists, approves and rejects operator requests that need a second person's approval. */
 @Path("/v1/admin/approvals")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -40,12 +40,12 @@ public class AdminApprovalResource {
   @Inject private Approvals approvals;
   @Context private UriInfo uri;
 
-  /** The response to a command that has to wait. */
+  /** Builds the 202 response to a command that awaits approval. */
   static Response accepted(Approval approval) {
     return Response.accepted(approval.json()).build();
   }
 
-  /** 200 with a page, oldest first; 400. */
+  /** Responds 200 with a page of approval requests, oldest first. Errors: 400. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(
@@ -66,7 +66,7 @@ public class AdminApprovalResource {
         last -> last.cursor().encode());
   }
 
-  /** 200; 404. */
+  /** Responds 200 with the approval request. Errors: 404. */
   @GET
   @Path("{id}")
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
@@ -80,27 +80,27 @@ public class AdminApprovalResource {
                     .toResponse());
   }
 
-  /** 200, also when it was approved before; 403, 404, 409. */
+  /** Responds 200, even if the request was already approved. Errors: 403, 404, 409. */
   @POST
   @Path("{id}/approval")
   @Idempotent
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response approve(@PathParam("id") String id) {
-    return answer(approvals.approve(id), Approval.Status.APPROVED);
+    return toResponse(approvals.approve(id), Approval.Status.APPROVED);
   }
 
-  /** 200, also when it was rejected before; 403, 404, 409, 422. */
+  /** Responds 200, even if the request was already rejected. Errors: 403, 404, 409, 422. */
   @POST
   @Path("{id}/rejection")
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response reject(@PathParam("id") String id, RequestDocument body) {
-    return answer(approvals.reject(id, Reason.read(body).reason()), Approval.Status.REJECTED);
+    return toResponse(approvals.reject(id, Reason.read(body).reason()), Approval.Status.REJECTED);
   }
 
-  private static Response answer(Approval approval, Approval.Status wanted) {
-    return approval.status() == wanted
+  private static Response toResponse(Approval approval, Approval.Status expectedStatus) {
+    return approval.status() == expectedStatus
         ? Response.ok(approval.json()).build()
         : Problem.of(
                 ApprovalProblem.APPROVAL_STATE_CONFLICT,

@@ -26,7 +26,7 @@ import org.justonce.endpoint.PageQuery;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.security.Roles;
 
-/** The webhook endpoints of all tenants: list, look into, switch on and off. */
+/** Lists, inspects, enables and disables the webhook endpoints of all tenants. */
 @Path("/v1/admin/webhook-endpoints")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -39,7 +39,7 @@ public class AdminEndpointResource {
 
   @Context private HttpServletRequest request;
 
-  /** 200 with a page of endpoints, newest first; 400. */
+  /** Responds 200 with a page of endpoints, newest first. Errors: 400. */
   @GET
   public Response list(
       @QueryParam("tenant") String tenant,
@@ -49,14 +49,14 @@ public class AdminEndpointResource {
         TenantScope.ofFilter(QueryParameter.text("tenant", tenant)), troubled, page);
   }
 
-  /** 200 with the endpoint; 404. */
+  /** Responds 200 with the endpoint. Errors: 404. */
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id) {
     return Response.ok(queries.get(TenantScope.ALL, id).json()).build();
   }
 
-  /** 200 with the endpoint as it is now; 404, 422. */
+  /** Responds 200 with the updated endpoint. Errors: 404, 422. */
   @PATCH
   @Path("{id}")
   @Idempotent
@@ -69,7 +69,7 @@ public class AdminEndpointResource {
         .build();
   }
 
-  /** 200 with a page of what the endpoint was told or is to be told; 400, 404. */
+  /** Responds 200 with a page of the endpoint's past and pending deliveries. Errors: 400, 404. */
   @GET
   @Path("{id}/deliveries")
   public Response deliveries(
@@ -80,7 +80,7 @@ public class AdminEndpointResource {
     return lists.deliveries(queries.get(TenantScope.ALL, id), state, orderId, page);
   }
 
-  /** 200 with a page of tries and their answers; 400, 404. */
+  /** Responds 200 with a page of delivery attempts and their responses. Errors: 400, 404. */
   @GET
   @Path("{id}/attempts")
   public Response attempts(

@@ -40,14 +40,14 @@ import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
 
-/** The money of all tenants by day, to be compared with what providers have settled. */
+/** Serves the daily reconciliation report, for comparison with providers' settlements. */
 @Path("/v1/admin/money")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed(Roles.OPS)
 public class AdminMoneyResource {
 
-  /** Who takes anything gets JSON. */
+  /** The lower quality factor makes JSON the default for clients that accept any media type. */
   private static final String CSV = "text/csv;qs=0.5";
 
   @Inject private MoneyByDay money;
@@ -55,7 +55,7 @@ public class AdminMoneyResource {
 
   @Context private UriInfo uri;
 
-  /** 200 with the sums of each day, the last day first; 400. */
+  /** Responds 200 with the totals of each day, newest first. Errors: 400. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(
@@ -77,7 +77,7 @@ public class AdminMoneyResource {
         .build();
   }
 
-  /** As {@link #list}, as a file. */
+  /** Responds with the totals of {@link #list} as a CSV file. */
   @GET
   @Produces(CSV)
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
@@ -95,8 +95,8 @@ public class AdminMoneyResource {
   }
 
   /**
-   * 200 with the sums of the orders of some days, or of all time, beside those of their movements;
-   * 400.
+   * Responds 200 with the totals stored on orders and, for comparison, the totals of their money
+   * movements. Without dates, the check covers all time. Errors: 400.
    */
   @GET
   @Path("check")
@@ -110,14 +110,14 @@ public class AdminMoneyResource {
     }
     if (from == null && to == null) {
       JsonArrayBuilder items = JSON.createArrayBuilder();
-      money.checkAllTime().forEach(one -> items.add(one.json()));
+      money.checkAllTime().forEach(check -> items.add(check.json()));
       return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
     }
     MoneyDays days = MoneyDays.read(from, to, TenantScope.ALL);
     return response(days, days.check(money).stream().map(MoneyCheck::json).toList());
   }
 
-  /** 200 with a page of a day's movements, the first ones first; the Link header leads on; 400. */
+  /** Responds 200 with a page of a day's money movements, oldest first. Errors: 400. */
   @GET
   @Path("{day}")
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
@@ -128,13 +128,13 @@ public class AdminMoneyResource {
       @QueryParam("tenant") String tenant,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
-    LocalDate wanted = QueryParameter.day("day", day);
+    LocalDate date = QueryParameter.day("day", day);
     int size = PageLimit.read(limit);
     return ListAnswer.of(
         uri,
         money.ofDay(
             scope(tenant),
-            wanted,
+            date,
             QueryParameter.text("provider", provider),
             QueryParameter.text("currency", currency),
             QueryParameter.cursor(after, ListCursor::decode),
@@ -144,7 +144,7 @@ public class AdminMoneyResource {
         last -> last.cursor().encode());
   }
 
-  /** 200 with all movements of a day, as a file; 400. */
+  /** Responds 200 with all money movements of a day as a CSV file. Errors: 400. */
   @GET
   @Path("{day}")
   @Produces(CSV)
@@ -156,18 +156,18 @@ public class AdminMoneyResource {
       @QueryParam("tenant") String tenant,
       @HeaderParam("Accept-Language") String languages)
       throws IOException {
-    LocalDate wanted = QueryParameter.day("day", day);
+    LocalDate date = QueryParameter.day("day", day);
     return FileAnswer.of(
         files.ofMovements(
             new MoneyFiles.Movements(
-                new MoneyDays(wanted, wanted, scope(tenant)),
+                new MoneyDays(date, date, scope(tenant)),
                 QueryParameter.text("provider", provider),
                 QueryParameter.text("currency", currency),
                 false),
             TableFormat.CSV,
             FirstLanguage.of(languages)),
         TableFormat.CSV.mediaType(),
-        TableFormat.CSV.fileName(MoneyFiles.nameOf(wanted)));
+        TableFormat.CSV.fileName(MoneyFiles.nameOf(date)));
   }
 
   private static TenantScope scope(String tenant) {

@@ -22,7 +22,7 @@ import org.justonce.provider.ProviderEvents;
 import org.justonce.provider.inbound.WebhookProblem;
 import org.justonce.security.Roles;
 
-/** What payment providers have sent and nobody has understood. */
+/** Lists the provider webhooks that were ignored or rejected. */
 @Path("/v1/admin/provider-events")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -33,7 +33,7 @@ public class AdminProviderEventResource {
 
   @Context private UriInfo uri;
 
-  /** 200 with a page, what came last first; the Link header leads to the next page; 400. */
+  /** Responds 200 with a page of events, most recently received first. Errors: 400. */
   @GET
   public Response list(
       @QueryParam("provider") String provider,
@@ -52,7 +52,7 @@ public class AdminProviderEventResource {
         last -> last.cursor().encode());
   }
 
-  /** 200 with the event and what was sent; 404. */
+  /** Responds 200 with the event and its body. Errors: 404. */
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id) {

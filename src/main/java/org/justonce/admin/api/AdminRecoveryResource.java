@@ -25,7 +25,7 @@ import org.justonce.platform.Problem;
 import org.justonce.recovery.Recoveries;
 import org.justonce.security.Roles;
 
-/** Restores and failovers that may have lost commits. */
+/** Lists and closes recoveries: database restores and failovers that may have lost commits. */
 @Path("/v1/admin/recoveries")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -35,7 +35,7 @@ public class AdminRecoveryResource {
   @Inject private AuditedRecoveries changes;
   @Context private HttpServletRequest request;
 
-  /** 200 with the open ones, then the newest. */
+  /** Responds 200 with the unchecked recoveries first, followed by the newest checked ones. */
   @GET
   public Response list() {
     JsonArrayBuilder items = JSON.createArrayBuilder();
@@ -43,7 +43,7 @@ public class AdminRecoveryResource {
     return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
   }
 
-  /** 200, also when it was checked before; 404, 422. */
+  /** Marks a recovery as checked. Responds 200, even for a repeat. Errors: 404, 422. */
   @POST
   @Path("{id}/check")
   @Idempotent

@@ -21,7 +21,7 @@ import org.justonce.endpoint.PageQuery;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.security.Roles;
 
-/** Events that are sent again, to an endpoint or to the topic. */
+/** Starts and lists resends of events to a webhook endpoint or to the JMS topic. */
 @Path("/v1/admin/event-resends")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -33,13 +33,13 @@ public class AdminResendResource {
 
   @Context private HttpServletRequest request;
 
-  /** 200 with a page of resends, newest first; 400. */
+  /** Responds 200 with a page of resends, newest first. Errors: 400. */
   @GET
   public Response list(@BeanParam PageQuery page) {
     return lists.resends(null, page);
   }
 
-  /** 202 with the resend; 404, 409, 422. */
+  /** Responds 202 with the new resend. Errors: 404, 409, 422. */
   @POST
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)

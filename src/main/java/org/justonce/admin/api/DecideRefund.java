@@ -8,11 +8,10 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
 /**
- * The command to say how a refund has ended.
+ * An operator's command to mark a pending refund as done or failed.
  *
- * @param outcome {@code done} or {@code failed}
- * @param refundRef the provider's name of it, 1 to 255 characters; null for none
- * @param note why, 1 to 1024 characters
+ * @param refundRef the provider's id of the refund; may be null
+ * @param note the operator's reason
  */
 record DecideRefund(
     @NotNull @Size(max = 6) @Pattern(regexp = "done|failed") String outcome,

@@ -8,10 +8,9 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
 /**
- * The command to end an attempt to have an order paid at a provider.
+ * An operator's command to end a payment attempt at a provider.
  *
- * @param attempt its number, as the list of attempts shows it: at least 1
- * @param reason why, 1 to 1024 characters
+ * @param attempt the attempt's number in the order's list of attempts
  */
 record EndAttempt(
     @Min(1) int attempt, @NotNull @Size(min = 1, max = 1024) @StoredText String reason) {

@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 import org.justonce.inquiry.Owned;
 
 /**
- * The {@code id} in the paths of this resource names such a row. {@code ResourceFilter} checks
- * whose it is.
+ * Declares which kind of row the {@code id} path parameter of a resource refers to, so that {@code
+ * ResourceFilter} can check that the row belongs to the caller's tenant.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

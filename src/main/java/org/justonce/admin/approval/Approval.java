@@ -10,11 +10,11 @@ import org.justonce.application.paging.ListCursor;
 import org.justonce.security.ApiClient;
 
 /**
- * An operator's request that waits for a second person, or has waited.
+ * An operator's request for a second person's approval, and the decision on it.
  *
- * @param requester as {@link ApiClient#person}
- * @param decidedBy null while it waits, as the time
- * @param note why it was rejected or has failed; null for nothing
+ * @param requester the requester's identity, from {@link ApiClient#person}
+ * @param decidedBy null while the request is waiting, as is {@code decidedAt}
+ * @param note why the request was rejected or has failed; otherwise null
  */
 public record Approval(
     String id,
@@ -27,26 +27,25 @@ public record Approval(
     String decidedBy,
     Instant decidedAt,
     String note) {
-  /** How it stands. */
   public enum Status {
     WAITING,
     APPROVED,
     REJECTED,
-    /** It was approved when it was no longer possible, or more was at stake. */
+    /** The request was approved, but was no longer possible or its amount had grown. */
     FAILED
   }
 
-  /** The money that it is about. Order and tenant are null for a payment that names no order. */
+  /** The amount to approve. Order and tenant are null for a payment that names no order. */
   public record Stake(String orderId, String tenant, long amountMinor, String currency) {}
 
-  /** Whether the caller may be who has made the request. */
+  /** Whether the caller could be the person who made the request. */
   public boolean isOwnTo(ApiClient caller) {
     return caller.isBootstrap()
         || caller.isSamePersonAs(requester)
         || caller.name().equalsIgnoreCase(requestedBy);
   }
 
-  /** A refund that nothing names is the same only for the same person and reason. */
+  /** A refund without a reference or key is a repeat only if person and reason also match. */
   boolean isRepeatedBy(MoneyRequest other, ApiClient caller) {
     return request.kind() == other.kind()
         && request.details().toString().equals(other.details().toString())
@@ -58,7 +57,6 @@ public record Approval(
     return new ListCursor(requestedAt, id);
   }
 
-  /** As the API shows it. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)

@@ -12,7 +12,8 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.security.ApiClient;
 
 /**
- * What each person has decided alone in the last 24 hours, under each of their ids.
+ * Tracks, for the daily limit, the amounts that each person moved without approval in the last 24
+ * hours. An amount is stored under each of the person's ids.
  *
  * <p>Transaction: the caller's.
  */
@@ -31,7 +32,7 @@ class ApprovalExposure {
     this.database = database;
   }
 
-  /** In minor units. The person's other decisions wait until the transaction ends. */
+  /** Returns {@link #sum}, and blocks the person's other decisions until the transaction ends. */
   long lockAndSum(ApiClient caller, String currency) {
     for (String person : caller.personIds().stream().sorted().toList()) {
       database.insertIfAbsent("INSERT INTO daily_stake (person, id) VALUES (?, ?)", person, "lock");
@@ -45,7 +46,7 @@ class ApprovalExposure {
     return sum(caller, currency);
   }
 
-  /** In minor units. Takes no lock. */
+  /** Returns the person's total of the last 24 hours in minor units. Takes no lock. */
   long sum(ApiClient caller, String currency) {
     String sql =
         "SELECT id, stake_minor FROM daily_stake WHERE person = ? AND currency = ? AND decided_at >= "
@@ -63,7 +64,7 @@ class ApprovalExposure {
     return byDecision.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** After {@link #lockAndSum}. */
+  /** Adds an amount to the person's total. Call {@link #lockAndSum} first. */
   void add(ApiClient caller, Stake stake) {
     if (stake.minor() == 0) {
       return;

@@ -26,7 +26,7 @@ public enum ApprovalProblem implements ProblemType {
       "Nobody approves their own request. A key counts as the person who has made it, and the bootstrap key as nobody.",
       "Ask a colleague with the role finance.");
 
-  @SuppressWarnings("ImmutableEnumChecker") // a record of strings
+  @SuppressWarnings("ImmutableEnumChecker") // Description is immutable.
   private final Description description;
 
   ApprovalProblem(String code, int status, String title, String explanation, String remedy) {
@@ -38,7 +38,7 @@ public enum ApprovalProblem implements ProblemType {
     return description;
   }
 
-  /** The pages of these problems. */
+  /** Registers these problem types for their documentation pages. */
   @ApplicationScoped
   public static class Catalog implements ProblemCatalog {
     @Override

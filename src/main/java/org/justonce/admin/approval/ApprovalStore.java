@@ -22,8 +22,8 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.security.ApiClient;
 
 /**
- * The approval requests in the database. Reading waits for nobody: an approver holds the request
- * while waiting for its order.
+ * Stores approval requests. Reads do not wait for locks, because an approver keeps a request locked
+ * while waiting for the lock on its order.
  */
 @ApplicationScoped
 @Transactional
@@ -40,8 +40,8 @@ public class ApprovalStore {
     this.database = database;
   }
 
-  /** Adds a request that waits. */
-  Approval add(MoneyRequest request, Approval.Stake stake, ApiClient by) {
+  /** Stores a new request with the status {@code WAITING}. */
+  Approval add(MoneyRequest request, Approval.Stake stake, ApiClient operator) {
     String id = Identifiers.next();
     database.execute(
         """
@@ -56,18 +56,18 @@ public class ApprovalStore {
         stake.currency(),
         request.details().toString(),
         request.reason(),
-        by.name(),
-        by.person(),
+        operator.name(),
+        operator.person(),
         Timestamp.from(StoredInstant.now()));
     return find(id).orElseThrow();
   }
 
-  /** Those that were sent to an order, payment or refund, and wait. */
+  /** Returns the waiting requests for the order, payment or refund with this id. */
   public List<Approval> waitingFor(String subject) {
     return read("subject = ? AND status = 'WAITING' ORDER BY id", subject);
   }
 
-  /** All about the money of an order, the first ones first. */
+  /** Returns all requests that concern an order's money, oldest first. */
   public List<Approval> ofOrder(String orderId) {
     return read("order_id = ? ORDER BY id", orderId);
   }
@@ -78,7 +78,7 @@ public class ApprovalStore {
         : Optional.empty();
   }
 
-  /** Locks it until the transaction ends; a rival is waited for. */
+  /** Locks the request until the transaction ends, waiting for any concurrent lock holder. */
   Optional<Approval> lock(String id) {
     return find(id)
         .map(
@@ -88,18 +88,18 @@ public class ApprovalStore {
                     .get(0));
   }
 
-  Approval end(String id, Approval.Status status, ApiClient by, String note) {
+  Approval end(String id, Approval.Status status, ApiClient operator, String note) {
     database.execute(
         "UPDATE approval SET status = ?, decided_by = ?, decided_at = ?, note = ? WHERE id = ?",
         status.name(),
-        by.name(),
+        operator.name(),
         Timestamp.from(StoredInstant.now()),
         note,
         id);
     return find(id).orElseThrow();
   }
 
-  /** A page of them. The status is null for any. */
+  /** Returns a page of requests. A null status matches all requests. */
   public List<Approval> page(
       TenantScope tenant, Approval.Status status, TimeSlice slice, int limit) {
     ListQuery query =

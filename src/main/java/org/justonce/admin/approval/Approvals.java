@@ -11,8 +11,8 @@ import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /**
- * The current operator's decisions on requests. Of rivals the first decides, and the others get the
- * request as that one has left it.
+ * Approves or rejects requests as the current operator. The first of several concurrent decisions
+ * wins, and the others return the request as already decided.
  */
 @ApplicationScoped
 @Transactional
@@ -32,7 +32,7 @@ public class Approvals {
   }
 
   /**
-   * Carries the request out, in this transaction.
+   * Approves the request and executes it in the same transaction.
    *
    * @throws ProblemException 403 {@code second-person-required}, 404
    */
@@ -58,7 +58,7 @@ public class Approvals {
   }
 
   /**
-   * Rejects it. Below {@code finance}, operators can only withdraw their own.
+   * Rejects the request. Roles below {@code finance} can only withdraw their own requests.
    *
    * @throws ProblemException 403, 404
    */

@@ -28,8 +28,8 @@ import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.security.CurrentCaller;
 
 /**
- * All ways in which the current operator says that money came, went or belongs elsewhere. Each is a
- * {@link MoneyAction}, which only the {@link MoneyGate} carries out.
+ * The entry point for all operator commands that move money. Each becomes a {@link MoneyAction},
+ * which the {@link MoneyGate} either executes or stores for a second person's approval.
  */
 @ApplicationScoped
 public class DualControl {
@@ -64,53 +64,50 @@ public class DualControl {
   }
 
   /**
-   * What a form can say in advance, in minor units.
+   * The limits that a form shows before it is submitted, in minor units.
    *
-   * @param mostMinor what is left to refund of a paid order, or due of another
-   * @param aloneMinor a larger amount needs a second person
+   * @param mostMinor the refundable amount of a paid order, or the amount due of an unpaid order
+   * @param aloneMinor the largest amount that needs no approval
    */
   public record Preview(long mostMinor, long aloneMinor) {}
 
-  /** How an order stands now for the current operator. Transaction: required; takes no lock. */
+  /** Returns the current operator's limits for an order. Transaction: required; takes no lock. */
   @Transactional
   public Optional<Preview> preview(String orderId) {
     return stakes.preview(orderId).map(stake -> new Preview(stake.minor(), gate.allowance(stake)));
   }
 
-  /** As {@link RefundService#ask}, for an order of any tenant. Transaction: required. */
+  /** Guards {@link RefundService#ask} for an order of any tenant. Transaction: required. */
   public Guarded<RefundResult> refund(String orderId, AskRefund command) {
     return refund(orderId, command, false);
   }
 
   /**
-   * As {@link #refund(String, AskRefund)}, from a form that may have promised only to request
-   * approval. That holds even if the limits allow more by now.
+   * Requests a refund. With {@code requestsApproval}, the refund awaits approval even below the
+   * limits, because the form told the operator that no money would move yet.
    */
   public Guarded<RefundResult> refund(String orderId, AskRefund command, boolean requestsApproval) {
     return gate.submit(
         actions.refunding(orderId, command, CurrentCaller.get().name()), requestsApproval);
   }
 
-  /** As {@link OrderService#markPaid}, for an order of any tenant. Transaction: required. */
+  /** Guards {@link OrderService#markPaid} for an order of any tenant. Transaction: required. */
   public Guarded<PaymentResult> markPaid(MarkOrderPaid command) {
     return markPaid(command, false);
   }
 
-  /**
-   * As {@link #markPaid(MarkOrderPaid)}, from a form that may have promised only to request
-   * approval.
-   */
+  /** Records a payment. With {@code requestsApproval}, it awaits approval even below the limits. */
   public Guarded<PaymentResult> markPaid(MarkOrderPaid command, boolean requestsApproval) {
     providers.checkReference(command.fact().provider(), command.fact().providerRef());
     return gate.submit(actions.paying(command), requestsApproval);
   }
 
-  /** As {@link UnappliedPayments#refund}. Transaction: required. */
+  /** Guards {@link UnappliedPayments#refund}. Transaction: required. */
   public Guarded<RefundResult> refundUnapplied(String paymentId, Decision decision) {
     return gate.submit(actions.refundingUnapplied(paymentId, decision));
   }
 
-  /** As {@link PaymentResolutionService} resolves. Transaction: required. */
+  /** Guards the commands of {@link PaymentResolutionService}. Transaction: required. */
   @Transactional
   public Guarded<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
     for (String order : command.orderIds()) {
@@ -127,30 +124,30 @@ public class DualControl {
   }
 
   /**
-   * As {@link RefundOutcomeService#decide}, but a refund is marked as failed only after its
-   * provider was asked, where that is possible.
+   * Guards {@link RefundOutcomeService#decide}. Before marking a refund as failed, checks with the
+   * provider, where possible, that the refund is no longer pending.
    *
    * <p>Transaction: the caller holds no lock and no connection.
    *
-   * @throws org.justonce.platform.ProblemException 502 or 504 when the provider does not say
+   * @throws org.justonce.platform.ProblemException 502 or 504 if the provider lookup fails
    */
   public Guarded<RefundResult> endRefund(
-      String refundId, boolean isMade, String refundRef, Decision decision) {
-    if (!isMade && inquiries.isPendingAtProvider(refundId)) {
+      String refundId, boolean succeeded, String refundRef, Decision decision) {
+    if (!succeeded && inquiries.isPendingAtProvider(refundId)) {
       return Guarded.done(
           MoneyActions.conflict(
               "The provider is still working on this refund. Cancel it there, or wait."));
     }
-    String named = isMade ? refundRef : actions.nameAtProvider(refundId);
-    return gate.submit(actions.ending(refundId, isMade, named, decision));
+    String providerRefundRef = succeeded ? refundRef : actions.nameAtProvider(refundId);
+    return gate.submit(actions.ending(refundId, succeeded, providerRefundRef, decision));
   }
 
-  /** As {@link OrderService#cancel}, for an order of any tenant. Transaction: required. */
+  /** Guards {@link OrderService#cancel} for an order of any tenant. Transaction: required. */
   public Guarded<ChangeResult> cancel(String orderId, Decision decision) {
     return gate.submit(actions.cancelling(orderId, decision));
   }
 
-  /** As {@link CaptureService#capture}, for an order of any tenant. Transaction: required. */
+  /** Guards {@link CaptureService#capture} for an order of any tenant. Transaction: required. */
   public Guarded<ChangeResult> capture(String orderId, CapturePayment command, Decision decision) {
     return gate.submit(actions.capturing(orderId, command, decision));
   }

@@ -3,7 +3,7 @@ package org.justonce.admin.approval;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What has come of an operator's command: its result, or else the approval that it waits for. */
+/** The outcome of an operator's command: either its result or the approval that it awaits. */
 public record Guarded<T>(Optional<T> result, Optional<Approval> waiting) {
   static <T> Guarded<T> done(T result) {
     return new Guarded<>(Optional.of(result), Optional.empty());

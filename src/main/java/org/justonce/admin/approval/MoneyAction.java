@@ -5,10 +5,10 @@ import java.util.function.Supplier;
 import org.justonce.order.value.Stake;
 
 /**
- * An operator's decision about money, as {@link MoneyGate} takes it.
+ * An operator's money command, ready for {@link MoneyGate} to check and execute.
  *
- * @param operator the name of who has made it
- * @param stake takes the locks; empty if the work will change nothing
+ * @param operator the name of the operator who gave the command
+ * @param stake takes the locks and computes the amount at risk; empty if nothing will change
  */
 record MoneyAction<T>(
     MoneyRequest request, String operator, Supplier<Optional<Stake>> stake, Supplier<T> work) {}

@@ -19,17 +19,17 @@ import org.justonce.security.AuditedMoney.Outcome;
 import org.justonce.security.CurrentCaller;
 
 /**
- * The one place where an operator's decision about money takes effect. It computes the stake under
- * the lock, demands the second person, and writes the audit entry.
+ * The only place that executes operators' money commands. It computes the stake (the amount at
+ * risk) under a lock, requires approval above the limits, and writes the audit entry.
  *
- * <p>Transaction: required; all is in it.
+ * <p>Transaction: required; the command and its audit entry commit together.
  */
 @ApplicationScoped
 @Transactional
 class MoneyGate {
 
   private ApprovalThresholds thresholds;
-  private ApprovalExposure daily;
+  private ApprovalExposure dailyTotals;
   private ApprovalStore approvals;
   private AuditLog audit;
 
@@ -39,43 +39,40 @@ class MoneyGate {
   @Inject
   MoneyGate(
       ApprovalThresholds thresholds,
-      ApprovalExposure daily,
+      ApprovalExposure dailyTotals,
       ApprovalStore approvals,
       AuditLog audit) {
     this.thresholds = thresholds;
-    this.daily = daily;
+    this.dailyTotals = dailyTotals;
     this.approvals = approvals;
     this.audit = audit;
   }
 
-  /** Carries the current operator's action out, or stores it for a second person. */
+  /** Executes the current operator's action, or stores it for a second person's approval. */
   <T> Guarded<T> submit(MoneyAction<T> action) {
     return submit(action, false);
   }
 
-  /**
-   * As {@link #submit(MoneyAction)}; one for which approval is requested waits below the limits
-   * too.
-   */
+  /** Submits an action. With {@code requestsApproval}, it awaits approval even below the limits. */
   <T> Guarded<T> submit(MoneyAction<T> action, boolean requestsApproval) {
     ApiClient caller = CurrentCaller.get();
     Optional<Stake> stake = action.stake().get();
     if (stake.filter(known -> requestsApproval || needsSecondPerson(caller, known)).isPresent()) {
       return Guarded.waitingFor(
           approvals.waitingFor(action.request().subject()).stream()
-              .filter(one -> one.isRepeatedBy(action.request(), caller))
-              .filter(one -> one.stake().amountMinor() >= stake.get().minor())
+              .filter(earlier -> earlier.isRepeatedBy(action.request(), caller))
+              .filter(earlier -> earlier.stake().amountMinor() >= stake.get().minor())
               .findFirst()
-              .orElseGet(() -> store(action.request(), stake.get(), caller)));
+              .orElseGet(() -> requestApproval(action.request(), stake.get(), caller)));
     }
-    T result = carryOut(action, stake);
+    T result = execute(action, stake);
     if (hasChanged(result) && thresholds.hasDailyLimits()) {
-      daily.add(caller, stake.orElseThrow());
+      dailyTotals.add(caller, stake.orElseThrow());
     }
     return Guarded.done(result);
   }
 
-  /** An amount that nobody can read may be above any threshold. */
+  /** An unreadable amount counts as above every threshold. */
   private boolean needsSecondPerson(ApiClient caller, Stake stake) {
     if (!stake.isKnown()) {
       return thresholds.isOn();
@@ -85,16 +82,17 @@ class MoneyGate {
         && (thresholds.isExceeded(minor, stake.earlierMinor(), stake.currency())
             || (thresholds.hasDailyLimits()
                 && thresholds.isOverDailyLimit(
-                    minor, daily.lockAndSum(caller, stake.currency()), stake.currency())));
+                    minor, dailyTotals.lockAndSum(caller, stake.currency()), stake.currency())));
   }
 
-  /** The most of a stake that the current operator can decide alone now, in minor units. */
+  /** Returns the largest amount, in minor units, that the operator can move without approval. */
   long allowance(Stake stake) {
-    long today = thresholds.hasDailyLimits() ? daily.sum(CurrentCaller.get(), stake.currency()) : 0;
+    long today =
+        thresholds.hasDailyLimits() ? dailyTotals.sum(CurrentCaller.get(), stake.currency()) : 0;
     return thresholds.allowance(stake.earlierMinor(), today, stake.currency());
   }
 
-  private Approval store(MoneyRequest request, Stake stake, ApiClient caller) {
+  private Approval requestApproval(MoneyRequest request, Stake stake, ApiClient caller) {
     if (caller.isBootstrap()) {
       throw new ProblemException(
           ApprovalProblem.SECOND_PERSON_REQUIRED,
@@ -105,22 +103,22 @@ class MoneyGate {
             request,
             new Approval.Stake(stake.orderId(), stake.tenant(), stake.minor(), stake.currency()),
             caller);
-    note(added, AuditAction.APPROVAL_REQUESTED, request.reason(), Outcome.WAITING);
+    auditApproval(added, AuditAction.APPROVAL_REQUESTED, request.reason(), Outcome.WAITING);
     return added;
   }
 
   /**
-   * Carries out what the current operator approves, unless more is at stake than they were shown.
+   * Executes an approved action, unless its stake has grown beyond the approved amount.
    *
-   * @return why it was not carried out; empty if it was
+   * @return the reason why the action was not executed; empty on success
    */
   Optional<String> grant(Approval approval, MoneyAction<?> action) {
     Optional<Stake> stake = action.stake().get();
     Optional<String> failure =
         stake.filter(now -> now.minor() > approval.stake().amountMinor()).isPresent()
             ? Optional.of("More money is at stake than when it was requested.")
-            : failureOf(carryOut(action, stake));
-    note(
+            : failureOf(execute(action, stake));
+    auditApproval(
         approval,
         AuditAction.APPROVAL_GRANTED,
         "Requested by "
@@ -130,12 +128,12 @@ class MoneyGate {
     return failure;
   }
 
-  /** Notes that the current operator rejects it. */
+  /** Writes the audit entry for the current operator's rejection of a request. */
   void reject(Approval approval, String reason) {
-    note(approval, AuditAction.APPROVAL_REJECTED, reason, Outcome.REJECTED);
+    auditApproval(approval, AuditAction.APPROVAL_REJECTED, reason, Outcome.REJECTED);
   }
 
-  private <T> T carryOut(MoneyAction<T> action, Optional<Stake> stake) {
+  private <T> T execute(MoneyAction<T> action, Optional<Stake> stake) {
     T result = action.work().get();
     if (hasChanged(result)) {
       MoneyRequest request = action.request();
@@ -151,7 +149,8 @@ class MoneyGate {
     return result;
   }
 
-  private void note(Approval approval, AuditAction action, String reason, Outcome outcome) {
+  private void auditApproval(
+      Approval approval, AuditAction action, String reason, Outcome outcome) {
     Approval.Stake stake = approval.stake();
     audit.noteMoney(
         CurrentCaller.get().name(),
@@ -167,7 +166,7 @@ class MoneyGate {
         : new AuditedMoney(orderId, minor, currency, outcome);
   }
 
-  /** A result that is not known here counts as a change. */
+  /** An unknown result type counts as a change. */
   private static boolean hasChanged(Object result) {
     return failureOf(result).isEmpty()
         && !(result instanceof RefundResult.DoneBefore)

@@ -1,2 +1,2 @@
-/** Four eyes: large amounts that an operator moves wait for a second person. */
+/** The four-eyes principle: an operator needs a second person's approval to move large amounts. */
 package org.justonce.admin.approval;

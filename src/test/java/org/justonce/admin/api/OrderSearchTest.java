@@ -67,7 +67,7 @@ class OrderSearchTest {
     ",,,,,2026-01-01, createdBefore",
     ",,,,,-0001-01-01T00:00:00Z, createdBefore"
   })
-  void aWrongParameterIsRefusedByItsName(
+  void theRejectionOfAnInvalidParameterNamesIt(
       String tenant,
       String status,
       String number,

@@ -37,13 +37,13 @@ import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 
-/** Above 5.00 EUR, of an order of 20.00 that takes parts. */
+/** Tests approvals with a threshold of 5.00 EUR, on a 20.00 order that accepts partial payments. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class FourEyesTest {
   private static final ApiClient ANN = operator("ann", "ann", Roles.FINANCE);
   private static final ApiClient BEN = operator("ben", "ben", Roles.FINANCE);
-  private static final Decision WHY = new Decision("ann", "goodwill");
+  private static final Decision DECISION = new Decision("ann", "goodwill");
 
   private static final OperatorInquiries WITHOUT_LOOKUPS =
       new OperatorInquiries() {
@@ -53,7 +53,7 @@ class FourEyesTest {
         }
       };
 
-  private final Rivals rivals = new Rivals();
+  private final Rivals callers = new Rivals();
   private TestedOrders shop;
   private DualControl money;
   private Approvals approvals;
@@ -64,8 +64,8 @@ class FourEyesTest {
   }
 
   @BeforeDatabase
-  void wire(TestDatabase rows) {
-    shop = new TestedOrders(rows);
+  void wire(TestDatabase database) {
+    shop = new TestedOrders(database);
     TestedGate gate = gate("5 EUR", null);
     money = gate.money();
     approvals = gate.approvals();
@@ -76,13 +76,13 @@ class FourEyesTest {
   }
 
   @BeforeEach
-  void place() {
+  void placeOrder() {
     order = shop.place(shop.product(20), 20, true);
   }
 
   @AfterAll
   void stop() {
-    rivals.close();
+    callers.close();
   }
 
   private PaymentFact fact(long amount) {
@@ -90,23 +90,23 @@ class FourEyesTest {
   }
 
   /** Returns the id of the payment. */
-  private String arrive(long amount) {
+  private String receivePayment(long amount) {
     PaymentFact fact = fact(amount);
     shop.orders.markPaid(TenantScope.ALL, fact, new Arrival(Door.QUEUE, "delivery", "{}"));
     return shop.strings("SELECT id FROM payment WHERE provider_ref = ?", fact.providerRef()).get(0);
   }
 
-  private Optional<String> waiting(Supplier<Guarded<?>> command) {
+  private Optional<String> submitForApprovalId(Supplier<Guarded<?>> command) {
     return as(ANN, command).waiting().map(Approval::id);
   }
 
   private Optional<String> refund(long amount, String reference) {
-    return waiting(
+    return submitForApprovalId(
         () -> money.refund(order, new AskRefund(amount, "goodwill", reference, List.of())));
   }
 
-  private Approval.Status approve(ApiClient by, Optional<String> id) {
-    return as(by, () -> approvals.approve(id.orElseThrow())).status();
+  private Approval.Status approve(ApiClient approver, Optional<String> id) {
+    return as(approver, () -> approvals.approve(id.orElseThrow())).status();
   }
 
   private List<String> refunds() {
@@ -114,13 +114,13 @@ class FourEyesTest {
   }
 
   @Test
-  void requestsAndApprovalsAtOncePayOnceAndTheLogNamesBoth() {
-    arrive(2000);
-    List<Optional<String>> requests = rivals.race(4, () -> refund(600, null));
+  void concurrentRequestsAndApprovalsRefundOnceAndAuditBothPeople() {
+    receivePayment(2000);
+    List<Optional<String>> requests = callers.race(4, () -> refund(600, null));
     assertThat(Set.copyOf(requests)).hasSize(1);
     assertThat(refunds()).isEmpty();
 
-    assertThat(rivals.race(4, () -> approve(BEN, requests.get(0))))
+    assertThat(callers.race(4, () -> approve(BEN, requests.get(0))))
         .containsOnly(Approval.Status.APPROVED);
 
     assertThat(refunds()).containsExactly("600");
@@ -133,11 +133,11 @@ class FourEyesTest {
   @ParameterizedTest
   @CsvSource({"5 EUR,,300", ",4 EUR,200", "5 EUR,9 EUR,300", "5 USD,,0"})
   void thePreviewNamesTheLargestRefundThatNeedsNoApproval(
-      String threshold, String dailyLimit, long aloneMinor) {
-    arrive(2000);
+      String threshold, String dailyLimit, long allowanceMinor) {
+    receivePayment(2000);
     DualControl limited = gate(threshold, dailyLimit).money();
     ApiClient clerk = operator(order, order, Roles.SUPPORT);
-    LongPredicate waits =
+    LongPredicate needsApproval =
         minor ->
             as(
                     clerk,
@@ -146,22 +146,25 @@ class FourEyesTest {
                             order, new AskRefund(minor, "goodwill", Identifiers.next(), List.of())))
                 .waiting()
                 .isPresent();
-    long leftMinor = waits.test(200) ? 2000 : 1800;
+    long leftMinor = needsApproval.test(200) ? 2000 : 1800;
 
     assertThat(as(clerk, () -> limited.preview(order)))
-        .contains(new DualControl.Preview(leftMinor, aloneMinor));
-    assertThat(waits.test(aloneMinor + 1)).isTrue();
-    assertThat(aloneMinor > 0 && waits.test(aloneMinor)).isFalse();
+        .contains(new DualControl.Preview(leftMinor, allowanceMinor));
+    assertThat(needsApproval.test(allowanceMinor + 1)).isTrue();
+    assertThat(allowanceMinor > 0 && needsApproval.test(allowanceMinor)).isFalse();
   }
 
   @Test
-  void whatWasConfirmedAsARequestMovesNoMoneyBelowTheThresholdEither() {
-    assertThat(waiting(() -> money.markPaid(new MarkOrderPaid(fact(1), false, WHY), true)))
+  void anExplicitApprovalRequestWaitsEvenBelowTheThreshold() {
+    assertThat(
+            submitForApprovalId(
+                () -> money.markPaid(new MarkOrderPaid(fact(1), false, DECISION), true)))
         .isPresent();
-    arrive(2000);
+    receivePayment(2000);
 
     Optional<String> request =
-        waiting(() -> money.refund(order, new AskRefund(1, "goodwill", "a", List.of()), true));
+        submitForApprovalId(
+            () -> money.refund(order, new AskRefund(1, "goodwill", "a", List.of()), true));
 
     assertThat(refunds()).isEmpty();
     assertThat(approve(BEN, request)).isEqualTo(Approval.Status.APPROVED);
@@ -169,15 +172,18 @@ class FourEyesTest {
   }
 
   @Test
-  void smallAmountsAddUpEvenAtOnce() {
+  void concurrentSmallAmountsAddUpToTheThreshold() {
     assertThat(
-            rivals.race(
-                4, () -> waiting(() -> money.markPaid(new MarkOrderPaid(fact(250), false, WHY)))))
+            callers.race(
+                4,
+                () ->
+                    submitForApprovalId(
+                        () -> money.markPaid(new MarkOrderPaid(fact(250), false, DECISION)))))
         .filteredOn(Optional::isEmpty)
         .hasSize(2);
-    arrive(1500);
+    receivePayment(1500);
 
-    rivals.race(4, () -> refund(250, Identifiers.next()));
+    callers.race(4, () -> refund(250, Identifiers.next()));
 
     assertThat(refunds()).hasSize(2);
   }
@@ -185,7 +191,7 @@ class FourEyesTest {
   @ParameterizedTest
   @CsvSource({"ann,ann", "ben,ann", "Ann,other", "bootstrap,key:bootstrap"})
   void nobodyApprovesTheirOwnRequest(String name, String person) {
-    arrive(2000);
+    receivePayment(2000);
     Optional<String> request = refund(600, "a");
 
     assertThatThrownBy(() -> approve(operator(name, person, Roles.OPS), request))
@@ -194,8 +200,8 @@ class FourEyesTest {
   }
 
   @Test
-  void whatIsRejectedOrNoLongerPossibleMovesNothing() {
-    arrive(2000);
+  void aRejectedOrNoLongerPossibleRequestMovesNoMoney() {
+    receivePayment(2000);
     List<Optional<String>> requests =
         Stream.of("a", "b", "c").map(reference -> refund(1500, reference)).toList();
     Supplier<Approval> rejection = () -> approvals.reject(requests.get(0).orElseThrow(), "no");
@@ -203,7 +209,7 @@ class FourEyesTest {
         .isInstanceOf(ProblemException.class);
     as(BEN, rejection);
 
-    assertThat(requests.stream().map(one -> approve(BEN, one)))
+    assertThat(requests.stream().map(request -> approve(BEN, request)))
         .containsExactly(
             Approval.Status.REJECTED, Approval.Status.APPROVED, Approval.Status.FAILED);
     assertThat(
@@ -217,11 +223,13 @@ class FourEyesTest {
   }
 
   @Test
-  void aManualPaymentAndTheRefundOfAnUnappliedOneWait() {
-    approve(BEN, waiting(() -> money.markPaid(new MarkOrderPaid(fact(2000), false, WHY))));
-    String second = arrive(1999);
+  void manualPaymentsAndRefundsOfUnappliedPaymentsNeedApproval() {
+    approve(
+        BEN,
+        submitForApprovalId(() -> money.markPaid(new MarkOrderPaid(fact(2000), false, DECISION))));
+    String second = receivePayment(1999);
 
-    approve(BEN, waiting(() -> money.refundUnapplied(second, WHY)));
+    approve(BEN, submitForApprovalId(() -> money.refundUnapplied(second, DECISION)));
 
     assertThat(shop.order(order).getInt("paidMinor")).isEqualTo(2000);
     assertThat(shop.strings("SELECT asked_by FROM refund WHERE amount_minor = 1999"))
@@ -229,32 +237,32 @@ class FourEyesTest {
   }
 
   @Test
-  void aLargeShortfallIsNotAcceptedAlone() {
+  void acceptingALargeShortfallNeedsApproval() {
     order = shop.place(shop.product(20), 20, false);
-    String cent = arrive(1);
+    String cent = receivePayment(1);
 
     approve(
         BEN,
-        waiting(
+        submitForApprovalId(
             () ->
                 money.resolve(
                     cent,
                     new ResolvePayment(
-                        ResolutionAction.APPLY, order, null, true, List.of(), WHY))));
+                        ResolutionAction.APPLY, order, null, true, List.of(), DECISION))));
 
     assertThat(shop.order(order).getString("status")).isEqualTo("PAID");
   }
 
   @Test
-  void anotherPersonOrReasonIsAnotherRefund() {
-    arrive(2000);
+  void aRefundByAnotherPersonOrForAnotherReasonIsANewRequest() {
+    receivePayment(2000);
     AskRefund same = new AskRefund(600, "goodwill", null, List.of());
     AskRefund other = new AskRefund(600, "second parcel", null, List.of());
 
     assertThat(
             List.of(
                 refund(600, null),
-                waiting(() -> money.refund(order, other)),
+                submitForApprovalId(() -> money.refund(order, other)),
                 as(BEN, () -> money.refund(order, same)).waiting().map(Approval::id)))
         .doesNotHaveDuplicates();
   }

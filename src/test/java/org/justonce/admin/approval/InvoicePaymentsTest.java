@@ -55,7 +55,7 @@ import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 
-/** Invoices of 13.00 EUR, and what operators decide about them above a threshold of 5.00. */
+/** Tests payments and operator commands on 13.00 EUR invoices, with approval above 5.00. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class InvoicePaymentsTest {
@@ -64,7 +64,7 @@ class InvoicePaymentsTest {
       new ApiClient("ann", null, Set.of(Roles.FINANCE), "ann", "test");
   private static final ApiClient BEN =
       new ApiClient("ben", null, Set.of(Roles.FINANCE), "ben", "test");
-  private static final Decision WHY = new Decision("ann", "by the statement");
+  private static final Decision DECISION = new Decision("ann", "by the statement");
   private static final Duration TERM = Duration.ofDays(30);
 
   private TestedShop shop;
@@ -73,8 +73,8 @@ class InvoicePaymentsTest {
   private String invoice;
 
   @BeforeDatabase
-  void wire(DataSource empty) {
-    shop = new TestedShop(empty);
+  void wire(DataSource emptyDatabase) {
+    shop = new TestedShop(emptyDatabase);
     gate = TestedGate.of(shop.books, shop.providers, shop.operator, "5 EUR", null);
   }
 
@@ -91,7 +91,7 @@ class InvoicePaymentsTest {
   }
 
   /** Returns the id of the payment. */
-  private String arrive(String order, long amount) {
+  private String receivePayment(String order, long amount) {
     String ref = bank.report(new GenericAccount.Paid(Identifiers.next(), order, amount));
     shop.deliverAll();
     return shop.books.strings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
@@ -121,7 +121,7 @@ class InvoicePaymentsTest {
         Arrival.byApi());
   }
 
-  /** Ann's command waits with this stake and changes nothing, until Ben approves it. */
+  /** Asserts that Ann's command awaits approval for this amount, then approves it as Ben. */
   private void approve(long stake, Supplier<Guarded<?>> command) {
     JsonObject before = shop.books.order(invoice);
     Approval request = as(ANN, command).waiting().orElseThrow();
@@ -135,12 +135,13 @@ class InvoicePaymentsTest {
     return gate.money()
         .resolve(
             payment,
-            new ResolvePayment(ResolutionAction.SPLIT, null, null, false, List.of(shares), WHY));
+            new ResolvePayment(
+                ResolutionAction.SPLIT, null, null, false, List.of(shares), DECISION));
   }
 
   @Test
-  void oneThatIsPaidInTwoPartsOneAfterItsDueDateEndsPaidWithNobodyActing() {
-    arrive(invoice, 800);
+  void aPartlyPaidInvoiceBecomesOverdueAndALatePaymentSettlesIt() {
+    receivePayment(invoice, 800);
     shop.pass(1, Duration.ofDays(29));
     assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800");
     assertThat(overdue()).isEmpty();
@@ -148,7 +149,7 @@ class InvoicePaymentsTest {
     shop.pass(3, Duration.ofDays(200));
     assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800 overdue");
     assertThat(overdue()).containsExactly(invoice);
-    arrive(invoice, 500);
+    receivePayment(invoice, 500);
 
     assertThat(state(invoice)).isEqualTo("PAID 1300");
     assertThat(overdue()).isEmpty();
@@ -157,8 +158,8 @@ class InvoicePaymentsTest {
   }
 
   @Test
-  void oneThatIsPaidInTimeIsNeverOverdue() {
-    arrive(invoice, 1300);
+  void anInvoicePaidInTimeIsNeverOverdue() {
+    receivePayment(invoice, 1300);
 
     shop.pass(2, TERM);
 
@@ -200,10 +201,10 @@ class InvoicePaymentsTest {
   }
 
   @Test
-  void voidingItNeedsASecondPersonAndLeavesItsPartsToFinance() {
-    arrive(invoice, 300);
+  void cancellingAnInvoiceNeedsApprovalAndUnappliesItsPartialPayments() {
+    receivePayment(invoice, 300);
 
-    approve(1300, () -> gate.money().cancel(invoice, WHY));
+    approve(1300, () -> gate.money().cancel(invoice, DECISION));
 
     assertThat(state(invoice)).isEqualTo("CANCELLED 0");
     assertThat(shop.books.strings("SELECT reason FROM payment WHERE status = 'UNAPPLIED'"))
@@ -216,10 +217,10 @@ class InvoicePaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"1350,1350", "1274,1300", "1,1300"})
-  void anAcceptedDifferenceCountsAsAllThatWasDue(long amount, long stake) {
+  void acceptingADifferenceNeedsApprovalOfAtLeastTheAmountDue(long amount, long stake) {
     PaymentFact fact = new PaymentFact("bank", "statement-1", invoice, amount, "EUR");
 
-    approve(stake, () -> gate.money().markPaid(new MarkOrderPaid(fact, true, WHY)));
+    approve(stake, () -> gate.money().markPaid(new MarkOrderPaid(fact, true, DECISION)));
 
     assertThat(state(invoice)).isEqualTo("PAID " + amount);
     assertThat(
@@ -229,14 +230,16 @@ class InvoicePaymentsTest {
   }
 
   @Test
-  void onlyWhatACaptureGivesUpNeedsASecondPerson() {
+  void onlyTheUncapturedAmountCountsTowardsTheThreshold() {
     invoice = shop.placeManual();
     String other = shop.placeManual();
     Stream.of(invoice, other).forEach(order -> bank.pay(shop.open(order, "plain").orElseThrow()));
     shop.deliverAll();
 
-    approve(501, () -> gate.money().capture(invoice, new CapturePayment(799L), WHY));
-    assertThat(as(ANN, () -> gate.money().capture(other, new CapturePayment(null), WHY)).waiting())
+    approve(501, () -> gate.money().capture(invoice, new CapturePayment(799L), DECISION));
+    assertThat(
+            as(ANN, () -> gate.money().capture(other, new CapturePayment(null), DECISION))
+                .waiting())
         .isEmpty();
     shop.pass(1, Duration.ofSeconds(5));
 
@@ -247,7 +250,7 @@ class InvoicePaymentsTest {
   void oneTransferPaysThreeInvoicesOnceAndItsRemainderWaits() {
     String second = shop.placeInvoice(TERM);
     String third = shop.placeInvoice(TERM);
-    String transfer = arrive("INV-1 INV-2 INV-3", 3500);
+    String transfer = receivePayment("INV-1 INV-2 INV-3", 3500);
     PaymentShare[] shares = {
       new PaymentShare(invoice, 1300, false),
       new PaymentShare(second, 1274, true),
@@ -280,7 +283,7 @@ class InvoicePaymentsTest {
   void sharesThatExceedThePaymentOrFitNoOrderChangeNothing(
       long first, long second, String problem) {
     String other = second == 0 ? "unknown" : shop.placeInvoice(TERM);
-    String transfer = arrive("INV-1", 2000);
+    String transfer = receivePayment("INV-1", 2000);
 
     Guarded<ResolutionResult> result =
         as(
@@ -298,18 +301,18 @@ class InvoicePaymentsTest {
   }
 
   @Test
-  void ofConcurrentSplitsOneTakesTheMoney() {
-    String transfer = arrive("INV-1", 2000);
+  void onlyOneOfSeveralConcurrentSplitsSucceeds() {
+    String transfer = receivePayment("INV-1", 2000);
 
-    try (Rivals rivals = new Rivals()) {
+    try (Rivals callers = new Rivals()) {
       assertThat(
-              rivals.race(
+              callers.race(
                   3,
                   () ->
                       shop.books.splits.split(
                           transfer,
                           List.of(new PaymentShare(shop.placeInvoice(TERM), 1300, false)),
-                          WHY)))
+                          DECISION)))
           .filteredOn(ResolutionResult.Resolved.class::isInstance)
           .hasSize(1);
     }
@@ -317,20 +320,21 @@ class InvoicePaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"1300,500,800", "1500,200,1300", "1500,700,800"})
-  void whatTheBankSendsBackOfASplitTransferComesFromItsRemainderThenFromItsShares(
-      long amount, long back, long left) {
-    String transfer = arrive("INV-1", amount);
-    shop.books.splits.split(transfer, List.of(new PaymentShare(invoice, 1300, false)), WHY);
+  void aBankRefundOfASplitTransferReducesTheRemainderBeforeTheShares(
+      long amount, long refundedMinor, long refundableMinor) {
+    String transfer = receivePayment("INV-1", amount);
+    shop.books.splits.split(transfer, List.of(new PaymentShare(invoice, 1300, false)), DECISION);
 
-    bank.refundByStaff(bank.payments.get(0).ref(), back);
+    bank.refundByStaff(bank.payments.get(0).ref(), refundedMinor);
     shop.deliverAll();
 
     assertThat(shop.books.strings("SELECT id FROM payment WHERE status = 'UNAPPLIED'")).isEmpty();
     assertThat(shop.books.strings("SELECT reason FROM provider_event"))
-        .hasSize(back == 200 ? 0 : 1);
-    assertThat(shop.refund(invoice, left + 1, "R-1", null))
+        .hasSize(refundedMinor == 200 ? 0 : 1);
+    assertThat(shop.refund(invoice, refundableMinor + 1, "R-1", null))
         .isInstanceOf(RefundResult.Refused.class);
-    assertThat(shop.refund(invoice, left, "R-2", null)).isInstanceOf(RefundResult.Asked.class);
+    assertThat(shop.refund(invoice, refundableMinor, "R-2", null))
+        .isInstanceOf(RefundResult.Asked.class);
     shop.pass(1, Duration.ofSeconds(5));
     assertThat(bank.refunds.values().stream().mapToLong(GenericAccount.Refund::amount).sum())
         .isEqualTo(amount);
@@ -338,28 +342,27 @@ class InvoicePaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"of-globex,globex,true", "of-globex,acme,false", "plain,globex,false"})
-  void moneyThatNamesNoOrderIsTheTenantsThatItsProviderServesAlone(
-      String provider, String tenant, boolean sees) {
+  void aPaymentWithoutAnOrderBelongsToItsProvidersOnlyTenant(
+      String provider, String tenant, boolean isVisible) {
     bank = shop.generic.get(provider);
-    String payment = arrive("INV-2027-1", 400);
-    shop.books.unapplied.refund(payment, WHY);
+    String payment = receivePayment("INV-2027-1", 400);
+    shop.books.unapplied.refund(payment, DECISION);
     TenantScope scope = TenantScope.of(tenant);
     Transactions container = shop.books.transactions;
 
     assertThat(shop.books.paymentQueries.list(scope, Payment.Status.UNAPPLIED, null, 9))
-        .hasSize(sees ? 1 : 0);
+        .hasSize(isVisible ? 1 : 0);
     assertThat(shop.books.refunds.list(scope, null, TimeSlice.oldestFirst(null), 9))
-        .hasSize(sees ? 1 : 0);
+        .hasSize(isVisible ? 1 : 0);
     assertThat(
             container.commit(
                 () -> new Ownership(container.database).has(scope, Owned.PAYMENT, payment)))
-        .isEqualTo(sees);
+        .isEqualTo(isVisible);
   }
 
   @ParameterizedTest
   @CsvSource({"1.5,100,quantity 1", "1,0.5,quantity 1", "-1,100,adjustments", "1,-100,adjustments"})
-  void aLineThatCannotBeTakenIsRejectedWithWhatToSend(
-      String quantity, String price, String advice) {
+  void anInvalidLineIsRejectedWithAdvice(String quantity, String price, String advice) {
     JsonObject body =
         TestedOrders.json(
             "{'currency':'EUR','lines':[{'name':'Hours','quantity':%s,'unitPriceMinor':%s}]}"

@@ -35,14 +35,14 @@ import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** What counts towards a threshold of 5.00 EUR, on orders of 13.00. */
+/** Tests which amounts count towards an approval threshold of 5.00 EUR, on orders of 13.00. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class StakesTest {
 
   private static final ApiClient ANN = person("ann", "oidc:api id:ann");
   private static final ApiClient BEN = person("ben", "key:ben");
-  private static final Decision WHY = new Decision("ann", "the customer has called");
+  private static final Decision DECISION = new Decision("ann", "the customer has called");
 
   private TestedShop shop;
   private TestedGate gate;
@@ -54,8 +54,8 @@ class StakesTest {
   }
 
   @BeforeDatabase
-  void wire(DataSource empty) {
-    shop = new TestedShop(empty);
+  void wire(DataSource emptyDatabase) {
+    shop = new TestedShop(emptyDatabase);
     gate = TestedGate.of(shop.books, shop.providers, shop.operator, "5 EUR", null);
     money = gate.money();
   }
@@ -72,7 +72,7 @@ class StakesTest {
   }
 
   /** Returns the id of the payment. */
-  private String arrive(String order, long amount) {
+  private String receivePayment(String order, long amount) {
     String ref = provider.report(new GenericAccount.Paid(Identifiers.next(), order, amount));
     shop.deliverAll();
     return shop.books.strings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
@@ -80,11 +80,11 @@ class StakesTest {
 
   private String paidOrder() {
     String order = shop.place(false);
-    arrive(order, TestedShop.TOTAL);
+    receivePayment(order, TestedShop.TOTAL);
     return order;
   }
 
-  /** The id of the request, if it waits. */
+  /** Runs the command as Ann. Returns the id of the approval request, if approval is needed. */
   private static Optional<String> byAnn(Supplier<Guarded<?>> command) {
     return as(ANN, command).waiting().map(Approval::id);
   }
@@ -94,15 +94,16 @@ class StakesTest {
   }
 
   private static AskRefund refundOf(long amount) {
-    return new AskRefund(amount, WHY.note(), Identifiers.next(), List.of());
+    return new AskRefund(amount, DECISION.note(), Identifiers.next(), List.of());
   }
 
   private Optional<String> resolve(
-      String payment, ResolutionAction action, String order, boolean accepts) {
+      String payment, ResolutionAction action, String order, boolean acceptDifference) {
     return byAnn(
         () ->
             money.resolve(
-                payment, new ResolvePayment(action, order, null, accepts, List.of(), WHY)));
+                payment,
+                new ResolvePayment(action, order, null, acceptDifference, List.of(), DECISION)));
   }
 
   /** Has the provider respond {@code pending}, and returns the id of the refund. */
@@ -114,11 +115,11 @@ class StakesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void onlyTheProvidersWordTakesARefundOutOfTheSum(boolean providerConfirms) {
+  void aFailedRefundCountsUntilTheProviderConfirmsTheFailure(boolean providerConfirms) {
     String order = paidOrder();
     assertThat(byAnn(() -> money.refund(order, refundOf(500)))).isEmpty();
     String refund = pendingRefund();
-    assertThat(byAnn(() -> money.endRefund(refund, false, null, WHY))).isEmpty();
+    assertThat(byAnn(() -> money.endRefund(refund, false, null, DECISION))).isEmpty();
     assertThat(
             shop.books.strings(
                 "SELECT outcome FROM audit_entry WHERE order_id = ? ORDER BY id", order))
@@ -133,10 +134,10 @@ class StakesTest {
 
   @ParameterizedTest
   @CsvSource({"true, DONE, REFUND_MADE", "false, FAILED, REFUND_NOT_MADE"})
-  void endingALargeRefundWaits(boolean isMade, String status, String outcome) {
+  void resolvingALargeRefundNeedsApproval(boolean succeeded, String status, String outcome) {
     shop.refund(paidOrder(), 600, null, null);
     String refund = pendingRefund();
-    Optional<String> request = byAnn(() -> money.endRefund(refund, isMade, null, WHY));
+    Optional<String> request = byAnn(() -> money.endRefund(refund, succeeded, null, DECISION));
     assertThat(shop.books.strings("SELECT status FROM refund")).containsExactly("PENDING");
     approve(request);
     assertThat(shop.books.strings("SELECT status FROM refund")).containsExactly(status);
@@ -147,20 +148,20 @@ class StakesTest {
   }
 
   @Test
-  void aRefundIsNotFailedWhenItsProviderHasTakenItUpSinceTheRequest() {
+  void aRefundIsNotMarkedFailedIfTheProviderReportedItSinceTheRequest() {
     shop.refund(paidOrder(), 600, null, null);
     provider.behave(() -> Fault.SLOW);
     String refund = pendingRefund();
     shop.clock.database.execute("UPDATE refund SET back_ref = NULL");
-    Optional<String> request = byAnn(() -> money.endRefund(refund, false, null, WHY));
+    Optional<String> request = byAnn(() -> money.endRefund(refund, false, null, DECISION));
     shop.deliverAll();
     assertThat(approve(request).status()).isEqualTo(Approval.Status.FAILED);
   }
 
   @Test
-  void moneyThatIsAppliedToAnotherOrderOrSaidToBeRefundedCountsWhole() {
+  void aPaymentAppliedToAnotherOrderOrMarkedRefundedCountsInFull() {
     String other = shop.place(false);
-    String payment = arrive(paidOrder(), TestedShop.TOTAL);
+    String payment = receivePayment(paidOrder(), TestedShop.TOTAL);
     assertThat(resolve(payment, ResolutionAction.REFUND, null, false)).isPresent();
     assertThat(
             approve(resolve(payment, ResolutionAction.APPLY, other, false)).stake().amountMinor())
@@ -170,14 +171,15 @@ class StakesTest {
 
   @ParameterizedTest
   @CsvSource({"1299, false", "1800, false", "799, true", "1801, true"})
-  void ofMoneyThatWasReportedForTheOrderOnlyTheDifferenceCounts(long amount, boolean waits) {
+  void applyingAPaymentToItsOwnOrderCountsOnlyTheDifference(long amount, boolean needsApproval) {
     String order = shop.place(false);
-    assertThat(resolve(arrive(order, amount), ResolutionAction.APPLY, order, true).isPresent())
-        .isEqualTo(waits);
+    assertThat(
+            resolve(receivePayment(order, amount), ResolutionAction.APPLY, order, true).isPresent())
+        .isEqualTo(needsApproval);
   }
 
   @Test
-  void anAmountThatNobodyCanReadAlwaysWaits() {
+  void anUnreadableAmountAlwaysNeedsApproval() {
     provider.reportUnreadably(shop.place(false));
     shop.deliverAll();
     String payment = shop.books.strings("SELECT id FROM payment").get(0);
@@ -186,10 +188,10 @@ class StakesTest {
   }
 
   @Test
-  void manualMoneyStaysManual() {
+  void manualPaymentsStillAddUpWhenAppliedToAnotherOrder() {
     for (String order : List.of(shop.place(true), shop.place(true))) {
       PaymentFact part = new PaymentFact("bank", order, order, 500, "EUR");
-      assertThat(byAnn(() -> money.markPaid(new MarkOrderPaid(part, false, WHY)))).isEmpty();
+      assertThat(byAnn(() -> money.markPaid(new MarkOrderPaid(part, false, DECISION)))).isEmpty();
     }
     shop.pass(1, Duration.ofHours(1));
     String last = shop.place(true);
@@ -202,7 +204,7 @@ class StakesTest {
   @Test
   void aRequestFailsWhenItsStakeHasGrownAndCanBeMadeAgain() {
     String order = shop.place(false);
-    String payment = arrive(order, 700);
+    String payment = receivePayment(order, 700);
     Optional<String> request = resolve(payment, ResolutionAction.APPLY, order, true);
     provider.refundByStaff(provider.payments.get(0).ref(), 399);
     shop.deliverAll();
@@ -214,14 +216,14 @@ class StakesTest {
   }
 
   @Test
-  void theDailyLimitHoldsAcrossOrdersAndLoginsAtOnceAndFor24Hours() {
+  void theDailyLimitSpansOrdersLoginsAndConcurrentRequestsFor24Hours() {
     DualControl limited =
         TestedGate.of(shop.books, shop.providers, shop.operator, null, "10 EUR").money();
     Queue<String> orders =
         new ConcurrentLinkedQueue<>(Stream.generate(this::paidOrder).limit(7).toList());
     Supplier<Guarded<?>> refund = () -> limited.refund(orders.remove(), refundOf(500));
-    try (Rivals tabs = new Rivals()) {
-      assertThat(tabs.race(4, () -> byAnn(refund))).filteredOn(Optional::isEmpty).hasSize(2);
+    try (Rivals callers = new Rivals()) {
+      assertThat(callers.race(4, () -> byAnn(refund))).filteredOn(Optional::isEmpty).hasSize(2);
     }
     assertThat(as(person("ann", "oidc:console id:ann"), refund).waiting()).isPresent();
     assertThat(as(BEN, refund).waiting()).isEmpty();

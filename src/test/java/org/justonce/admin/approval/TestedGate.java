@@ -9,10 +9,10 @@ import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.security.ApprovalThresholds;
 
-/** Operators' money and its approvals on the store harness. */
+/** The approval services, wired to a test database without an application server. */
 public record TestedGate(DualControl money, Approvals approvals, ApprovalStore store) {
 
-  /** With settings such as {@code 5 EUR}, or null for none. */
+  /** Wires the services. Threshold and daily limit are values such as {@code 5 EUR}, or null. */
   public static TestedGate of(
       TestedOrders shop,
       PaymentProviders providers,

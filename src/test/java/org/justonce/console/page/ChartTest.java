@@ -15,7 +15,7 @@ class ChartTest {
   private static final Duration STEP = Duration.ofSeconds(40);
 
   @Test
-  void theLastMinutesEndNowAndNameTheirPeak() {
+  void aMinuteChartEndsNowAndShowsItsPeak() {
     Chart chart = Chart.ofMinutes("x", STEP, List.of(0.0, 1200.0, 2.449));
 
     assertThat(chart.summary()).isEqualTo("Now 2.4, Peak 1,200");
@@ -24,7 +24,7 @@ class ChartTest {
   }
 
   @Test
-  void whatWasNotKnownIsAGapAndSaidToBe() {
+  void aMissingValueIsAGapAndIsSummarizedAsUnknown() {
     Chart chart = Chart.ofMinutes("x", STEP, List.of(1.0, Double.NaN));
 
     assertThat(chart.summary()).isEqualTo("Now unknown, Peak 1");
@@ -35,7 +35,7 @@ class ChartTest {
   }
 
   @Test
-  void todayIsComparedInItsWholeHoursAlone() {
+  void onlyCompletedHoursAreComparedWithYesterday() {
     Chart chart =
         Chart.ofDays(
             "x",

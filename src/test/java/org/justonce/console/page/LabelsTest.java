@@ -31,7 +31,7 @@ class LabelsTest {
   }
 
   @Test
-  void aLayerHasTheNameOfTheManual() {
+  void layersAreNamedAsInTheManual() {
     assertThat(labels.ofLayer("api")).isEqualTo("API layer");
     assertThat(labels.ofLayer("message")).isEqualTo("Message layer");
   }

@@ -23,7 +23,7 @@ class TimesTest {
     "PT29M, in 29 min",
     "P12D, '1 Jan 2031, 23:51'"
   })
-  void aTimeIsToldByItsDistanceWithinADay(Duration fromNow, String words) {
+  void aTimeWithinADayIsShownRelativeToNow(Duration fromNow, String words) {
     assertThat(Times.near(NOW.plus(fromNow), NOW)).isEqualTo(words);
   }
 
