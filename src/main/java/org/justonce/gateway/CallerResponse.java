@@ -2,7 +2,7 @@ package org.justonce.gateway;
 
 import static org.justonce.gateway.HeaderFields.CONSOLE_COOKIE;
 import static org.justonce.gateway.HeaderFields.endToEnd;
-import static org.justonce.gateway.HeaderFields.plain;
+import static org.justonce.gateway.HeaderFields.normalizeName;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -20,16 +20,16 @@ import org.justonce.idempotency.StoredAnswer.Header;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
-/** What one caller gets of a service's response, and what it does not. */
+/** Writes a service's response to the gateway's caller, with filtered and rewritten headers. */
 final class CallerResponse {
 
   private static final Log LOG = Log.of(CallerResponse.class);
 
-  /** A server does not send other values: RFC 9110, section 5.5. */
-  private static final Pattern VALUE = Pattern.compile("[\\t -~\\x80-\\xFF]*");
+  /** Source: RFC 9110, section 5.5. */
+  private static final Pattern VALID_HEADER_VALUE = Pattern.compile("[\\t -~\\x80-\\xFF]*");
 
-  /** The server says these itself. */
-  private static final Set<String> NOT_FROM_SERVICES =
+  /** Our own server sets these headers, so the service's values are dropped. */
+  private static final Set<String> SERVER_HEADERS =
       Set.of("date", "server", "alt-svc", "x-request-id", "x-content-type-options");
 
   private final Route route;
@@ -48,74 +48,78 @@ final class CallerResponse {
     this.response = response;
   }
 
-  /** The service's response as it may leave the gateway. */
-  StoredAnswer translate(StoredAnswer answer) {
+  /** Drops the headers that the caller must not get, and points URLs to the gateway. */
+  StoredAnswer rewriteHeaders(StoredAnswer serviceResponse) {
     String scheme =
         "https".equals(request.getHeader("X-Forwarded-Proto")) ? "https" : request.getScheme();
     String host =
         Objects.requireNonNullElse(
             request.getHeader("Host"), request.getServerName() + ":" + request.getServerPort());
-    Addresses addresses =
-        new Addresses(
+    UrlRewriter urls =
+        new UrlRewriter(
             route.url(), scheme + "://" + host, request.getContextPath() + route.prefix());
     Stream<Header> headers =
-        endToEnd(answer.headers())
+        endToEnd(serviceResponse.headers())
             .filter(
-                one ->
-                    HeaderFields.NAME.matcher(one.name()).matches()
-                        && VALUE.matcher(one.value()).matches())
-            .filter(one -> !NOT_FROM_SERVICES.contains(plain(one.name())))
+                header ->
+                    HeaderFields.VALID_NAME.matcher(header.name()).matches()
+                        && VALID_HEADER_VALUE.matcher(header.value()).matches())
+            .filter(header -> !SERVER_HEADERS.contains(normalizeName(header.name())))
             .filter(
-                one ->
-                    !(plain(one.name()).equals("set-cookie")
-                        && one.value().contains(CONSOLE_COOKIE)))
-            .map(addresses::translate);
-    Stream<Header> lengthOfHead =
-        answer.headers().stream()
+                header ->
+                    !(normalizeName(header.name()).equals("set-cookie")
+                        && header.value().contains(CONSOLE_COOKIE)))
+            .map(urls::rewrite);
+    Stream<Header> headContentLength =
+        serviceResponse.headers().stream()
             .filter(
-                one ->
+                header ->
                     request.getMethod().equals("HEAD")
-                        && plain(one.name()).equals("content-length"));
-    return HeaderFields.plus(
-        HeaderFields.with(answer, Stream.concat(headers, lengthOfHead)), "Via", "1.1 justonce");
+                        && normalizeName(header.name()).equals("content-length"));
+    return HeaderFields.withAddedHeader(
+        HeaderFields.withHeaders(serviceResponse, Stream.concat(headers, headContentLength)),
+        "Via",
+        "1.1 justonce");
   }
 
   /**
-   * Sends a whole response.
+   * Sends a buffered response.
    *
    * @throws ProblemException 502 {@code service-answer-lost}
    */
-  void write(StoredAnswer answer) {
-    writeHead(answer);
-    if (!request.getMethod().equals("HEAD") && answer.status() != 204 && answer.status() != 304) {
-      response.setContentLength(answer.body().length);
+  void write(StoredAnswer serviceResponse) {
+    writeHead(serviceResponse);
+    if (!request.getMethod().equals("HEAD")
+        && serviceResponse.status() != 204
+        && serviceResponse.status() != 304) {
+      response.setContentLength(serviceResponse.body().length);
       try {
-        response.getOutputStream().write(answer.body());
+        response.getOutputStream().write(serviceResponse.body());
       } catch (IOException e) {
         LOG.trace("The caller has closed the connection", e);
       }
     }
   }
 
-  /** Sends the response of a login check, which may know nothing of other origins. */
-  void writeRejection(StoredAnswer verdict) {
-    if (!HeaderFields.has(verdict.headers(), "Access-Control-Allow-Origin")) {
-      forProblem().setStatus(verdict.status());
+  /** Sends the rejection from a login check, and adds CORS headers if it has none. */
+  void writeRejection(StoredAnswer rejection) {
+    if (!HeaderFields.has(rejection.headers(), "Access-Control-Allow-Origin")) {
+      forProblem().setStatus(rejection.status());
     }
-    write(translate(verdict));
+    write(rewriteHeaders(rejection));
   }
 
   /**
-   * Sends the head, and the body as it comes.
+   * Sends the status and headers, and then the body as it arrives.
    *
    * @param beforeEnd see {@link ServiceResponse#copyTo}; may not be called if the caller is gone
-   * @throws NoAnswerException when the body breaks off; see {@link CutOff}
+   * @throws NoResponseException when the body breaks off; see {@link ConnectionAborter}
    */
   void stream(StoredAnswer head, ServiceResponse body, Consumer<Optional<StoredAnswer>> beforeEnd)
-      throws NoAnswerException {
+      throws NoResponseException {
     writeHead(head);
-    if (body.length() >= 0) {
-      response.setContentLengthLong(body.length());
+    if (body.contentLength() >= 0) {
+      response.setContentLengthLong(body.contentLength());
     }
     try {
       // Open Liberty sends nothing at the first flush
@@ -126,20 +130,20 @@ final class CallerResponse {
     }
   }
 
-  /** A page of a service must not act in the name of the console, whose origin it shares. */
+  /** The sandbox policy keeps a service's page from using the console, whose origin it shares. */
   private void writeHead(StoredAnswer head) {
     try {
       response.setStatus(head.status());
       crossOrigin
-          .ofService(head.headers())
-          .forEach(one -> response.addHeader(one.name(), one.value()));
+          .withExposedHeaders(head.headers())
+          .forEach(header -> response.addHeader(header.name(), header.value()));
       response.addHeader("Content-Security-Policy", "sandbox");
       if (!response.containsHeader("Cache-Control")) {
         response.setHeader("Cache-Control", "no-store");
       }
-      tellOfWaiting();
+      addPreferenceApplied();
     } catch (RuntimeException e) {
-      // the server's own error page would call it safe to send the request again
+      // The server's own error page would wrongly say that a retry is safe.
       LOG.warn("Cannot pass on a response of the service of " + route, e);
       response.reset();
       throw new ProblemException(
@@ -150,19 +154,19 @@ final class CallerResponse {
     }
   }
 
-  /** Where the gateway's own errors are written. It changes nothing until one is. */
+  /** The response for the gateway's own errors. It adds their headers only when a status is set. */
   HttpServletResponse forProblem() {
     return new HttpServletResponseWrapper(response) {
       @Override
       public void setStatus(int status) {
         super.setStatus(status);
-        crossOrigin.ofProblem().forEach(one -> setHeader(one.name(), one.value()));
-        tellOfWaiting();
+        crossOrigin.problemHeaders().forEach(header -> setHeader(header.name(), header.value()));
+        addPreferenceApplied();
       }
     };
   }
 
-  private void tellOfWaiting() {
+  private void addPreferenceApplied() {
     Patience.waitedSeconds(request)
         .ifPresent(seconds -> response.addHeader("Preference-Applied", "wait=" + seconds));
   }

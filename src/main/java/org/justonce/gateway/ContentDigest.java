@@ -26,18 +26,17 @@ import org.apache.james.mime4j.stream.RecursionMode;
 import org.justonce.platform.Sha256;
 
 /**
- * Digests what a body says, so that a client may encode its retry anew. Of JSON, the order of
- * fields, white space and escapes do not count; numbers count by their text. Of multipart, the
- * boundary does not count. Whatever is malformed, or could be read in two ways, counts by its
- * bytes.
+ * Hashes a request body in a canonical form, so that a client may serialize its retry differently.
+ * For JSON, field order, whitespace and escapes are ignored, and numbers are compared as written.
+ * For multipart, the boundary is ignored. Other, malformed or ambiguous bodies are hashed as bytes.
  */
 final class ContentDigest {
 
-  /** The parser holds each string whole. */
-  private static final int LARGEST_JSON_BYTES = 4 << 20;
+  /** Larger JSON is hashed as bytes, because the parser holds each string in memory. */
+  private static final int MAX_JSON_BYTES = 4 << 20;
 
-  private static final int DEEPEST_JSON = 100;
-  private static final int MOST_MULTIPARTS = 100;
+  private static final int MAX_JSON_DEPTH = 100;
+  private static final int MAX_MULTIPARTS = 100;
   private static final MimeConfig STRICT =
       MimeConfig.custom()
           .setStrictParsing(true)
@@ -48,15 +47,15 @@ final class ContentDigest {
 
   private ContentDigest() {}
 
-  /** Of a body with this {@code Content-Type}, which may be null. */
-  static byte[] of(String type, Upload body) throws IOException {
-    String lowered = Objects.toString(type, "").toLowerCase(Locale.ROOT);
+  /** Hashes a body. The content type may be null. */
+  static byte[] of(String contentType, Upload body) throws IOException {
+    String lowerCaseType = Objects.toString(contentType, "").toLowerCase(Locale.ROOT);
     try (InputStream in = body.open()) {
-      if (lowered.matches("application/([^;]+\\+)?json\\s*(;.*)?")
-          && body.length() <= LARGEST_JSON_BYTES) {
+      if (lowerCaseType.matches("application/([^;]+\\+)?json\\s*(;.*)?")
+          && body.length() <= MAX_JSON_BYTES) {
         return ofJson(in);
       }
-      return lowered.startsWith("multipart/") ? ofMultipart(type, in) : ofBytes(in);
+      return lowerCaseType.startsWith("multipart/") ? ofMultipart(contentType, in) : ofBytes(in);
     } catch (IOException | MimeException | RuntimeException malformed) {
       try (InputStream in = body.open()) {
         return ofBytes(in);
@@ -64,10 +63,10 @@ final class ContentDigest {
     }
   }
 
-  /** Of a content together with headers. */
-  static byte[] with(byte[] content, Map<String, List<String>> headers) {
-    MessageDigest digest = begin("headers");
-    digest.update(content);
+  /** Combines the digest of a body with request headers. */
+  static byte[] withHeaders(byte[] bodyDigest, Map<String, List<String>> headers) {
+    MessageDigest digest = newDigest("headers");
+    digest.update(bodyDigest);
     new TreeMap<>(headers)
         .forEach(
             (name, values) -> {
@@ -78,7 +77,7 @@ final class ContentDigest {
   }
 
   private static byte[] ofBytes(InputStream in) throws IOException {
-    MessageDigest digest = begin("bytes");
+    MessageDigest digest = newDigest("bytes");
     in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
     return digest.digest();
   }
@@ -94,10 +93,10 @@ final class ContentDigest {
   }
 
   private static byte[] ofValue(JsonParser parser, JsonParser.Event first, int depth) {
-    if (depth > DEEPEST_JSON) {
+    if (depth > MAX_JSON_DEPTH) {
       throw new JsonException("nested too deeply");
     }
-    MessageDigest digest = begin(first.name());
+    MessageDigest digest = newDigest(first.name());
     switch (first) {
       case START_OBJECT -> {
         Map<String, byte[]> fields = new TreeMap<>();
@@ -125,18 +124,19 @@ final class ContentDigest {
     return digest.digest();
   }
 
-  private static byte[] ofMultipart(String type, InputStream in) throws IOException, MimeException {
-    MessageDigest digest = begin("multipart");
+  private static byte[] ofMultipart(String contentType, InputStream in)
+      throws IOException, MimeException {
+    MessageDigest digest = newDigest("multipart");
     MimeTokenStream parts = new MimeTokenStream(STRICT);
     parts.setRecursionMode(RecursionMode.M_NO_RECURSE);
-    parts.parseHeadless(in, type);
+    parts.parseHeadless(in, contentType);
     int multiparts = 0;
     for (EntityState state = parts.getState();
         state != EntityState.T_END_OF_STREAM;
         state = parts.next()) {
       switch (state) {
         case T_START_MULTIPART -> {
-          if (++multiparts > MOST_MULTIPARTS) {
+          if (++multiparts > MAX_MULTIPARTS) {
             throw new MimeException("nested too deeply");
           }
           add(digest, state.name());
@@ -157,13 +157,13 @@ final class ContentDigest {
     return digest.digest();
   }
 
-  private static MessageDigest begin(String kind) {
+  private static MessageDigest newDigest(String kind) {
     MessageDigest digest = Sha256.digest();
     add(digest, kind);
     return digest;
   }
 
-  /** By its chars: UTF-8 would make all lone surrogates alike. */
+  /** Hashes UTF-16 chars, because UTF-8 would encode all unpaired surrogates alike. */
   private static void add(MessageDigest digest, String text) {
     ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * text.length());
     bytes.putInt(text.length()).asCharBuffer().put(text);

@@ -8,15 +8,15 @@ import org.justonce.idempotency.StoredAnswer;
 import org.justonce.idempotency.StoredAnswer.Header;
 
 /**
- * Lets a page of another origin read what the gateway adds, while the service decides which origins
- * may call.
+ * The gateway's CORS handling. The service decides which origins may call; this class lets those
+ * origins use the gateway's own headers and read its errors.
  *
  * <p>Source: Fetch Standard, section 3.3 (CORS protocol).
  */
 record CrossOrigin(HttpServletRequest request, List<String> keyHeaders) {
 
   private static final String ALLOW_ORIGIN = "Access-Control-Allow-Origin";
-  private static final Header EXPOSED =
+  private static final Header EXPOSE_HEADERS =
       new Header(
           "Access-Control-Expose-Headers",
           "Idempotent-Replayed, Justonce-Effect, Preference-Applied, Retry-After, X-Request-ID");
@@ -31,39 +31,36 @@ record CrossOrigin(HttpServletRequest request, List<String> keyHeaders) {
         && request.getHeader("Access-Control-Request-Method") != null;
   }
 
-  /**
-   * The service's verdict and nothing else of its response, with the headers that only the gateway
-   * reads.
-   */
-  StoredAnswer ofPreflight(StoredAnswer head, Route route) {
-    StoredAnswer verdict =
-        HeaderFields.with(
+  /** Reduces the service's preflight response to CORS headers, and allows the gateway's headers. */
+  StoredAnswer preflightResponse(StoredAnswer head, Route route) {
+    StoredAnswer corsResponse =
+        HeaderFields.withHeaders(
             head,
             head.headers().stream()
-                .filter(one -> one.name().matches("(?i)access-control-.*|vary|allow|via")));
+                .filter(header -> header.name().matches("(?i)access-control-.*|vary|allow|via")));
     return HeaderFields.has(head.headers(), ALLOW_ORIGIN)
-        ? HeaderFields.plus(
-            verdict,
+        ? HeaderFields.withAddedHeader(
+            corsResponse,
             "Access-Control-Allow-Headers",
             String.join(", ", keyHeaders)
                 + ", Prefer"
                 + (route.authUrl().isEmpty() ? ", Authorization" : ""))
-        : verdict;
+        : corsResponse;
   }
 
-  /** The headers of a service's response. */
-  List<Header> ofService(List<Header> headers) {
+  /** Exposes the gateway's response headers if the service has allowed the origin. */
+  List<Header> withExposedHeaders(List<Header> headers) {
     if (origin() == null || !HeaderFields.has(headers, ALLOW_ORIGIN)) {
       return headers;
     }
-    return Stream.concat(headers.stream(), Stream.of(EXPOSED)).toList();
+    return Stream.concat(headers.stream(), Stream.of(EXPOSE_HEADERS)).toList();
   }
 
   /**
-   * For the gateway's own errors. Without a preflight, only a page that has sent no credentials may
-   * read them.
+   * The CORS headers for the gateway's own errors. Without a preflight, only a page that sent no
+   * credentials may read the error.
    */
-  List<Header> ofProblem() {
+  List<Header> problemHeaders() {
     if (origin() == null || isPreflight()) {
       return List.of();
     }
@@ -71,8 +68,8 @@ record CrossOrigin(HttpServletRequest request, List<String> keyHeaders) {
         ? List.of(
             new Header(ALLOW_ORIGIN, origin()),
             new Header("Access-Control-Allow-Credentials", "true"),
-            EXPOSED)
-        : List.of(new Header(ALLOW_ORIGIN, "*"), EXPOSED);
+            EXPOSE_HEADERS)
+        : List.of(new Header(ALLOW_ORIGIN, "*"), EXPOSE_HEADERS);
   }
 
   /** Whether a browser sends such a request only after the service has allowed its origin. */

@@ -12,21 +12,21 @@ import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 
-/** The gateway's records beside those of the API, where operators find them in the console. */
+/** Stores the gateway's idempotency records in the API's table, which the console displays. */
 final class DatabaseStore implements GatewayStore {
 
-  /** Rivals hold a key in a transaction only while they claim or complete it. */
+  /** Short, because concurrent requests lock a key only while they claim or complete it. */
   private static final Duration CLAIM_WAIT = Duration.ofMillis(500);
 
-  /** Gives each step a transaction of its own. */
+  /** Runs each store operation in its own transaction. */
   interface Transactions {
 
     /**
-     * Runs the step, and commits if its result is one to keep.
+     * Runs the step, and commits if its result passes {@code shouldCommit}.
      *
      * @throws StoreDownException when the database fails
      */
-    <T> T run(Function<IdempotencyStore, T> step, Predicate<T> isKept);
+    <T> T run(Function<IdempotencyStore, T> step, Predicate<T> shouldCommit);
   }
 
   private final Transactions transactions;
@@ -48,12 +48,12 @@ final class DatabaseStore implements GatewayStore {
 
   @Override
   public boolean complete(KeyClaim claim, StoredAnswer answer) {
-    return transactions.run(store -> store.complete(claim, answer), held -> held);
+    return transactions.run(store -> store.complete(claim, answer), ownsKey -> ownsKey);
   }
 
   @Override
   public void release(KeyClaim claim) {
-    transactions.run(store -> store.release(claim), held -> held);
+    transactions.run(store -> store.release(claim), ownsKey -> ownsKey);
   }
 
   @Override
@@ -69,6 +69,6 @@ final class DatabaseStore implements GatewayStore {
 
   @Override
   public void close() {
-    // the pool is the server's
+    // The server owns the connection pool.
   }
 }

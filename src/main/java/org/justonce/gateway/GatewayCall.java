@@ -18,15 +18,15 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
 /**
- * Decides about one request with a key: it goes to the service, it is replayed, or it is rejected.
+ * Handles one gateway request that has an idempotency key: forwards, replays or rejects it.
  *
- * <p>The service and the store share no transaction. When the gateway cannot know what the service
- * has done, the key goes on standing for the request, and only a success settles it. The route says
- * whether a retry is sent again.
+ * <p>The service and the store share no transaction. If the effect at the service is unknown, the
+ * key stays bound to the request, and only a successful response completes it. The route's delivery
+ * setting decides whether a retry is forwarded.
  */
 final class GatewayCall {
 
-  /** Of a proxy before the service, which knows as little as the gateway does. */
+  /** Statuses from a proxy in front of the service, which leave the effect unknown. */
   private static final Set<Integer> PROXY_FAILURES = Set.of(502, 504);
 
   private static final String BROKEN = "did not arrive whole";
@@ -38,7 +38,7 @@ final class GatewayCall {
   private final Route route;
   private final HttpServletRequest request;
 
-  /** Whether the key is this call's to complete or give back. */
+  /** Whether this call still has to complete, release or abandon the key. */
   private boolean holdsKey;
 
   GatewayCall(
@@ -51,27 +51,28 @@ final class GatewayCall {
   }
 
   /**
-   * The response; empty if it has been streamed. A concurrent request with the key is waited for as
-   * long as the caller prefers.
+   * Returns the response, or empty if it was already streamed. Waits for a concurrent request with
+   * the same key as long as the caller's {@code Prefer: wait} allows.
    *
    * @throws ProblemException as {@link HeldKeys} and {@link KeyRules} do; 409, 410, 502, 504; 503
-   *     {@code effect-unknown} on a route that sends nothing twice
+   *     {@code effect-unknown} on an at-most-once route
    */
-  Optional<StoredAnswer> respond(KeyClaim wanted, ServiceRequest forService) {
+  Optional<StoredAnswer> respond(KeyClaim requestedClaim, ServiceRequest serviceRequest) {
     try {
-      return replayOrRun(wanted, forService);
+      return replayOrForward(requestedClaim, serviceRequest);
     } catch (ProblemException e) {
-      rules.note(wanted, e);
+      rules.note(requestedClaim, e);
       throw e;
     }
   }
 
-  private Optional<StoredAnswer> replayOrRun(KeyClaim wanted, ServiceRequest forService) {
-    KeyClaim claim = wanted.takingNothingOver();
+  private Optional<StoredAnswer> replayOrForward(
+      KeyClaim requestedClaim, ServiceRequest serviceRequest) {
+    KeyClaim claim = requestedClaim.takingNothingOver();
     ClaimResult result = claim(claim);
     if (result instanceof ClaimResult.Abandoned && !route.atMostOnce()) {
-      // from here on, that it takes over means that the service may have had the request before
-      claim = wanted;
+      // From here on, takesOver() means that the service may have received the request before.
+      claim = requestedClaim;
       result = claim(claim);
     }
     if (result instanceof ClaimResult.Completed completed) {
@@ -89,9 +90,9 @@ final class GatewayCall {
       throw IdempotencyProblem.keyExpired();
     }
     if (result instanceof ClaimResult.Abandoned) {
-      throw NoAnswerException.effectUnknown();
+      throw NoResponseException.effectUnknown();
     }
-    return run(claim, forService);
+    return forward(claim, serviceRequest);
   }
 
   private ClaimResult claim(KeyClaim claim) {
@@ -104,45 +105,46 @@ final class GatewayCall {
     }
   }
 
-  private Optional<StoredAnswer> run(KeyClaim claim, ServiceRequest forService) {
+  private Optional<StoredAnswer> forward(KeyClaim claim, ServiceRequest serviceRequest) {
     holdsKey = true;
-    try (ServiceResponse response = streamer.service().send(forService)) {
-      return isResult(response.head().status(), claim)
-          ? store(claim, response)
-          : pass(claim, response);
-    } catch (NoAnswerException e) {
-      giveBack(claim, e.kind() != NoAnswerException.Kind.UNREACHABLE || claim.takesOver());
+    try (ServiceResponse response = streamer.service().send(serviceRequest)) {
+      return shouldStore(response.head().status(), claim)
+          ? storeAndRelay(claim, response)
+          : relayWithoutStoring(claim, response);
+    } catch (NoResponseException e) {
+      relinquishKey(claim, e.kind() != NoResponseException.Kind.UNREACHABLE || claim.takesOver());
       throw e.asProblem(!route.atMostOnce());
     } finally {
-      giveBack(claim, true);
+      relinquishKey(claim, true);
     }
   }
 
-  /** A service may reject a retry just because the earlier attempt runs, or has succeeded. */
-  private boolean isResult(int status, KeyClaim claim) {
+  /** An error is not stored after a takeover: the earlier attempt may be its only cause. */
+  private boolean shouldStore(int status, KeyClaim claim) {
     return rules.isStored(status)
         && !route.harmlessStatuses().contains(status)
         && !(claim.takesOver() && status >= 400);
   }
 
-  private Optional<StoredAnswer> pass(KeyClaim claim, ServiceResponse response)
-      throws NoAnswerException {
-    StoredAnswer head = streamer.caller().translate(response.head());
-    boolean isUnknown = claim.takesOver() || !route.harmlessStatuses().contains(head.status());
-    giveBack(claim, isUnknown);
-    if (isUnknown && route.atMostOnce() && PROXY_FAILURES.contains(head.status())) {
-      throw NoAnswerException.effectUnknown();
+  private Optional<StoredAnswer> relayWithoutStoring(KeyClaim claim, ServiceResponse response)
+      throws NoResponseException {
+    StoredAnswer head = streamer.caller().rewriteHeaders(response.head());
+    boolean mayHaveActed = claim.takesOver() || !route.harmlessStatuses().contains(head.status());
+    relinquishKey(claim, mayHaveActed);
+    if (mayHaveActed && route.atMostOnce() && PROXY_FAILURES.contains(head.status())) {
+      throw NoResponseException.effectUnknown();
     }
-    Optional<StoredAnswer> whole =
-        streamer.pass(
-            isUnknown ? HeaderFields.plus(head, "Justonce-Effect", "unknown") : head, response);
+    Optional<StoredAnswer> buffered =
+        streamer.relay(
+            mayHaveActed ? HeaderFields.withAddedHeader(head, "Justonce-Effect", "unknown") : head,
+            response);
     count(Outcome.NOT_STORED);
-    return whole;
+    return buffered;
   }
 
-  /** If the service may have acted, the key stays that of its request. */
-  private void giveBack(KeyClaim claim, boolean isUnknown) {
-    if (holdsKey && isUnknown) {
+  /** Frees the key or, if the service may have acted, leaves it bound to this request. */
+  private void relinquishKey(KeyClaim claim, boolean mayHaveActed) {
+    if (holdsKey && mayHaveActed) {
       keys.abandon(claim);
     } else if (holdsKey) {
       keys.release(claim);
@@ -150,35 +152,33 @@ final class GatewayCall {
     holdsKey = false;
   }
 
-  /**
-   * The status is the service's word: whatever becomes of the body, its request is never sent
-   * again.
-   */
-  private Optional<StoredAnswer> store(KeyClaim claim, ServiceResponse response)
-      throws NoAnswerException {
-    boolean isQuick;
+  /** Completes the key even if the body is lost, as the status shows that the request has run. */
+  private Optional<StoredAnswer> storeAndRelay(KeyClaim claim, ServiceResponse response)
+      throws NoResponseException {
+    boolean arrivedQuickly;
     try {
-      isQuick = ResponseStreamer.isQuick(response);
-    } catch (NoAnswerException e) {
-      return Optional.of(complete(claim, lost(response, BROKEN), Outcome.SERVICE_FAILED));
+      arrivedQuickly = ResponseStreamer.arrivesQuickly(response);
+    } catch (NoResponseException e) {
+      return Optional.of(
+          complete(claim, bodyLostResponse(response, BROKEN), Outcome.SERVICE_FAILED));
     }
-    if (isQuick) {
-      Optional<StoredAnswer> whole = response.whole();
-      if (whole.isPresent()) {
+    if (arrivedQuickly) {
+      Optional<StoredAnswer> buffered = response.readFully();
+      if (buffered.isPresent()) {
         return Optional.of(
-            complete(claim, streamer.caller().translate(whole.get()), Outcome.FIRST));
+            complete(claim, streamer.caller().rewriteHeaders(buffered.get()), Outcome.FIRST));
       }
-      storeStreamed(claim, response, whole);
+      storeStreamed(claim, response, buffered);
     }
     try {
-      streamer.stream(response, whole -> storeStreamed(claim, response, whole));
+      streamer.stream(response, buffered -> storeStreamed(claim, response, buffered));
       if (holdsKey) {
-        // the caller has left, and may retry
-        storeStreamed(claim, response, response.whole());
+        // The caller disconnected, so read the rest of the body for its retry.
+        storeStreamed(claim, response, response.readFully());
       }
     } finally {
       if (holdsKey) {
-        storeLoss(claim, lost(response, BROKEN));
+        storeBodyLost(claim, bodyLostResponse(response, BROKEN));
       }
     }
     count(Outcome.FIRST);
@@ -186,25 +186,25 @@ final class GatewayCall {
   }
 
   /**
-   * Comes before the caller gets the end of a stream, so that only the key's one response looks
-   * whole.
+   * Stores a streamed response before its last bytes are sent, so that a caller never receives a
+   * complete response that differs from the stored one.
    *
-   * @param whole empty if the body is too large
+   * @param buffered empty if the body is too large
    * @throws ProblemException when the caller must not get the rest
    */
   private void storeStreamed(
-      KeyClaim claim, ServiceResponse response, Optional<StoredAnswer> whole) {
-    if (whole.isEmpty()) {
-      storeLoss(claim, lost(response, TOO_LARGE));
+      KeyClaim claim, ServiceResponse response, Optional<StoredAnswer> buffered) {
+    if (buffered.isEmpty()) {
+      storeBodyLost(claim, bodyLostResponse(response, TOO_LARGE));
     } else {
-      storeAsOwner(claim, streamer.caller().translate(whole.get()));
+      storeAsOwner(claim, streamer.caller().rewriteHeaders(buffered.get()));
     }
   }
 
-  /** No retry can get the body, so this caller gets what there is even if the store is down. */
-  private void storeLoss(KeyClaim claim, StoredAnswer loss) {
+  /** Tolerates a store outage: no retry can get the body, so this caller must still receive it. */
+  private void storeBodyLost(KeyClaim claim, StoredAnswer problemResponse) {
     try {
-      storeAsOwner(claim, loss);
+      storeAsOwner(claim, problemResponse);
     } catch (ProblemException e) {
       if (e.problem().type() != GatewayProblem.ANSWER_NOT_STORED) {
         throw e;
@@ -212,48 +212,51 @@ final class GatewayCall {
     }
   }
 
-  private void storeAsOwner(KeyClaim claim, StoredAnswer answer) {
+  private void storeAsOwner(KeyClaim claim, StoredAnswer response) {
     holdsKey = false;
-    if (keys.complete(claim, toStore(answer)).isPresent()) {
+    if (keys.complete(claim, withReplayableHeaders(response)).isPresent()) {
       throw new ProblemException(
           IdempotencyProblem.REQUEST_IN_PROGRESS, "Another request has taken the key over.");
     }
   }
 
-  private StoredAnswer complete(KeyClaim claim, StoredAnswer answer, Outcome outcome) {
+  private StoredAnswer complete(KeyClaim claim, StoredAnswer response, Outcome outcome) {
     holdsKey = false;
-    Optional<StoredAnswer> successors = keys.complete(claim, toStore(answer));
-    if (successors.isPresent()) {
-      return replay(successors.get());
+    Optional<StoredAnswer> successorResponse =
+        keys.complete(claim, withReplayableHeaders(response));
+    if (successorResponse.isPresent()) {
+      return replay(successorResponse.get());
     }
     count(outcome);
-    return answer;
+    return response;
   }
 
-  private StoredAnswer toStore(StoredAnswer answer) {
-    return HeaderFields.with(
-        answer,
-        answer.headers().stream()
-            .filter(one -> !one.name().equalsIgnoreCase(StoredAnswer.REPLAYED))
-            .filter(one -> route.replaysCookies() || !one.name().equalsIgnoreCase("Set-Cookie")));
+  private StoredAnswer withReplayableHeaders(StoredAnswer response) {
+    return HeaderFields.withHeaders(
+        response,
+        response.headers().stream()
+            .filter(header -> !header.name().equalsIgnoreCase(StoredAnswer.REPLAYED))
+            .filter(
+                header -> route.replaysCookies() || !header.name().equalsIgnoreCase("Set-Cookie")));
   }
 
   private StoredAnswer replay(StoredAnswer stored) {
     count(Outcome.REPLAYED);
-    return HeaderFields.plus(stored, StoredAnswer.REPLAYED, "true");
+    return HeaderFields.withAddedHeader(stored, StoredAnswer.REPLAYED, "true");
   }
 
   private void count(Outcome outcome) {
-    streamer.service().figures().count(outcome);
+    streamer.service().metrics().count(outcome);
   }
 
-  /** With the place of what the service has made. */
-  private StoredAnswer lost(ServiceResponse response, String how) {
-    StoredAnswer head = streamer.caller().translate(response.head());
+  /** Builds the problem response that replaces a lost body. It keeps {@code Location}. */
+  private StoredAnswer bodyLostResponse(ServiceResponse response, String reason) {
+    StoredAnswer head = streamer.caller().rewriteHeaders(response.head());
     Problem problem =
         Problem.of(
             GatewayProblem.SERVICE_ANSWER_LOST,
-            "The service answered with status %d, but the body %s.".formatted(head.status(), how));
+            "The service answered with status %d, but the body %s."
+                .formatted(head.status(), reason));
     List<Header> headers = new ArrayList<>(head.headers());
     headers.removeIf(header -> !header.name().matches("(?i)location|access-control-.*"));
     headers.add(new Header("Content-Type", Problem.MEDIA_TYPE));

@@ -5,7 +5,7 @@ import java.util.List;
 import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
 
-/** Problems of the gateway with the service behind it. */
+/** The problem types for failures between the gateway and a service. */
 enum GatewayProblem implements ProblemType {
   SERVICE_UNREACHABLE(
       "service-unreachable",
@@ -49,7 +49,7 @@ enum GatewayProblem implements ProblemType {
           + " trying.",
       "Send the same request with the same key again. You get the answer once it is stored.");
 
-  // a record of texts and a number
+  // Description is an immutable record.
   @SuppressWarnings("ImmutableEnumChecker")
   private final Description description;
 
@@ -67,7 +67,7 @@ enum GatewayProblem implements ProblemType {
     return this != SERVICE_ANSWER_LOST;
   }
 
-  /** The pages of these problems. */
+  /** Registers these problem types for their documentation pages. */
   @ApplicationScoped
   static class Catalog implements ProblemCatalog {
 

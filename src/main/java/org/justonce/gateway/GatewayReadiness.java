@@ -8,8 +8,8 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Tells whether Redis fails, or could forget keys. A node is ready without it: its own API does not
- * need it.
+ * A readiness check that reports "degraded" when Redis fails or could lose keys. The check stays
+ * up, because the node's own API does not need Redis.
  */
 @Readiness
 @ApplicationScoped

@@ -25,8 +25,8 @@ import org.justonce.platform.ProblemResponse;
 import org.justonce.platform.RequestBody;
 
 /**
- * The way through the gateway: route, caller, fail-fast switch, body, key; then {@link
- * GatewayCall}, or without a key {@link ResponseStreamer}.
+ * The gateway's entry point. It finds the route, authenticates the caller and reads the body. A
+ * request with a key then goes to {@link GatewayCall}, any other to {@link ResponseStreamer}.
  */
 @WebServlet("/gateway/*")
 public class GatewayServlet extends HttpServlet {
@@ -35,7 +35,7 @@ public class GatewayServlet extends HttpServlet {
   private static final String METHODS = "GET, HEAD, OPTIONS, POST, PUT, PATCH, DELETE";
 
   @Inject private transient Gateway gateway;
-  @Inject private transient Callers callers;
+  @Inject private transient CallerAuthenticator authenticator;
   @Inject private transient KeyRules rules;
   @Inject private transient KeyHeader keyHeader;
   @Inject private transient RequestBody requestBody;
@@ -44,36 +44,38 @@ public class GatewayServlet extends HttpServlet {
   protected void service(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
     Optional<Service> service = Optional.empty();
-    HttpServletResponse forProblem = response;
+    HttpServletResponse problemResponse = response;
     try {
       String path = request.getRequestURI().substring(request.getContextPath().length());
-      Optional<Target> target = Target.of(path, request.getQueryString());
+      Optional<Target> target = Target.parse(path, request.getQueryString());
       service = target.map(Target::route).flatMap(gateway::service);
       if (service.isEmpty()) {
         throw new ProblemException(CommonProblem.NOT_FOUND, "The gateway has no such route.");
       }
-      Forwarding forwarding =
-          new Forwarding(service.get().route(), target.get(), keyHeader.names(), request, response);
+      ServiceRequestFactory requests =
+          new ServiceRequestFactory(
+              service.get().route(), target.get(), keyHeader.names(), request, response);
       CrossOrigin crossOrigin = new CrossOrigin(request, keyHeader.names());
-      CallerResponse toCaller =
+      CallerResponse callerResponse =
           new CallerResponse(service.get().route(), crossOrigin, request, response);
-      forProblem = toCaller.forProblem();
-      refuseEchoAndTunnel(request, response);
-      if (forwarding.remainingForwards().filter(left -> left == 0).isPresent()) {
-        toCaller.write(
+      problemResponse = callerResponse.forProblem();
+      rejectTraceAndConnect(request, response);
+      if (requests.remainingForwards().filter(remaining -> remaining == 0).isPresent()) {
+        callerResponse.write(
             new StoredAnswer(204, List.of(new StoredAnswer.Header("Allow", METHODS)), new byte[0]));
       } else if (crossOrigin.isPreflight()) {
-        toCaller.write(
-            crossOrigin.ofPreflight(
-                toCaller.translate(preflight(service.get(), forwarding)), service.get().route()));
+        callerResponse.write(
+            crossOrigin.preflightResponse(
+                callerResponse.rewriteHeaders(preflight(service.get(), requests)),
+                service.get().route()));
       } else {
-        serve(service.get(), forwarding, request, toCaller).ifPresent(toCaller::write);
+        serve(service.get(), requests, request, callerResponse).ifPresent(callerResponse::write);
       }
     } catch (ProblemException e) {
       Problem problem = e.problem();
-      service.ifPresent(its -> its.figures().count(problem.type()));
+      service.ifPresent(routeService -> routeService.metrics().count(problem.type()));
       if (response.isCommitted()) {
-        CutOff.connectionOf(request);
+        ConnectionAborter.abort(request);
         return;
       }
       ProblemResponse.write(
@@ -81,28 +83,31 @@ public class GatewayServlet extends HttpServlet {
               ? problem.withKeyAction(problem.type().keyAction())
               : problem,
           request,
-          forProblem);
+          problemResponse);
     }
   }
 
-  private static StoredAnswer preflight(Service service, Forwarding forwarding) {
-    Service.Place place = service.admit();
-    try (place;
-        ServiceResponse verdict = service.send(forwarding.preflight())) {
-      service.figures().count(RouteFigures.Outcome.UNKEYED);
-      return verdict.head();
-    } catch (NoAnswerException e) {
+  private static StoredAnswer preflight(Service service, ServiceRequestFactory requests) {
+    Service.Permit permit = service.acquirePermit();
+    try (permit;
+        ServiceResponse response = service.send(requests.preflight())) {
+      service.metrics().count(RouteFigures.Outcome.UNKEYED);
+      return response.head();
+    } catch (NoResponseException e) {
       throw e.asProblem(true);
     }
   }
 
-  /** Empty if the response has been sent. */
+  /** Returns the response to write, or empty if it has already been sent. */
   private Optional<StoredAnswer> serve(
-      Service service, Forwarding forwarding, HttpServletRequest request, CallerResponse response)
+      Service service,
+      ServiceRequestFactory requests,
+      HttpServletRequest request,
+      CallerResponse response)
       throws IOException {
-    Optional<Caller> caller = callers.admit(service, forwarding, request, response);
+    Optional<Caller> caller = authenticator.authenticate(service, requests, request, response);
     if (caller.isEmpty()) {
-      service.figures().count(RouteFigures.Outcome.REFUSED);
+      service.metrics().count(RouteFigures.Outcome.REFUSED);
       return Optional.empty();
     }
     boolean isSafe = KeyHeader.isSafe(request.getMethod());
@@ -110,51 +115,52 @@ public class GatewayServlet extends HttpServlet {
       gateway.requireOpen();
     }
     try (Upload body =
-        Upload.of(
+        Upload.receive(
             request,
             requestBody.maxBytes(),
             service.route().maxRequestBytes(),
             gateway.streams())) {
       Optional<KeyClaim> claim =
           isSafe ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
-      ServiceRequest forService = forwarding.request(caller.get(), claim.map(KeyClaim::id), body);
-      try (Service.Place place = service.admit()) {
+      ServiceRequest serviceRequest = requests.request(caller.get(), claim.map(KeyClaim::id), body);
+      try (Service.Permit permit = service.acquirePermit()) {
         ResponseStreamer streamer =
-            new ResponseStreamer(service, place, response, request.getMethod());
+            new ResponseStreamer(service, permit, response, request.getMethod());
         return claim.isPresent()
             ? new GatewayCall(rules, gateway.keys(), streamer, request)
-                .respond(claim.get(), forService)
-            : streamer.forward(forService);
+                .respond(claim.get(), serviceRequest)
+            : streamer.forward(serviceRequest);
       }
     }
   }
 
-  /** On an open path all callers share their keys, so their credentials count. */
+  /** Anonymous callers share one key scope, so their credentials are part of the fingerprint. */
   private Optional<KeyClaim> claimOf(
       Route route, Caller caller, HttpServletRequest request, Upload body) throws IOException {
-    boolean isOpen = caller.name() == null;
-    List<byte[]> contents = new ArrayList<>();
+    boolean isAnonymous = caller.name() == null;
+    List<byte[]> digests = new ArrayList<>();
     if (keyHeader.isPresent(request)) {
       Map<String, List<String>> headers = new HashMap<>();
       Stream.concat(
-              route.fingerprintHeaders().stream(), isOpen ? credentials(request) : Stream.empty())
+              route.fingerprintHeaders().stream(),
+              isAnonymous ? credentialHeaderNames(request) : Stream.empty())
           .forEach(
               name ->
                   headers.put(
                       name.toLowerCase(Locale.ROOT), Collections.list(request.getHeaders(name))));
-      byte[] content = ContentDigest.of(request.getContentType(), body);
+      byte[] bodyDigest = ContentDigest.of(request.getContentType(), body);
       if (!headers.isEmpty()) {
-        contents.add(ContentDigest.with(content, headers));
+        digests.add(ContentDigest.withHeaders(bodyDigest, headers));
       }
-      // also for keys from before the route named any
-      contents.add(content);
-    } else if (isOpen) {
+      // The body digest alone also matches keys stored before the route had fingerprint headers.
+      digests.add(bodyDigest);
+    } else if (isAnonymous) {
       return Optional.empty();
     }
-    return rules.claimOf(request, caller.scope(), contents, body.bytes(), route.keyRequired());
+    return rules.claimOf(request, caller.scope(), digests, body.bytes(), route.keyRequired());
   }
 
-  private Stream<String> credentials(HttpServletRequest request) {
+  private Stream<String> credentialHeaderNames(HttpServletRequest request) {
     return Stream.concat(
         Stream.of("Authorization"),
         Collections.list(request.getHeaderNames()).stream()
@@ -165,8 +171,8 @@ public class GatewayServlet extends HttpServlet {
             .filter(name -> keyHeader.names().stream().noneMatch(name::equalsIgnoreCase)));
   }
 
-  /** The answer to TRACE would show the route's secret. */
-  private static void refuseEchoAndTunnel(
+  /** A response to TRACE would echo the route's secret. */
+  private static void rejectTraceAndConnect(
       HttpServletRequest request, HttpServletResponse response) {
     if (request.getMethod().matches("(?i)TRACE|TRACK|CONNECT")) {
       response.setHeader("Allow", METHODS);

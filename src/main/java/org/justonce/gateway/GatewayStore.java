@@ -10,39 +10,39 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 
 /**
- * Where the gateway keeps leased keys and their answers: the state machine of {@link
- * IdempotencyStore}, each step of which commits by itself. Every change names the owner of its
- * claim, and only the store's clock judges.
+ * Stores the gateway's leased idempotency keys and their responses. The states are those of {@link
+ * IdempotencyStore}, but each operation commits on its own. Every change checks the owner of the
+ * claim, and leases expire by the store's clock.
  *
- * <p>Each method throws {@link StoreDownException} when the store fails. The change may then have
- * been made or not.
+ * <p>Each method throws {@link StoreDownException} when the store fails. It is then unknown whether
+ * the change was made.
  */
 interface GatewayStore extends AutoCloseable {
 
-  /** Takes the key. Of several rivals exactly one gets {@code Claimed}. */
+  /** Claims the key. Of several concurrent requests, exactly one gets {@code Claimed}. */
   ClaimResult claim(KeyClaim claim);
 
-  /** The answer of the key, if it has one that still counts. */
+  /** Returns the key's stored response, unless it has expired. */
   Optional<ClaimResult.Completed> find(RecordId key);
 
   /**
-   * Stores the answer.
+   * Stores the response.
    *
-   * @return false, and nothing is changed, when another claim has the key or it has an answer
+   * @return false, with no change, if another claim holds the key or has completed it
    */
-  boolean complete(KeyClaim claim, StoredAnswer answer);
+  boolean complete(KeyClaim claim, StoredAnswer response);
 
   /** Frees the key for any request, if the claim still holds it. */
   void release(KeyClaim claim);
 
   /**
-   * Lets the leases last from now on for as long as each claim says.
+   * Restarts the lease of each claim, with the claim's lease duration.
    *
-   * @return those that have lost their keys
+   * @return the claims that have lost their keys
    */
   List<KeyClaim> renew(Collection<KeyClaim> claims);
 
-  /** Why it takes no keys, or could forget some. Does not throw. */
+  /** Checks whether the store rejects new keys or could lose keys. Never throws. */
   Optional<StoreFault> fault();
 
   @Override

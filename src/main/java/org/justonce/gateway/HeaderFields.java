@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.idempotency.StoredAnswer.Header;
 
-/** What holds for headers in both directions. Source: RFC 9110, sections 5.1 and 7.6. */
+/** Header operations shared by requests and responses. Source: RFC 9110, sections 5.1 and 7.6. */
 final class HeaderFields {
 
-  static final Pattern NAME = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
+  static final Pattern VALID_NAME = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
   static final String CONSOLE_COOKIE = "justonce-console=";
 
-  private static final Set<String> OF_ONE_CONNECTION =
+  private static final Set<String> HOP_BY_HOP =
       Set.of(
           "connection",
           "keep-alive",
@@ -32,35 +32,35 @@ final class HeaderFields {
   private HeaderFields() {}
 
   static Stream<Header> endToEnd(List<Header> headers) {
-    Set<String> named =
+    Set<String> connectionOptions =
         headers.stream()
-            .filter(one -> plain(one.name()).equals("connection"))
-            .flatMap(one -> Stream.of(one.value().split(",")))
-            .map(name -> plain(name.strip()))
+            .filter(header -> normalizeName(header.name()).equals("connection"))
+            .flatMap(header -> Stream.of(header.value().split(",")))
+            .map(name -> normalizeName(name.strip()))
             .collect(Collectors.toSet());
     return headers.stream()
         .filter(
-            one ->
-                !OF_ONE_CONNECTION.contains(plain(one.name()))
-                    && !named.contains(plain(one.name())));
+            header ->
+                !HOP_BY_HOP.contains(normalizeName(header.name()))
+                    && !connectionOptions.contains(normalizeName(header.name())));
   }
 
-  /** Many frameworks read {@code Justonce_Client} as {@code Justonce-Client}. */
-  static String plain(String name) {
+  /** Also folds separators, as frameworks read {@code Justonce_Client} like the hyphenated name. */
+  static String normalizeName(String name) {
     return name.toLowerCase(Locale.ROOT).replace('_', '-').replace('.', '-');
   }
 
   static boolean has(List<Header> headers, String name) {
-    return headers.stream().anyMatch(one -> one.name().equalsIgnoreCase(name));
+    return headers.stream().anyMatch(header -> header.name().equalsIgnoreCase(name));
   }
 
-  static StoredAnswer plus(StoredAnswer response, String name, String value) {
-    return with(
+  static StoredAnswer withAddedHeader(StoredAnswer response, String name, String value) {
+    return withHeaders(
         response, Stream.concat(response.headers().stream(), Stream.of(new Header(name, value))));
   }
 
-  /** The response with these in place of its own. */
-  static StoredAnswer with(StoredAnswer response, Stream<Header> headers) {
+  /** Returns a copy of the response with all headers replaced. */
+  static StoredAnswer withHeaders(StoredAnswer response, Stream<Header> headers) {
     return new StoredAnswer(response.status(), headers.toList(), response.body());
   }
 }

@@ -19,89 +19,89 @@ import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
 /**
- * The keys that this node holds in the store. It renews their leases, and makes up for each step
- * that the store has missed: above all it keeps an answer until it is stored, so that an outage of
- * the store does not make the service work twice.
+ * The idempotency keys that this node holds in the store. This class renews their leases and
+ * retries failed store operations. It keeps each response in memory until it is stored, so that a
+ * store outage does not make the service process a request twice.
  */
 final class HeldKeys {
 
-  /** Of answers and releases that wait for the store; each answer may have a megabyte. */
-  static final int MOST_MISSED = 256;
+  /** Limits the responses and releases that wait for the store; a response may be a megabyte. */
+  static final int MAX_PENDING = 256;
 
-  private static final int MOST_REASONS = 8;
+  private static final int MAX_LOGGED_REASONS = 8;
   private static final Log LOG = Log.of(HeldKeys.class);
 
   private final GatewayStore store;
-  private final ConcurrentMap<RecordId, KeyClaim> held = new ConcurrentHashMap<>();
-  private final ConcurrentMap<KeyClaim, StoredAnswer> unstored = new ConcurrentHashMap<>();
-  private final Set<KeyClaim> unreleased = ConcurrentHashMap.newKeySet();
+  private final ConcurrentMap<RecordId, KeyClaim> heldClaims = new ConcurrentHashMap<>();
+  private final ConcurrentMap<KeyClaim, StoredAnswer> pendingResponses = new ConcurrentHashMap<>();
+  private final Set<KeyClaim> pendingReleases = ConcurrentHashMap.newKeySet();
 
-  /** What the log has said since the store last worked. */
-  private final Set<String> reasons = ConcurrentHashMap.newKeySet();
+  /** The failure messages logged during the current outage. */
+  private final Set<String> loggedReasons = ConcurrentHashMap.newKeySet();
 
   /** A renewal must not bring back a key that is being released. */
-  private final ReadWriteLock renewal = new ReentrantReadWriteLock();
+  private final ReadWriteLock renewalLock = new ReentrantReadWriteLock();
 
   HeldKeys(GatewayStore store) {
     this.store = store;
   }
 
   /**
-   * Takes the key. After {@code Claimed} it is held until {@link #complete}, {@link #release} or
-   * {@link #abandon}.
+   * Claims the key. After {@code Claimed}, the key is held until {@link #complete}, {@link
+   * #release} or {@link #abandon}.
    *
    * @throws ProblemException 503 {@code idempotency-unavailable}
    */
   ClaimResult claim(KeyClaim claim) {
-    if (unstored.size() >= MOST_MISSED) {
+    if (pendingResponses.size() >= MAX_PENDING) {
       throw unavailable();
     }
-    KeyClaim twin = held.get(claim.id());
-    if (twin != null) {
+    KeyClaim concurrentClaim = heldClaims.get(claim.id());
+    if (concurrentClaim != null) {
       return new ClaimResult.Running(
-          !claim.fingerprint().values().contains(twin.fingerprint().value()));
+          !claim.fingerprint().values().contains(concurrentClaim.fingerprint().value()));
     }
     try {
       ClaimResult result = store.claim(claim);
       if (result instanceof ClaimResult.Claimed) {
-        held.put(claim.id(), claim);
-        worked();
+        heldClaims.put(claim.id(), claim);
+        logRecovery();
       }
       return result;
     } catch (StoreDownException e) {
-      // the store may have taken the claim all the same
+      // The store may have recorded the claim despite the failure.
       releaseLater(claim, e);
       throw unavailable();
     }
   }
 
   /**
-   * Stores the answer.
+   * Stores the response.
    *
-   * @return the answer to send instead, when another request has taken the key over and answered
+   * @return the response to send instead, if another request took over the key and completed it
    * @throws ProblemException 503 {@code answer-not-stored}; 409 {@code
    *     idempotency-request-in-progress} when another request has taken the key over
    */
-  Optional<StoredAnswer> complete(KeyClaim claim, StoredAnswer answer) {
+  Optional<StoredAnswer> complete(KeyClaim claim, StoredAnswer response) {
     boolean stored;
     try {
-      stored = store.complete(claim, answer);
+      stored = store.complete(claim, response);
     } catch (StoreDownException e) {
-      failed(e);
-      unstored.put(claim, answer);
+      logFailure(e);
+      pendingResponses.put(claim, response);
       throw new ProblemException(
           GatewayProblem.ANSWER_NOT_STORED, "The service has answered, but the store is down.");
     }
-    held.remove(claim.id(), claim);
-    return stored ? Optional.empty() : Optional.of(successorsAnswer(claim));
+    heldClaims.remove(claim.id(), claim);
+    return stored ? Optional.empty() : Optional.of(successorResponse(claim));
   }
 
-  private StoredAnswer successorsAnswer(KeyClaim claim) {
+  private StoredAnswer successorResponse(KeyClaim claim) {
     Optional<ClaimResult.Completed> found = Optional.empty();
     try {
       found = store.find(claim.id());
     } catch (StoreDownException e) {
-      failed(e);
+      logFailure(e);
     }
     return found
         .filter(completed -> claim.fingerprint().values().contains(completed.fingerprint().value()))
@@ -115,7 +115,7 @@ final class HeldKeys {
 
   /** Frees the key for any request: the service has done nothing. */
   void release(KeyClaim claim) {
-    letGo(claim);
+    stopRenewing(claim);
     try {
       store.release(claim);
     } catch (StoreDownException e) {
@@ -123,104 +123,105 @@ final class HeldKeys {
     }
   }
 
-  /** Ends the lease, while the key goes on standing for its request: the service may have acted. */
+  /** Ends the lease but leaves the key bound to its request, because the service may have acted. */
   void abandon(KeyClaim claim) {
-    letGo(claim);
+    stopRenewing(claim);
     try {
       store.renew(List.of(claim.ending()));
     } catch (StoreDownException e) {
       // the lease ends by itself
-      failed(e);
+      logFailure(e);
     }
   }
 
-  private void letGo(KeyClaim claim) {
-    renewal.readLock().lock();
+  private void stopRenewing(KeyClaim claim) {
+    renewalLock.readLock().lock();
     try {
-      held.remove(claim.id(), claim);
+      heldClaims.remove(claim.id(), claim);
     } finally {
-      renewal.readLock().unlock();
+      renewalLock.readLock().unlock();
     }
   }
 
-  /** A key that was taken over stays that of its request; its lease ends by itself. */
+  /** Queues a release, except after a takeover: that key must stay bound to its request. */
   private void releaseLater(KeyClaim claim, StoreDownException failure) {
-    failed(failure);
-    if (!claim.takesOver() && unreleased.size() < MOST_MISSED) {
-      unreleased.add(claim);
+    logFailure(failure);
+    if (!claim.takesOver() && pendingReleases.size() < MAX_PENDING) {
+      pendingReleases.add(claim);
     }
   }
 
-  /** Makes up for missed steps and renews all leases; once a second, on one thread. */
+  /** Renews all leases and retries failed operations. One thread calls this every second. */
   void keep() {
-    attempt(this::storeMissedAnswers);
-    attempt(this::renew);
-    attempt(this::releaseMissed);
+    runLoggingFailure(this::storePendingResponses);
+    runLoggingFailure(this::renew);
+    runLoggingFailure(this::releasePendingClaims);
   }
 
-  private void attempt(Runnable step) {
+  private void runLoggingFailure(Runnable step) {
     try {
       step.run();
     } catch (StoreDownException e) {
-      failed(e);
+      logFailure(e);
     }
   }
 
-  /** In another order each time, so that one that keeps failing does not hold up the others. */
-  private synchronized void storeMissedAnswers() {
-    List<KeyClaim> claims = new ArrayList<>(unstored.keySet());
+  /** Shuffles the responses, so that a response that always fails does not block the others. */
+  private synchronized void storePendingResponses() {
+    List<KeyClaim> claims = new ArrayList<>(pendingResponses.keySet());
     Collections.shuffle(claims);
     for (KeyClaim claim : claims) {
-      store.complete(claim, unstored.get(claim));
-      held.remove(claim.id(), claim);
-      unstored.remove(claim);
+      store.complete(claim, pendingResponses.get(claim));
+      heldClaims.remove(claim.id(), claim);
+      pendingResponses.remove(claim);
     }
   }
 
-  /** An owner that has lost its key finds out when it wants to complete. */
+  /** A request whose claim is lost here finds out when it calls {@link #complete}. */
   private void renew() {
-    renewal.writeLock().lock();
+    renewalLock.writeLock().lock();
     try {
-      List<KeyClaim> mine = List.copyOf(held.values());
-      if (!mine.isEmpty()) {
-        store.renew(mine).forEach(lost -> held.remove(lost.id(), lost));
+      List<KeyClaim> claims = List.copyOf(heldClaims.values());
+      if (!claims.isEmpty()) {
+        store.renew(claims).forEach(lost -> heldClaims.remove(lost.id(), lost));
       }
     } finally {
-      renewal.writeLock().unlock();
+      renewalLock.writeLock().unlock();
     }
   }
 
-  private void releaseMissed() {
-    for (KeyClaim claim : List.copyOf(unreleased)) {
+  private void releasePendingClaims() {
+    for (KeyClaim claim : List.copyOf(pendingReleases)) {
       store.release(claim);
-      unreleased.remove(claim);
+      pendingReleases.remove(claim);
     }
   }
 
-  /** A last try for the answers that wait, before the node stops. */
+  /** Makes a last attempt to store the pending responses. */
   void end() {
-    attempt(this::storeMissedAnswers);
-    if (!unstored.isEmpty()) {
-      LOG.warn(unstored.size() + " answers of services are lost: the gateway's store is down");
+    runLoggingFailure(this::storePendingResponses);
+    if (!pendingResponses.isEmpty()) {
+      LOG.warn(
+          pendingResponses.size() + " answers of services are lost: the gateway's store is down");
     }
   }
 
-  /** How many answers wait for the store. They are lost if the node ends. */
+  /** The number of responses that wait for the store and would be lost in a crash. */
   int unstored() {
-    return unstored.size();
+    return pendingResponses.size();
   }
 
-  private void failed(StoreDownException failure) {
+  private void logFailure(StoreDownException failure) {
     String reason = Log.line(String.valueOf(failure.getMessage()));
-    if (reasons.size() < MOST_REASONS && reasons.add(reason)) {
+    if (loggedReasons.size() < MAX_LOGGED_REASONS && loggedReasons.add(reason)) {
       LOG.warn("The gateway's store failed: " + reason);
     }
     LOG.trace("The gateway's store failed", failure);
   }
 
-  private void worked() {
-    if (!reasons.isEmpty()) {
-      reasons.clear();
+  private void logRecovery() {
+    if (!loggedReasons.isEmpty()) {
+      loggedReasons.clear();
       LOG.info("The gateway's store works again");
     }
   }

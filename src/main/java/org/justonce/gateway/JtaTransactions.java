@@ -16,7 +16,7 @@ import org.justonce.idempotency.IdempotencyStore;
 import org.justonce.platform.Log;
 import org.justonce.platform.NodeSingleton;
 
-/** The server's transactions for the steps of a {@link DatabaseStore}. The thread has none. */
+/** Runs each {@link DatabaseStore} operation in a new JTA transaction; none may be active yet. */
 @NodeSingleton
 class JtaTransactions implements DatabaseStore.Transactions {
 
@@ -26,11 +26,11 @@ class JtaTransactions implements DatabaseStore.Transactions {
   @Inject private IdempotencyStore store;
 
   @Override
-  public <T> T run(Function<IdempotencyStore, T> step, Predicate<T> isKept) {
+  public <T> T run(Function<IdempotencyStore, T> step, Predicate<T> shouldCommit) {
     try {
       transaction.begin();
       T result = step.apply(store);
-      if (isKept.test(result)) {
+      if (shouldCommit.test(result)) {
         transaction.commit();
       }
       return result;
@@ -42,11 +42,11 @@ class JtaTransactions implements DatabaseStore.Transactions {
         | HeuristicRollbackException e) {
       throw new StoreDownException(e);
     } finally {
-      rollBackWhatIsOpen();
+      rollBackIfActive();
     }
   }
 
-  private void rollBackWhatIsOpen() {
+  private void rollBackIfActive() {
     try {
       if (transaction.getStatus() != Status.STATUS_NO_TRANSACTION) {
         transaction.rollback();

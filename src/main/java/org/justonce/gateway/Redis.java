@@ -36,42 +36,43 @@ import redis.clients.jedis.util.IOUtils;
 import redis.clients.jedis.util.Pool;
 
 /**
- * Runs scripts on the primary that has their keys. Connects when it is first needed, so that a node
- * starts while Redis is down.
+ * A Redis client that runs Lua scripts on the primary that owns their keys. It connects lazily, so
+ * that a node can start while Redis is down.
  */
 final class Redis implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** Shorter than the timeout of a connection. */
+  /** Must be shorter than the socket timeout, {@link #TIMEOUT}. */
   private static final Duration REPLICA_WAIT = Duration.ofSeconds(1);
 
-  private static final int DISK_WAITS = 4;
-  private static final int CONNECTIONS = 64;
+  private static final int MAX_FSYNC_WAITS = 4;
+  private static final int POOL_SIZE = 64;
 
   private final RedisSettings settings;
   private final Map<HostAndPort, RedisServer> servers = new ConcurrentHashMap<>();
-  private final Lock connecting = new ReentrantLock();
+  private final Lock connectLock = new ReentrantLock();
   private volatile ConnectionProvider connections;
 
   Redis(RedisSettings settings) {
     this.settings = settings;
   }
 
-  /** Whether some keys may be served while others are not. */
+  /** Whether Redis is a cluster, in which some keys can be available while others are not. */
   boolean isCluster() {
-    return settings.kind() == RedisSettings.Kind.CLUSTER;
+    return settings.topology() == RedisSettings.Topology.CLUSTER;
   }
 
   /**
-   * Runs a script, which may then run twice: a connection of the pool that turns out to be dead is
-   * no failure.
+   * Runs a script. The script must be idempotent, as it is retried on a dead pooled connection.
    *
-   * @param keys all of one slot
-   * @param isChange whether a result tells of a change that the replicas must have
-   * @throws StoreDownException when Redis fails or refuses, or too few replicas confirm
+   * @param keys the script's keys, which must be in one hash slot
+   * @param needsDurability whether a result stands for a write that must reach the replicas and the
+   *     disk
+   * @throws StoreDownException if Redis fails or rejects the script, or too few replicas confirm
    */
-  Object run(byte[] script, List<byte[]> keys, List<byte[]> arguments, Predicate<Object> isChange) {
+  Object run(
+      byte[] script, List<byte[]> keys, List<byte[]> arguments, Predicate<Object> needsDurability) {
     CommandArguments command =
         new CommandArguments(Protocol.Command.EVAL).add(script).add(keys.size());
     keys.forEach(command::key);
@@ -80,23 +81,25 @@ final class Redis implements AutoCloseable {
     try {
       ConnectionProvider provider = connections();
       return provider instanceof ClusterConnectionProvider cluster
-          ? new InCluster(cluster, isChange).run(eval)
-          : onPrimary(provider, eval, isChange);
+          ? new ClusterExecutor(cluster, needsDurability).run(eval)
+          : runOnPrimary(provider, eval, needsDurability);
     } catch (JedisException e) {
       throw new StoreDownException(e);
     }
   }
 
-  private Object onPrimary(
-      ConnectionProvider provider, CommandObject<Object> script, Predicate<Object> isChange) {
+  private Object runOnPrimary(
+      ConnectionProvider provider,
+      CommandObject<Object> script,
+      Predicate<Object> needsDurability) {
     for (int attempt = 1; ; attempt++) {
       try (Connection connection = provider.getConnection()) {
-        return confirmed(connection, script, isChange);
+        return runDurably(connection, script, needsDurability);
       } catch (JedisConnectionException | JedisDataException e) {
         if (e instanceof JedisDataException && !e.getMessage().contains("READONLY")) {
           throw e;
         }
-        // the other idle connections are as dead, or lead to the former primary too
+        // The other idle connections are also dead, or also point to the former primary.
         provider.getConnectionMap().values().forEach(pool -> ((Pool<?>) pool).clear());
         if (attempt > 1 || e.getCause() instanceof SocketTimeoutException) {
           throw e;
@@ -105,20 +108,17 @@ final class Redis implements AutoCloseable {
     }
   }
 
-  /**
-   * Jedis follows MOVED, ASK and failovers. It leaves TRYAGAIN, which comes while a slot moves, to
-   * its caller.
-   */
-  private final class InCluster extends ClusterCommandExecutor {
+  /** Retries on TRYAGAIN during a slot migration. Jedis itself handles MOVED, ASK and failovers. */
+  private final class ClusterExecutor extends ClusterCommandExecutor {
 
     private static final int ATTEMPTS = 5;
     private static final long BACKOFF_MS = 50;
 
-    private final Predicate<Object> isChange;
+    private final Predicate<Object> needsDurability;
 
-    InCluster(ClusterConnectionProvider cluster, Predicate<Object> isChange) {
+    ClusterExecutor(ClusterConnectionProvider cluster, Predicate<Object> needsDurability) {
       super(cluster, ATTEMPTS, TIMEOUT, StaticCommandFlagsRegistry.registry());
-      this.isChange = isChange;
+      this.needsDurability = needsDurability;
     }
 
     Object run(CommandObject<Object> script) {
@@ -136,31 +136,34 @@ final class Redis implements AutoCloseable {
 
     @Override
     protected <T> T execute(Connection connection, CommandObject<T> script) {
-      return confirmed(connection, script, isChange);
+      return runDurably(connection, script, needsDurability);
     }
   }
 
-  /** WAIT and WAITAOF speak of the writes of their own connection. */
-  private <T> T confirmed(
-      Connection connection, CommandObject<T> script, Predicate<Object> isChange) {
+  /** Waits on the script's connection, as WAIT and WAITAOF cover only that connection's writes. */
+  private <T> T runDurably(
+      Connection connection, CommandObject<T> script, Predicate<Object> needsDurability) {
     T result = connection.executeCommand(script);
-    if (!isChange.test(result)) {
+    if (!needsDurability.test(result)) {
       return result;
     }
     if (settings.replicas() > 0) {
-      long confirmed =
+      long acknowledgements =
           (Long)
               connection.executeCommand(
                   new CommandArguments(Protocol.Command.WAIT)
                       .add(settings.replicas())
                       .add(REPLICA_WAIT.toMillis()));
-      if (confirmed < settings.replicas()) {
+      if (acknowledgements < settings.replicas()) {
         throw new StoreDownException(
-            confirmed + " of " + settings.replicas() + " replicas of Redis confirmed a change");
+            acknowledgements
+                + " of "
+                + settings.replicas()
+                + " replicas of Redis confirmed a change");
       }
     }
     if (servers
-        .computeIfAbsent(connection.getHostAndPort(), any -> RedisServer.behind(connection))
+        .computeIfAbsent(connection.getHostAndPort(), any -> RedisServer.inspect(connection))
         .needsWaitForDisk()) {
       awaitDisk(connection);
     }
@@ -170,7 +173,7 @@ final class Redis implements AutoCloseable {
   private static void awaitDisk(Connection connection) {
     CommandArguments wait =
         new CommandArguments(Protocol.Command.WAITAOF).add(1).add(0).add(REPLICA_WAIT.toMillis());
-    for (int i = 0; i < DISK_WAITS; i++) {
+    for (int i = 0; i < MAX_FSYNC_WAITS; i++) {
       if (BuilderFactory.LONG_LIST.build(connection.executeCommand(wait)).get(0) == 1) {
         return;
       }
@@ -179,7 +182,7 @@ final class Redis implements AutoCloseable {
         "Redis did not write a change to its disk in time: set appendfsync always");
   }
 
-  /** Asks each primary why it takes no keys, or could forget some. A failure comes first. */
+  /** Checks each primary and returns the worst fault: a failure outranks a risk of data loss. */
   Optional<StoreFault> fault() {
     List<StoreFault> faults = new ArrayList<>();
     try {
@@ -198,7 +201,7 @@ final class Redis implements AutoCloseable {
   private RedisServer inspect(Pool<?> pool) {
     boolean isPrimary = false;
     try (Connection connection = (Connection) pool.getResource()) {
-      RedisServer server = RedisServer.behind(connection);
+      RedisServer server = RedisServer.inspect(connection);
       servers.put(connection.getHostAndPort(), server);
       isPrimary = !server.isReplica();
       return server;
@@ -214,7 +217,7 @@ final class Redis implements AutoCloseable {
       return connections;
     }
     try {
-      if (!connecting.tryLock(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!connectLock.tryLock(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new StoreDownException("Still connecting to " + settings);
       }
     } catch (InterruptedException e) {
@@ -227,23 +230,23 @@ final class Redis implements AutoCloseable {
       }
       return connections;
     } finally {
-      connecting.unlock();
+      connectLock.unlock();
     }
   }
 
   private ConnectionProvider connect() {
     JedisClientConfig client =
-        client()
+        clientConfig()
             .user(settings.user())
             .password(settings.password())
             .database(settings.database())
             .build();
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
-    pool.setMaxTotal(CONNECTIONS);
-    pool.setMaxIdle(CONNECTIONS);
+    pool.setMaxTotal(POOL_SIZE);
+    pool.setMaxIdle(POOL_SIZE);
     pool.setMaxWait(TIMEOUT);
     pool.setJmxEnabled(false);
-    return switch (settings.kind()) {
+    return switch (settings.topology()) {
       case SINGLE -> new PooledConnectionProvider(settings.nodes().iterator().next(), client, pool);
       case SENTINEL ->
           new SentineledConnectionProvider(
@@ -251,12 +254,12 @@ final class Redis implements AutoCloseable {
               client,
               pool,
               settings.nodes(),
-              client().password(settings.sentinelPassword()).build());
+              clientConfig().password(settings.sentinelPassword()).build());
       case CLUSTER -> new ClusterConnectionProvider(settings.nodes(), client, pool);
     };
   }
 
-  private DefaultJedisClientConfig.Builder client() {
+  private DefaultJedisClientConfig.Builder clientConfig() {
     DefaultJedisClientConfig.Builder client =
         DefaultJedisClientConfig.builder().resp2().timeoutMillis((int) TIMEOUT.toMillis());
     return settings.tls()

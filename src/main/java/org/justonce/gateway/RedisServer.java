@@ -10,14 +10,14 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * What one server says about itself.
+ * The status and persistence configuration that one Redis server reports.
  *
  * @param info the fields of INFO
- * @param fsync its {@code appendfsync}; empty if CONFIG is not permitted
+ * @param fsync the {@code appendfsync} setting; empty if CONFIG is not permitted
  */
 record RedisServer(Map<String, String> info, String fsync) {
 
-  static RedisServer behind(Connection connection) {
+  static RedisServer inspect(Connection connection) {
     Map<String, String> info = new HashMap<>();
     BuilderFactory.STRING
         .build(connection.executeCommand(Protocol.Command.INFO))
@@ -42,7 +42,7 @@ record RedisServer(Map<String, String> info, String fsync) {
     return "slave".equals(info.get("role"));
   }
 
-  /** Whether a change is on disk only after WAITAOF, which Redis has from 7.2. */
+  /** Whether writes need WAITAOF to be on disk, and the server supports it (Redis 7.2 or later). */
   boolean needsWaitForDisk() {
     return hasAof()
         && (fsync.isEmpty() || fsync.equals("everysec"))
@@ -53,20 +53,20 @@ record RedisServer(Map<String, String> info, String fsync) {
     return "1".equals(info.get("aof_enabled"));
   }
 
-  /** Why it takes no keys, or could forget some. */
+  /** Returns the reason, if any, why the server cannot accept new keys or could lose keys. */
   Optional<StoreFault> fault(int replicas) {
-    return failure(replicas).map(StoreFault::failure).or(this::risk);
+    return failure(replicas).map(StoreFault::failure).or(this::dataLossRisk);
   }
 
   private Optional<String> failure(int replicas) {
-    long limit = Long.parseLong(info.getOrDefault("maxmemory", "0"));
+    long maxMemory = Long.parseLong(info.getOrDefault("maxmemory", "0"));
     if (isReplica()) {
       return Optional.of("Redis is a read-only replica");
     }
-    if (limit > 0 && !"noeviction".equals(info.get("maxmemory_policy"))) {
+    if (maxMemory > 0 && !"noeviction".equals(info.get("maxmemory_policy"))) {
       return Optional.of("Redis could forget keys: set its maxmemory-policy to noeviction");
     }
-    if (limit > 0 && Long.parseLong(info.getOrDefault("used_memory", "0")) > limit) {
+    if (maxMemory > 0 && Long.parseLong(info.getOrDefault("used_memory", "0")) > maxMemory) {
       return Optional.of("Redis is full");
     }
     return Integer.parseInt(info.getOrDefault("connected_slaves", String.valueOf(replicas)))
@@ -75,7 +75,7 @@ record RedisServer(Map<String, String> info, String fsync) {
         : Optional.empty();
   }
 
-  private Optional<StoreFault> risk() {
+  private Optional<StoreFault> dataLossRisk() {
     return hasAof() && (fsync.isEmpty() || fsync.equals("always") || needsWaitForDisk())
         ? Optional.empty()
         : Optional.of(

@@ -13,17 +13,17 @@ import java.util.stream.Collectors;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Where Redis is.
+ * The connection settings for Redis.
  *
  * @param nodes the server, the sentinels, or some nodes of the cluster
- * @param primary the name under which sentinels know it; null for the others
+ * @param primary the primary's name at the sentinels; null without Sentinel
  * @param user null for Redis' default user
  * @param password null for none
  * @param sentinelPassword null for none
- * @param replicas that must have a change before it counts
+ * @param replicas the number of replicas that must acknowledge a write
  */
 record RedisSettings(
-    Kind kind,
+    Topology topology,
     boolean tls,
     Set<HostAndPort> nodes,
     String primary,
@@ -33,19 +33,18 @@ record RedisSettings(
     String sentinelPassword,
     int replicas) {
 
-  /** How it is set up. */
-  enum Kind {
+  enum Topology {
     SINGLE,
     SENTINEL,
     CLUSTER
   }
 
-  /** Continues "must be". */
-  static final String FORM =
+  /** The valid URL formats, as error messages list them. */
+  static final String URL_FORMATS =
       "redis://host:port/0, redis-sentinel://host:port,host:port/name/0 or"
           + " redis-cluster://host:port,host:port";
 
-  static final int HIGHEST_PORT = 65535;
+  static final int MAX_PORT = 65535;
 
   private static final int REDIS_PORT = 6379;
   private static final int SENTINEL_PORT = 26379;
@@ -57,28 +56,28 @@ record RedisSettings(
       Pattern.compile("(?:([\\w.-]+)|\\[([0-9A-Fa-f:.]+)])(?::([0-9]{1,5}))?");
 
   /**
-   * Reads a URL.
+   * Parses a Redis URL.
    *
-   * @throws IllegalArgumentException when it has none of the forms
+   * @throws IllegalArgumentException if the URL has none of the {@link #URL_FORMATS}
    */
   static RedisSettings of(String text, Optional<String> sentinelPassword, int replicas) {
-    Matcher url = whole(URL, text);
-    Kind kind =
+    Matcher url = requireMatch(URL, text);
+    Topology topology =
         url.group("kind") == null
-            ? Kind.SINGLE
-            : Kind.valueOf(url.group("kind").toUpperCase(Locale.ROOT));
-    String primary = kind == Kind.SENTINEL ? "/([\\w.-]+)" : "()";
-    String database = kind == Kind.CLUSTER ? "(?:/(0))?" : "(?:/([0-9]{1,4}))?";
+            ? Topology.SINGLE
+            : Topology.valueOf(url.group("kind").toUpperCase(Locale.ROOT));
+    String primary = topology == Topology.SENTINEL ? "/([\\w.-]+)" : "()";
+    String database = topology == Topology.CLUSTER ? "(?:/(0))?" : "(?:/([0-9]{1,4}))?";
     Matcher path =
-        whole(
+        requireMatch(
             Pattern.compile(primary + database + "/?"),
             Objects.requireNonNullElse(url.group("path"), ""));
     Set<HostAndPort> nodes =
-        Arrays.stream(url.group("nodes").split(",", kind == Kind.SINGLE ? 1 : -1))
-            .map(node -> node(node, kind == Kind.SENTINEL ? SENTINEL_PORT : REDIS_PORT))
+        Arrays.stream(url.group("nodes").split(",", topology == Topology.SINGLE ? 1 : -1))
+            .map(node -> node(node, topology == Topology.SENTINEL ? SENTINEL_PORT : REDIS_PORT))
             .collect(Collectors.toUnmodifiableSet());
     return new RedisSettings(
-        kind,
+        topology,
         url.group("tls") != null,
         nodes,
         decoded(path.group(1)),
@@ -89,16 +88,16 @@ record RedisSettings(
         replicas);
   }
 
-  private static HostAndPort node(String text, int usualPort) {
-    Matcher node = whole(NODE, text);
-    int port = node.group(3) == null ? usualPort : Integer.parseInt(node.group(3));
-    if (port > HIGHEST_PORT) {
+  private static HostAndPort node(String text, int defaultPort) {
+    Matcher node = requireMatch(NODE, text);
+    int port = node.group(3) == null ? defaultPort : Integer.parseInt(node.group(3));
+    if (port > MAX_PORT) {
       throw new IllegalArgumentException("no port");
     }
     return new HostAndPort(node.group(1) == null ? node.group(2) : node.group(1), port);
   }
 
-  private static Matcher whole(Pattern pattern, String text) {
+  private static Matcher requireMatch(Pattern pattern, String text) {
     Matcher matcher = pattern.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException("no URL of Redis");
@@ -112,7 +111,7 @@ record RedisSettings(
         : URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
-  /** Without the passwords. */
+  /** Omits the passwords. */
   @Override
   public String toString() {
     return "Redis at " + nodes;

@@ -17,19 +17,19 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 
 /**
- * The gateway's records in Redis. An idempotency key has up to three keys there, which expire by
- * themselves: its record (fingerprint, and owner or answer), its lease, and its tombstone. Each
- * step is one script, and so atomic; running it twice does no harm.
+ * Stores the gateway's idempotency records in Redis. Each idempotency key has up to three expiring
+ * Redis keys: the record (fingerprint, owner, response), the lease and the tombstone. Each
+ * operation is one atomic, idempotent Lua script.
  *
- * <p>A full Redis refuses a script only at its first write, and only if that needs memory. So a
- * claim begins with SET and is refused, while the other scripts begin with DEL or PEXPIRE: what the
- * service has answered is still stored.
+ * <p>When out of memory, Redis rejects a script only if its first write needs memory. A claim
+ * therefore begins with SET and is rejected, while the other scripts begin with DEL or PEXPIRE, so
+ * that a service's response can still be stored.
  */
 final class RedisStore implements GatewayStore {
 
   /**
-   * Before each script. An error names its command. Of the values of a fingerprint, nodes of
-   * earlier releases know only the last, so the first has a field of its own.
+   * Precedes each script. {@code call} adds the command's name to errors. Of a fingerprint's
+   * values, earlier releases know only the last, so the first goes in the field {@code content}.
    */
   private static final String PRELUDE =
       """
@@ -47,7 +47,7 @@ final class RedisStore implements GatewayStore {
       local content, bytes = (ARGV[2] or ''):match('^%S+'), (ARGV[2] or ''):match('.* (%S+)') or ARGV[2]
       """;
 
-  /** Owner, fingerprint, lease, retention, whether it takes over, whether tombstones count. */
+  /** ARGV: owner, fingerprint, lease, retention, whether to take over, whether tombstones apply. */
   private static final byte[] CLAIM =
       script(
           """
@@ -80,9 +80,9 @@ final class RedisStore implements GatewayStore {
           return {'absent'}""");
 
   /**
-   * Owner, fingerprint, retention, the tombstone's life or 0, status, headers, body. A record that
-   * Redis has lost is written anew. The owner stays with the answer, so that it can write it again
-   * when no replica has confirmed it.
+   * ARGV: owner, fingerprint, retention, tombstone TTL or 0, status, headers, body. Recreates a
+   * record that Redis has lost. The record keeps its owner, so that the owner can repeat a write
+   * that no replica confirmed.
    */
   private static final byte[] COMPLETE =
       script(
@@ -96,7 +96,7 @@ final class RedisStore implements GatewayStore {
           if ARGV[4] ~= '0' then call('SET', KEYS[3], '', 'PX', ARGV[4]) end
           return {'stored'}""");
 
-  /** Owner. */
+  /** ARGV: owner. */
   private static final byte[] RELEASE =
       script(
           """
@@ -104,7 +104,7 @@ final class RedisStore implements GatewayStore {
           if r[1] == ARGV[1] and not r[2] then call('DEL', KEYS[1], KEYS[2]) end
           return {'released'}""");
 
-  /** Owner, fingerprint, lease, retention. A record that Redis has lost is written anew. */
+  /** ARGV: owner, fingerprint, lease, retention. Recreates a record that Redis has lost. */
   private static final byte[] RENEW =
       script(
           """
@@ -117,12 +117,12 @@ final class RedisStore implements GatewayStore {
           return {'held'}""");
 
   private final Redis redis;
-  private final Optional<Duration> tombstones;
+  private final Optional<Duration> tombstoneLifetime;
 
-  /** With tombstones of this lifetime, or none. */
-  RedisStore(RedisSettings settings, Optional<Duration> tombstones) {
+  /** An empty lifetime disables tombstones. */
+  RedisStore(RedisSettings settings, Optional<Duration> tombstoneLifetime) {
     this.redis = new Redis(settings);
-    this.tombstones = tombstones;
+    this.tombstoneLifetime = tombstoneLifetime;
   }
 
   @Override
@@ -134,9 +134,9 @@ final class RedisStore implements GatewayStore {
             claim.owner(),
             String.join(" ", claim.fingerprint().values()),
             claim.lease().toMillis(),
-            unansweredLife(claim),
+            pendingRecordTtlMs(claim),
             claim.takesOver(),
-            tombstones.isPresent());
+            tombstoneLifetime.isPresent());
     return switch (text(result, 0)) {
       case "claimed" -> new ClaimResult.Claimed();
       case "completed" -> completed(result);
@@ -146,8 +146,8 @@ final class RedisStore implements GatewayStore {
     };
   }
 
-  /** In milliseconds. A record outlives its lease, also where the retention is shorter. */
-  private static long unansweredLife(KeyClaim claim) {
+  /** A record must last as long as its lease, even if the retention is shorter. */
+  private static long pendingRecordTtlMs(KeyClaim claim) {
     return Math.max(claim.retention().toMillis(), claim.lease().toMillis());
   }
 
@@ -159,7 +159,7 @@ final class RedisStore implements GatewayStore {
   }
 
   @Override
-  public boolean complete(KeyClaim claim, StoredAnswer answer) {
+  public boolean complete(KeyClaim claim, StoredAnswer response) {
     List<?> result =
         run(
             COMPLETE,
@@ -167,10 +167,10 @@ final class RedisStore implements GatewayStore {
             claim.owner(),
             String.join(" ", claim.fingerprint().values()),
             claim.retention().toMillis(),
-            tombstones.map(claim.retention()::plus).orElse(Duration.ZERO).toMillis(),
-            answer.status(),
-            answer.headersAsText(),
-            answer.body());
+            tombstoneLifetime.map(claim.retention()::plus).orElse(Duration.ZERO).toMillis(),
+            response.status(),
+            response.headersAsText(),
+            response.body());
     return text(result, 0).equals("stored");
   }
 
@@ -179,15 +179,15 @@ final class RedisStore implements GatewayStore {
     run(RELEASE, claim.id(), claim.owner());
   }
 
-  /** One server of a cluster that is down must not cost the others their leases. */
+  /** In a cluster, continues after a failure, so that leases on healthy servers are renewed. */
   @Override
   public List<KeyClaim> renew(Collection<KeyClaim> claims) {
-    List<KeyClaim> lost = new ArrayList<>();
+    List<KeyClaim> lostClaims = new ArrayList<>();
     StoreDownException failure = null;
     for (KeyClaim claim : claims) {
       try {
         if (!renew(claim)) {
-          lost.add(claim);
+          lostClaims.add(claim);
         }
       } catch (StoreDownException e) {
         failure = e;
@@ -199,7 +199,7 @@ final class RedisStore implements GatewayStore {
     if (failure != null) {
       throw failure;
     }
-    return lost;
+    return lostClaims;
   }
 
   private boolean renew(KeyClaim claim) {
@@ -210,7 +210,7 @@ final class RedisStore implements GatewayStore {
             claim.owner(),
             String.join(" ", claim.fingerprint().values()),
             claim.lease().toMillis(),
-            unansweredLife(claim));
+            pendingRecordTtlMs(claim));
     return text(result, 0).equals("held");
   }
 

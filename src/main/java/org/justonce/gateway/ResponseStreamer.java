@@ -9,77 +9,78 @@ import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.KeyHeader;
 
 /**
- * Takes responses from a service to one caller. A small and quick one is returned, so that a slow
- * caller holds no place of the route. Others are streamed, and the result is empty.
+ * Relays a service's response to one caller. A small, quick response is buffered and returned, so
+ * that a slow caller does not hold the route's permit. Any other response is streamed, and the
+ * methods then return empty.
  */
 record ResponseStreamer(
-    Service service, Service.Place place, CallerResponse caller, String method) {
+    Service service, Service.Permit permit, CallerResponse caller, String method) {
 
   /** A request with such a method may be repeated without harm: RFC 9110, section 9.2.2. */
   private static final Set<String> IDEMPOTENT_METHODS =
       Set.of("GET", "HEAD", "OPTIONS", "PUT", "DELETE");
 
-  /** Many frameworks send each response in chunks; only time tells it from a stream. */
+  /** The wait for a chunked body. Only its duration tells an ordinary response from a stream. */
   private static final Duration WAIT_FOR_CHUNKS = Duration.ofMillis(200);
 
-  /** For a body whose end is announced, or that cannot be streamed. */
+  /** The wait for a small body of known length, or for any body when no stream permit is free. */
   private static final Duration WAIT_FOR_BODY = Duration.ofSeconds(1);
 
   /**
-   * For a request without a key.
+   * Forwards a request that has no idempotency key.
    *
    * @throws ProblemException 502, 504; 503 {@code overloaded}; 503 {@code effect-unknown} if a
    *     retry could act twice
    */
   Optional<StoredAnswer> forward(ServiceRequest request) {
     try (ServiceResponse response = service.send(request)) {
-      Optional<StoredAnswer> whole = pass(caller.translate(response.head()), response);
-      service.figures().count(Outcome.UNKEYED);
-      return whole;
-    } catch (NoAnswerException e) {
+      Optional<StoredAnswer> buffered = relay(caller.rewriteHeaders(response.head()), response);
+      service.metrics().count(Outcome.UNKEYED);
+      return buffered;
+    } catch (NoResponseException e) {
       throw e.asProblem(IDEMPOTENT_METHODS.contains(method));
     }
   }
 
-  /** Only a read is rejected for want of a stream: other requests have had their effect. */
-  Optional<StoredAnswer> pass(StoredAnswer head, ServiceResponse response)
-      throws NoAnswerException {
-    if (response.isSmall() || !becomeStream(response)) {
-      Optional<StoredAnswer> whole =
-          response.arrivesWithin(WAIT_FOR_BODY) ? response.whole() : Optional.empty();
-      if (whole.isPresent()) {
-        return Optional.of(HeaderFields.with(whole.get(), head.headers().stream()));
+  /** Without a free stream permit, rejects only safe methods: others have had their effect. */
+  Optional<StoredAnswer> relay(StoredAnswer head, ServiceResponse response)
+      throws NoResponseException {
+    if (response.isSmall() || !trySwitchToStream(response)) {
+      Optional<StoredAnswer> buffered =
+          response.arrivesWithin(WAIT_FOR_BODY) ? response.readFully() : Optional.empty();
+      if (buffered.isPresent()) {
+        return Optional.of(HeaderFields.withHeaders(buffered.get(), head.headers().stream()));
       }
       if (response.isSmall()) {
-        becomeStream(response);
+        trySwitchToStream(response);
       } else if (KeyHeader.isSafe(method)) {
         throw Service.tooManyStreams();
       }
     }
-    caller.stream(head, response, whole -> {});
+    caller.stream(head, response, buffered -> {});
     return Optional.empty();
   }
 
   /** Waits a moment, and returns whether the body has then ended or exceeded the limit. */
-  static boolean isQuick(ServiceResponse response) throws NoAnswerException {
+  static boolean arrivesQuickly(ServiceResponse response) throws NoResponseException {
     return response.arrivesWithin(response.isSmall() ? WAIT_FOR_BODY : WAIT_FOR_CHUNKS);
   }
 
   /**
-   * Streams the response. If all streams are taken, it keeps its place, and the route's timeout.
+   * Streams the response. Without a free stream permit, the route's permit and timeout apply.
    *
    * @param beforeEnd see {@link CallerResponse#stream}
    */
   void stream(ServiceResponse response, Consumer<Optional<StoredAnswer>> beforeEnd)
-      throws NoAnswerException {
-    becomeStream(response);
-    caller.stream(caller.translate(response.head()), response, beforeEnd);
+      throws NoResponseException {
+    trySwitchToStream(response);
+    caller.stream(caller.rewriteHeaders(response.head()), response, beforeEnd);
   }
 
-  private boolean becomeStream(ServiceResponse response) {
-    boolean isStream = place.becomeStream();
+  private boolean trySwitchToStream(ServiceResponse response) {
+    boolean isStream = permit.trySwitchToStream();
     if (isStream) {
-      response.liftDeadline();
+      response.cancelDeadline();
     }
     return isStream;
   }

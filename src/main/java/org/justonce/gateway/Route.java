@@ -7,22 +7,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One service behind the gateway.
+ * The configuration of one service behind the gateway.
  *
  * @param name 1 to 32 of {@code a-z}, {@code 0-9} and {@code -}
- * @param url of the service, without a slash at the end
+ * @param url the base URL of the service, without a trailing slash
  * @param authUrl the service's own login check; empty when callers have API keys of Justonce
- * @param authHeader by which that check names the caller
- * @param secret by which the service knows the gateway
- * @param timeout from connecting to the last byte of the response, or to the head of a stream
- * @param delivery as it is set; empty for the default
+ * @param authHeader the response header in which the login check names the caller
+ * @param secret authenticates the gateway to the service
+ * @param timeout the time from connecting to the end of the response, or to the headers of a stream
+ * @param delivery {@code at-most-once} or {@code at-least-once}; empty means at least once
  * @param keyRequired whether a request that changes something must have a key
- * @param maxConcurrent requests that one node has with the service at once
- * @param harmlessStatuses by which the service says that it has done nothing
- * @param fingerprintHeaders in which a retry must equal its first request
- * @param openPaths that need no login: a path, which may have a method before it and end in a star
+ * @param maxConcurrent the limit on one node's concurrent requests to the service
+ * @param harmlessStatuses the HTTP statuses that mean that the request had no effect
+ * @param fingerprintHeaders the headers that must be equal in a request and its retries
+ * @param openPaths the paths that need no login, such as {@code POST /login}; may end in a wildcard
  * @param replaysCookies whether a replay has {@code Set-Cookie}
- * @param maxRequestBytes of a body
+ * @param maxRequestBytes the size limit of a request body
  */
 record Route(
     String name,
@@ -40,29 +40,29 @@ record Route(
     boolean replaysCookies,
     long maxRequestBytes) {
 
-  /** Whether a request that the service may have got is never sent again. */
+  /** Whether a request that the service may have received is never sent again. */
   boolean atMostOnce() {
     return delivery.filter("at-most-once"::equals).isPresent();
   }
 
-  /** The path is that below the route, as it was sent. */
-  boolean isOpen(String method, String path) {
+  /** Whether the request needs no login. The path is undecoded and relative to the route. */
+  boolean isOpenPath(String method, String path) {
     return openPaths.stream()
         .anyMatch(
-            open -> {
-              String asked = open.startsWith("/") ? path : method + " " + path;
-              return open.endsWith("/*")
-                  ? asked.startsWith(open.substring(0, open.length() - 1))
-                  : asked.equals(open);
+            pattern -> {
+              String candidate = pattern.startsWith("/") ? path : method + " " + path;
+              return pattern.endsWith("/*")
+                  ? candidate.startsWith(pattern.substring(0, pattern.length() - 1))
+                  : candidate.equals(pattern);
             });
   }
 
-  /** Where its callers find it, below the context root. */
+  /** The path of this route, relative to the context root. */
   String prefix() {
     return "/gateway/" + name;
   }
 
-  /** Without the secret. */
+  /** Omits the secret. */
   @Override
   public String toString() {
     return "route " + name;

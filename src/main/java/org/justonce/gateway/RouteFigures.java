@@ -14,36 +14,36 @@ import org.justonce.platform.Meters;
 import org.justonce.platform.ProblemType;
 
 /**
- * What one route shows at {@code /metrics}: {@code justonce_gateway_requests_total} by outcome, and
- * {@code justonce_gateway_service_seconds}.
+ * The metrics of one gateway route: {@code justonce_gateway_requests_total} by outcome, and {@code
+ * justonce_gateway_service_seconds}.
  */
 final class RouteFigures {
 
-  /** What has become of a request. */
+  /** The outcome of a request; its lower-case name is the value of the metric's tag. */
   enum Outcome {
-    /** The service answered, and the answer is stored. */
+    /** The service responded, and the response was stored. */
     FIRST,
-    /** It got the answer that its key had before. */
+    /** The key's stored response was replayed. */
     REPLAYED,
-    /** The service answered a request that is safe, or has no key. */
+    /** The service responded to a request with a safe method or without a key. */
     UNKEYED,
-    /** The service answered with a status that is not stored. */
+    /** The service responded with a status that is not stored. */
     NOT_STORED,
     IN_PROGRESS,
     REUSED,
     EXPIRED,
-    /** The store is down, or the fail-fast switch is closed. */
+    /** The store is down, or the node is failing fast. */
     UNAVAILABLE,
     OVERLOADED,
-    /** The service or its login check gave no whole answer. */
+    /** The service or its login check sent no complete response. */
     SERVICE_FAILED,
-    /** The caller was told that nobody knows what the service has done. */
+    /** The caller was told that the effect at the service is unknown. */
     EFFECT_UNKNOWN,
-    /** The caller or its request was refused. */
+    /** The caller or its request was rejected. */
     REFUSED
   }
 
-  private static final Map<ProblemType, Outcome> OF_PROBLEMS =
+  private static final Map<ProblemType, Outcome> OUTCOME_BY_PROBLEM =
       Map.of(
           IdempotencyProblem.REQUEST_IN_PROGRESS, Outcome.IN_PROGRESS,
           IdempotencyProblem.KEY_REUSED, Outcome.REUSED,
@@ -58,7 +58,7 @@ final class RouteFigures {
           .withName("justonce_gateway_requests")
           .withDescription("Requests to the gateway by route and outcome.")
           .build();
-  private static final Metadata SERVICE =
+  private static final Metadata SERVICE_TIME =
       Metadata.builder()
           .withName("justonce_gateway_service")
           .withDescription("Time that the service of a route takes.")
@@ -68,12 +68,12 @@ final class RouteFigures {
   private final Consumer<Duration> timer;
 
   RouteFigures(Route route, Meters meters) {
-    Tag name = new Tag("route", route.name());
+    Tag routeTag = new Tag("route", route.name());
     for (Outcome outcome : Outcome.values()) {
-      Tag what = new Tag("outcome", outcome.name().toLowerCase(Locale.ROOT));
-      counters.put(outcome, meters.counter(REQUESTS, name, what));
+      Tag outcomeTag = new Tag("outcome", outcome.name().toLowerCase(Locale.ROOT));
+      counters.put(outcome, meters.counter(REQUESTS, routeTag, outcomeTag));
     }
-    timer = meters.timer(SERVICE, name);
+    timer = meters.timer(SERVICE_TIME, routeTag);
   }
 
   void count(Outcome outcome) {
@@ -81,11 +81,11 @@ final class RouteFigures {
   }
 
   void count(ProblemType problem) {
-    Outcome other = problem instanceof GatewayProblem ? Outcome.SERVICE_FAILED : Outcome.REFUSED;
-    count(OF_PROBLEMS.getOrDefault(problem, other));
+    Outcome fallback = problem instanceof GatewayProblem ? Outcome.SERVICE_FAILED : Outcome.REFUSED;
+    count(OUTCOME_BY_PROBLEM.getOrDefault(problem, fallback));
   }
 
-  void took(Duration time) {
+  void recordServiceTime(Duration time) {
     timer.accept(time);
   }
 }

@@ -10,53 +10,53 @@ import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
-/** A route at work: its connections, and its share of the server's threads. */
+/** The upstream service of a gateway route, with its HTTP client, concurrency limit and metrics. */
 final class Service implements AutoCloseable {
 
   private static final Log LOG = Log.of(Service.class);
 
   private final Route route;
   private final ServiceClient client;
-  private final RouteFigures figures;
+  private final RouteFigures metrics;
   private final Duration admissionWait;
-  private final Semaphore places;
-  private final Semaphore streams;
-  private final AtomicBoolean failing = new AtomicBoolean();
+  private final Semaphore requestPermits;
+  private final Semaphore streamPermits;
+  private final AtomicBoolean isFailing = new AtomicBoolean();
 
   Service(
       Route route,
       ServiceClient client,
-      RouteFigures figures,
+      RouteFigures metrics,
       Duration admissionWait,
-      Semaphore streams) {
+      Semaphore streamPermits) {
     this.route = route;
     this.client = client;
-    this.figures = figures;
-    this.streams = streams;
+    this.metrics = metrics;
+    this.streamPermits = streamPermits;
     this.admissionWait = admissionWait;
-    this.places = new Semaphore(route.maxConcurrent(), true);
+    this.requestPermits = new Semaphore(route.maxConcurrent(), true);
   }
 
   Route route() {
     return route;
   }
 
-  RouteFigures figures() {
-    return figures;
+  RouteFigures metrics() {
+    return metrics;
   }
 
   /**
-   * Takes one of the route's places, so that a slow service cannot take all threads. As many
-   * requests as there are places may wait for one.
+   * Acquires one of the route's permits, which keep a slow service from occupying all threads. At
+   * most as many requests may wait as there are permits.
    *
    * @throws ProblemException 503 {@code overloaded}
    */
-  Place admit() {
-    if (!takePlace()) {
+  Permit acquirePermit() {
+    if (!tryAcquirePermit()) {
       throw new ProblemException(
           IdempotencyProblem.OVERLOADED, "Too many requests are waiting for this service.");
     }
-    return new Place();
+    return new Permit();
   }
 
   static ProblemException tooManyStreams() {
@@ -65,31 +65,32 @@ final class Service implements AutoCloseable {
         "This node has justonce.gateway.max-streams uploads, downloads and event streams open.");
   }
 
-  /** The right of one request to a thread. */
-  final class Place implements AutoCloseable {
+  /** Allows one request to occupy a server thread until the permit is closed. */
+  final class Permit implements AutoCloseable {
 
-    private Semaphore taken = places;
+    private Semaphore semaphore = requestPermits;
 
-    /** Trades it for one of the node's streams, which may last; false if all are taken. */
-    boolean becomeStream() {
-      if (!streams.tryAcquire()) {
+    /** Exchanges the route's permit for a long-lived stream permit, if the node has one free. */
+    boolean trySwitchToStream() {
+      if (!streamPermits.tryAcquire()) {
         return false;
       }
-      taken.release();
-      taken = streams;
+      semaphore.release();
+      semaphore = streamPermits;
       return true;
     }
 
     @Override
     public void close() {
-      taken.release();
+      semaphore.release();
     }
   }
 
-  private boolean takePlace() {
-    Duration wait = places.getQueueLength() < route.maxConcurrent() ? admissionWait : Duration.ZERO;
+  private boolean tryAcquirePermit() {
+    Duration wait =
+        requestPermits.getQueueLength() < route.maxConcurrent() ? admissionWait : Duration.ZERO;
     try {
-      return places.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS);
+      return requestPermits.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -97,28 +98,27 @@ final class Service implements AutoCloseable {
   }
 
   /** Sends the request to the service. The first of several failures in a row is logged. */
-  ServiceResponse send(ServiceRequest request) throws NoAnswerException {
-    long begun = System.nanoTime();
+  ServiceResponse send(ServiceRequest request) throws NoResponseException {
+    long startNanos = System.nanoTime();
     try {
-      ServiceResponse answer = client.send(route.url(), request);
-      if (failing.compareAndSet(true, false)) {
+      ServiceResponse response = client.send(route.url(), request);
+      if (isFailing.compareAndSet(true, false)) {
         LOG.info("The service of " + route + " answers again");
       }
-      return answer;
-    } catch (NoAnswerException e) {
-      if (failing.compareAndSet(false, true)) {
+      return response;
+    } catch (NoResponseException e) {
+      if (isFailing.compareAndSet(false, true)) {
         LOG.warn("The service of " + route + " gave no answer: " + Log.line(e.getMessage()));
       }
       throw e;
     } finally {
-      figures.took(Duration.ofNanos(System.nanoTime() - begun));
+      metrics.recordServiceTime(Duration.ofNanos(System.nanoTime() - startNanos));
     }
   }
 
-  /** Sends the request to the login check. */
-  StoredAnswer check(URI authUrl, ServiceRequest request) throws NoAnswerException {
+  StoredAnswer sendLoginCheck(URI authUrl, ServiceRequest request) throws NoResponseException {
     try (ServiceResponse response = client.send(authUrl, request)) {
-      return response.whole().orElse(response.head());
+      return response.readFully().orElse(response.head());
     }
   }
 

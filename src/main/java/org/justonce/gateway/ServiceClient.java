@@ -14,52 +14,52 @@ import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.io.CloseMode;
-import org.justonce.gateway.NoAnswerException.Kind;
+import org.justonce.gateway.NoResponseException.Kind;
 import org.justonce.outbound.OutboundClients;
 import org.justonce.outbound.OutboundProxy;
 
 /**
- * The connections of one route. Sends each request once and as it is: no redirect is followed, no
- * cookie kept, nothing decoded.
+ * The HTTP client of one route. It sends each request once and unchanged, and does not follow
+ * redirects, keep cookies or decompress.
  */
 final class ServiceClient implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** A stream may be silent for this much longer than the route's timeout. */
-  private static final Duration MORE_SILENCE = Duration.ofSeconds(30);
+  /** A stream may be idle for this much longer than the route's timeout. */
+  private static final Duration EXTRA_IDLE_TIME = Duration.ofSeconds(30);
 
   private final Route route;
-  private final int maxBytes;
+  private final int maxBufferedBytes;
   private final ScheduledExecutorService deadlines;
   private final CloseableHttpClient http;
 
-  /** Keeps bodies of up to so many bytes. */
   ServiceClient(
-      Route route, int maxBytes, ScheduledExecutorService deadlines, OutboundProxy proxy) {
+      Route route, int maxBufferedBytes, ScheduledExecutorService deadlines, OutboundProxy proxy) {
     this.route = route;
-    this.maxBytes = maxBytes;
+    this.maxBufferedBytes = maxBufferedBytes;
     this.deadlines = deadlines;
     HttpClientBuilder builder =
         OutboundClients.on(
-                OutboundClients.pool(CONNECT_TIMEOUT, route.timeout().plus(MORE_SILENCE)).build(),
+                OutboundClients.pool(CONNECT_TIMEOUT, route.timeout().plus(EXTRA_IDLE_TIME))
+                    .build(),
                 proxy)
             .setRequestExecutor(new TimedBody.Recorder())
             .disableDefaultUserAgent();
     if (route.atMostOnce()) {
-      // a request on a connection that the service closes in that instant would stay unknown
+      // If the service closed a reused connection just as we sent, the effect would be unknown.
       builder.setConnectionReuseStrategy((request, response, context) -> false);
     }
     this.http = builder.build();
   }
 
   /**
-   * Sends the request, and waits for the head of the response. The route's timeout runs on for its
-   * body.
+   * Sends the request and waits for the response headers. The route's timeout keeps running while
+   * the body is read.
    *
-   * @param server of which scheme, host and port count
+   * @param server provides the scheme, host and port; its path is ignored
    */
-  ServiceResponse send(URI server, ServiceRequest request) throws NoAnswerException {
+  ServiceResponse send(URI server, ServiceRequest request) throws NoResponseException {
     HttpUriRequestBase call = new HttpUriRequestBase(request.method(), server);
     call.setPath(request.target());
     request.headers().forEach(header -> call.addHeader(header.name(), header.value()));
@@ -73,11 +73,12 @@ final class ServiceClient implements AutoCloseable {
       }
       ClassicHttpResponse response =
           http.executeOpen(new HttpHost(call.getScheme(), call.getAuthority()), call, context);
-      return new ServiceResponse(call, response, TimedBody.of(context), deadline, maxBytes);
+      return new ServiceResponse(call, response, TimedBody.of(context), deadline, maxBufferedBytes);
     } catch (IOException | RuntimeException e) {
       deadline.cancel(false);
-      Kind sent = call.isCancelled() ? Kind.TIMEOUT : Kind.BROKEN;
-      throw new NoAnswerException(OutboundClients.wasSent(context) ? sent : Kind.UNREACHABLE, e);
+      Kind failureIfSent = call.isCancelled() ? Kind.TIMEOUT : Kind.BROKEN;
+      throw new NoResponseException(
+          OutboundClients.wasSent(context) ? failureIfSent : Kind.UNREACHABLE, e);
     }
   }
 

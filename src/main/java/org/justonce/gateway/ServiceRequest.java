@@ -4,7 +4,7 @@ import java.util.List;
 import org.justonce.idempotency.StoredAnswer.Header;
 
 /**
- * What is sent to a service.
+ * An HTTP request from the gateway to a service.
  *
  * @param target path and query, percent-encoded
  */

@@ -14,13 +14,15 @@ import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.justonce.gateway.NoAnswerException.Kind;
+import org.justonce.gateway.NoResponseException.Kind;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.idempotency.StoredAnswer.Header;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Log;
 
-/** A response whose head has come. What is read of its body is kept, up to a limit. */
+/**
+ * A service's response whose headers have arrived. Its body is buffered, up to a limit, as read.
+ */
 final class ServiceResponse implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 1 << 16;
@@ -31,8 +33,8 @@ final class ServiceResponse implements AutoCloseable {
   private final int maxBytes;
   private final StoredAnswer head;
   private final TimedBody body;
-  private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
-  private final byte[] buffer;
+  private final ByteArrayOutputStream bufferedBody = new ByteArrayOutputStream();
+  private final byte[] chunk;
   private long receivedBytes;
   private boolean hasEnded;
   private boolean hasTimedOut;
@@ -48,113 +50,116 @@ final class ServiceResponse implements AutoCloseable {
     this.deadline = deadline;
     this.maxBytes = maxBytes;
     this.body = body;
-    this.buffer = new byte[length() < 0 ? BUFFER_BYTES : (int) Math.min(length(), BUFFER_BYTES)];
-    this.hasEnded = length() == 0;
+    this.chunk =
+        new byte
+            [contentLength() < 0 ? BUFFER_BYTES : (int) Math.min(contentLength(), BUFFER_BYTES)];
+    this.hasEnded = contentLength() == 0;
     this.head =
         new StoredAnswer(
             response.getCode(),
             Stream.of(response.getHeaders())
-                .map(one -> new Header(one.getName(), Objects.toString(one.getValue(), "")))
+                .map(
+                    header -> new Header(header.getName(), Objects.toString(header.getValue(), "")))
                 .toList(),
             new byte[0]);
   }
 
-  /** Without the body. */
+  /** The status and headers, with an empty body. */
   StoredAnswer head() {
     return head;
   }
 
-  /** Of the body; negative if the service does not tell. */
-  long length() {
+  /** Returns a negative number if the length is unknown. */
+  long contentLength() {
     return response.getEntity() == null ? 0 : response.getEntity().getContentLength();
   }
 
   /** Whether the body is known to be within the limit. */
   boolean isSmall() {
-    return length() >= 0 && length() <= maxBytes;
+    return contentLength() >= 0 && contentLength() <= maxBytes;
   }
 
-  /** From now on only silence ends it. */
-  void liftDeadline() {
+  /** Cancels the route's timeout, so that only the idle timeout still applies. */
+  void cancelDeadline() {
     deadline.cancel(false);
   }
 
   /**
-   * Reads on for at most this time, and returns whether {@link #whole} would now return at once. It
-   * leaves time to {@link #liftDeadline}.
+   * Reads for at most the given time, and returns whether the body has ended or exceeded the limit.
+   * Uses at most half the time to the deadline, so that {@link #cancelDeadline} can follow.
    */
-  boolean arrivesWithin(Duration time) throws NoAnswerException {
-    long end =
+  boolean arrivesWithin(Duration time) throws NoResponseException {
+    long endNanos =
         System.nanoTime() + Math.min(time.toNanos(), deadline.getDelay(TimeUnit.NANOSECONDS) / 2);
-    while (isArriving()) {
-      long leftMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-      if (leftMs <= 0) {
+    while (isBuffering()) {
+      long remainingMs = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
+      if (remainingMs <= 0) {
         return false;
       }
-      read(leftMs);
+      read(remainingMs);
     }
     return true;
   }
 
-  /** Reads on to the end; empty if the body is larger than the limit. */
-  Optional<StoredAnswer> whole() throws NoAnswerException {
-    while (isArriving()) {
+  /** Reads the rest of the body. Returns empty if the body exceeds the limit. */
+  Optional<StoredAnswer> readFully() throws NoResponseException {
+    while (isBuffering()) {
       read(0);
     }
-    return kept();
+    return bufferedResponse();
   }
 
-  private Optional<StoredAnswer> kept() {
-    return kept.size() <= maxBytes
-        ? Optional.of(new StoredAnswer(head.status(), head.headers(), kept.toByteArray()))
+  private Optional<StoredAnswer> bufferedResponse() {
+    return bufferedBody.size() <= maxBytes
+        ? Optional.of(new StoredAnswer(head.status(), head.headers(), bufferedBody.toByteArray()))
         : Optional.empty();
   }
 
   /**
-   * Passes the body on as it comes, from its beginning.
+   * Copies the body from its beginning to the caller as it arrives.
    *
-   * @param beforeEnd gets what {@link #whole} returns as soon as that is known, once, and before
-   *     the caller gets the bytes that made it known
+   * @param beforeEnd called once with the result of {@link #readFully} when a chunk ends the body
+   *     or exceeds the limit, before the caller receives that chunk
    * @throws IOException when the caller is gone
    */
   void copyTo(OutputStream caller, Consumer<Optional<StoredAnswer>> beforeEnd)
-      throws NoAnswerException, IOException {
-    kept.writeTo(caller);
+      throws NoResponseException, IOException {
+    bufferedBody.writeTo(caller);
     while (!hasEnded) {
       caller.flush();
-      boolean wasArriving = isArriving();
+      boolean wasBuffering = isBuffering();
       int count = read(0);
-      if (wasArriving && !isArriving()) {
-        beforeEnd.accept(kept());
+      if (wasBuffering && !isBuffering()) {
+        beforeEnd.accept(bufferedResponse());
       }
-      caller.write(buffer, 0, count);
+      caller.write(chunk, 0, count);
     }
   }
 
-  private boolean isArriving() {
-    return !hasEnded && kept.size() <= maxBytes;
+  private boolean isBuffering() {
+    return !hasEnded && bufferedBody.size() <= maxBytes;
   }
 
   /** With a timeout of 0, only the route's limits end the wait. */
-  private int read(long timeoutMs) throws NoAnswerException {
+  private int read(long timeoutMs) throws NoResponseException {
     try {
-      int count = timeoutMs > 0 ? body.read(buffer, timeoutMs) : body.bytes().read(buffer);
+      int count = timeoutMs > 0 ? body.read(chunk, timeoutMs) : body.bytes().read(chunk);
       hasTimedOut |= count == 0;
-      if (count > 0 && isArriving()) {
-        kept.write(buffer, 0, count);
+      if (count > 0 && isBuffering()) {
+        bufferedBody.write(chunk, 0, count);
       }
       receivedBytes += Math.max(count, 0);
-      hasEnded = count < 0 || receivedBytes == length();
+      hasEnded = count < 0 || receivedBytes == contentLength();
       return Math.max(count, 0);
     } catch (IOException | RuntimeException e) {
-      // a subscription to events ends by silence
+      // An idle timeout is the normal end of an event stream, and is not logged.
       if (!(e instanceof SocketTimeoutException
-          && length() < 0
+          && contentLength() < 0
           && KeyHeader.isSafe(call.getMethod()))) {
         Log.of(ServiceResponse.class)
             .warn("A response of " + call.getAuthority() + " broke off: " + Log.line(e.toString()));
       }
-      throw new NoAnswerException(call.isCancelled() ? Kind.TIMEOUT : Kind.BROKEN, e);
+      throw new NoResponseException(call.isCancelled() ? Kind.TIMEOUT : Kind.BROKEN, e);
     }
   }
 
@@ -162,7 +167,7 @@ final class ServiceResponse implements AutoCloseable {
   public void close() {
     deadline.cancel(false);
     if (!hasEnded || hasTimedOut) {
-      // or closing it would read the rest; after a timeout, trailers may be left on the connection
+      // Drop the connection: closing would read the rest, and a timeout may leave trailers unread.
       call.cancel();
     }
     IOUtils.closeQuietly(response);

@@ -1,6 +1,6 @@
 package org.justonce.gateway;
 
-/** The gateway's store did not confirm a step. */
+/** Thrown when the gateway's store does not confirm an operation, which may still have happened. */
 final class StoreDownException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -1,11 +1,11 @@
 package org.justonce.gateway;
 
 /**
- * What is wrong with a store.
+ * A fault that a health check found in the gateway's idempotency store.
  *
- * @param cause for the log
- * @param isFailure whether new keys are rejected; otherwise they are taken, but a crash could lose
- *     them
+ * @param cause a description for the log
+ * @param isFailure true if the store rejects new keys; false if it accepts keys but could lose them
+ *     in a crash
  */
 record StoreFault(String cause, boolean isFailure) {
 

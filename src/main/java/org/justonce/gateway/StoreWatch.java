@@ -16,13 +16,14 @@ final class StoreWatch {
   }
 
   void check(GatewayStore store) {
-    Optional<StoreFault> found = store.fault().filter(any -> any.isFailure() || checksPersistence);
-    if (!found.equals(fault)) {
-      found.ifPresentOrElse(
-          news -> LOG.warn("The gateway is degraded: " + Log.line(news.cause())),
+    Optional<StoreFault> currentFault =
+        store.fault().filter(candidate -> candidate.isFailure() || checksPersistence);
+    if (!currentFault.equals(fault)) {
+      currentFault.ifPresentOrElse(
+          newFault -> LOG.warn("The gateway is degraded: " + Log.line(newFault.cause())),
           () -> LOG.info("The gateway is no longer degraded"));
     }
-    fault = found;
+    fault = currentFault;
   }
 
   boolean isDegraded() {

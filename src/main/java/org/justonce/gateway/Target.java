@@ -9,18 +9,18 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
 /**
- * What a request to the gateway asks for, as it was sent.
+ * The route, path and query of a request to the gateway, not decoded.
  *
  * @param route the name after {@code /gateway/}
- * @param path what follows it: empty, or beginning with a slash
+ * @param path the rest of the path: empty, or beginning with a slash
  * @param query null for none
  */
 record Target(String route, String path, String query) {
 
   private static final Pattern PATH = Pattern.compile("/gateway/([a-z0-9-]{1,32})(/.*)?");
 
-  /** A dot segment in any spelling by which a service could leave the path of its route. */
-  private static final Pattern DOTS =
+  /** Matches "." or ".." in any encoding, by which a caller could escape the route's base path. */
+  private static final Pattern DOT_SEGMENT =
       Pattern.compile(
           "(?:/|\\\\|%(?:25)*(?:2f|5c))(?:\\.|%(?:25)*2e){1,2}(?:$|[/\\\\;#]|%(?:25)*(?:2f|5c|3b|3f|23|00))",
           Pattern.CASE_INSENSITIVE);
@@ -28,13 +28,13 @@ record Target(String route, String path, String query) {
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   /**
-   * Reads it; empty if the path names no route.
+   * Parses a request's target. Returns empty if the path has no route name.
    *
-   * @param path below the context root, not decoded
+   * @param path the undecoded path after the context root
    * @throws ProblemException 400 {@code invalid-parameter} for a path with {@code .} or {@code ..}
    */
-  static Optional<Target> of(String path, String query) {
-    if (DOTS.matcher(path).find()) {
+  static Optional<Target> parse(String path, String query) {
+    if (DOT_SEGMENT.matcher(path).find()) {
       throw new ProblemException(
           CommonProblem.INVALID_PARAMETER, "The path must have no segment '.' or '..'.");
     }
@@ -45,28 +45,28 @@ record Target(String route, String path, String query) {
         : Optional.empty();
   }
 
-  /** Path and query at a service whose URL has this path. */
-  String below(String base) {
-    String whole = (base + path).isEmpty() ? "/" : base + path;
-    String target = query == null ? whole : whole + "?" + query;
-    // a server that does not decode raw bytes gives a char for each
+  /** Returns the path and query to request from a service with the given base path. */
+  String resolveAgainst(String basePath) {
+    String fullPath = (basePath + path).isEmpty() ? "/" : basePath + path;
+    String target = query == null ? fullPath : fullPath + "?" + query;
+    // A server that does not decode the request line yields one char per byte.
     boolean isRaw = target.chars().allMatch(c -> c <= 0xFF);
-    return escaped(
+    return percentEncode(
         target.getBytes(isRaw ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8), '#');
   }
 
-  /** A name as a header can carry it: {@code %} and all but visible ASCII percent-encoded. */
-  static String encoded(String name) {
-    return escaped(name.getBytes(StandardCharsets.UTF_8), '%');
+  /** Percent-encodes {@code %} and every character that is not visible ASCII. */
+  static String encodeForHeader(String name) {
+    return percentEncode(name.getBytes(StandardCharsets.UTF_8), '%');
   }
 
-  private static String escaped(byte[] text, char alsoThis) {
+  private static String percentEncode(byte[] text, char extraReserved) {
     StringBuilder escaped = new StringBuilder();
-    for (byte one : text) {
-      if (one > ' ' && one <= '~' && one != alsoThis) {
-        escaped.append((char) one);
+    for (byte octet : text) {
+      if (octet > ' ' && octet <= '~' && octet != extraReserved) {
+        escaped.append((char) octet);
       } else {
-        escaped.append('%').append(HEX.toHexDigits(one));
+        escaped.append('%').append(HEX.toHexDigits(octet));
       }
     }
     return escaped.toString();

@@ -13,41 +13,40 @@ import org.apache.hc.core5.http.protocol.HttpContext;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * The body of a response, which can be read on after a read has timed out. The stream that the HTTP
- * client hands out would close the connection then. The connection returns to the pool only when
- * the response is closed.
+ * A response body that stays readable after a read times out, whereas the HTTP client's own stream
+ * would close the connection. The connection returns to the pool only when the response is closed.
  */
 record TimedBody(InputStream bytes, HttpClientConnection connection) {
 
-  /** Of the last response that a {@link Recorder} has received in this context. */
+  /** Returns the body that a {@link Recorder} last saved in the context. */
   static TimedBody of(HttpContext context) {
     return (TimedBody) context.getAttribute(TimedBody.class.getName());
   }
 
-  /** As {@link InputStream#read(byte[])}, but 0 if nothing comes in time. */
+  /** Reads like {@link InputStream#read(byte[])}, but returns 0 on a timeout. */
   int read(byte[] buffer, long timeoutMs) throws IOException {
-    Timeout usual = connection.getSocketTimeout();
+    Timeout originalTimeout = connection.getSocketTimeout();
     connection.setSocketTimeout(Timeout.ofMilliseconds(timeoutMs));
     try {
       return bytes.read(buffer);
     } catch (SocketTimeoutException e) {
       return 0;
     } finally {
-      connection.setSocketTimeout(usual);
+      connection.setSocketTimeout(originalTimeout);
     }
   }
 
-  /** Leaves the body of each response in its context. */
+  /** Saves the raw body of each response in the request's context. */
   static final class Recorder extends HttpRequestExecutor {
 
     @Override
     public ClassicHttpResponse execute(
         ClassicHttpRequest request,
         HttpClientConnection connection,
-        HttpResponseInformationCallback informed,
+        HttpResponseInformationCallback callback,
         HttpContext context)
         throws IOException, HttpException {
-      ClassicHttpResponse response = super.execute(request, connection, informed, context);
+      ClassicHttpResponse response = super.execute(request, connection, callback, context);
       InputStream bytes =
           response.getEntity() == null
               ? InputStream.nullInputStream()

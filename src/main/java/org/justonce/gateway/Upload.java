@@ -19,8 +19,8 @@ import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
 /**
- * The body of a request, whole before the key is claimed: in memory, or in a temporary file if it
- * is large. One thread reads it, one time after the other.
+ * A request body, received completely before the key is claimed. It is held in memory and, if
+ * large, in a temporary file. It can be read repeatedly, but not concurrently.
  */
 final class Upload implements AutoCloseable {
 
@@ -28,25 +28,26 @@ final class Upload implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
-  private final byte[] start;
+  private final byte[] memoryPart;
   private long length;
-  private FileChannel rest;
-  private Runnable end = () -> {};
+  private FileChannel overflowFile;
+  private Runnable releasePermit = () -> {};
 
-  Upload(byte[] start) {
-    this.start = start;
-    this.length = start.length;
+  Upload(byte[] memoryPart) {
+    this.memoryPart = memoryPart;
+    this.length = memoryPart.length;
   }
 
   /**
-   * Reads it.
+   * Reads the body of the request.
    *
-   * @param inMemory bytes up to which it needs no file
-   * @param streams of which one with a file takes one
+   * @param maxMemoryBytes the size above which the body overflows to a file
+   * @param streamPermits a body that needs a file holds one of these permits until it is closed
    * @throws ProblemException 400 {@code unreadable-body}; 413 above the limit; 415; 503 {@code
    *     overloaded}
    */
-  static Upload of(HttpServletRequest request, int inMemory, long limit, Semaphore streams)
+  static Upload receive(
+      HttpServletRequest request, int maxMemoryBytes, long maxBytes, Semaphore streamPermits)
       throws IOException {
     String coding = request.getHeader("Transfer-Encoding");
     if (coding != null && !coding.strip().equalsIgnoreCase("chunked")) {
@@ -54,15 +55,15 @@ final class Upload implements AutoCloseable {
           CommonProblem.UNSUPPORTED_MEDIA_TYPE, "The only supported Transfer-Encoding is chunked.");
     }
     InputStream in = request.getInputStream();
-    Upload upload = new Upload(read(in, (int) Math.min(inMemory, limit)));
+    Upload upload = new Upload(read(in, (int) Math.min(maxMemoryBytes, maxBytes)));
     try {
-      for (byte[] more = read(in, 1); more.length > 0; more = read(in, BUFFER_BYTES)) {
-        if (Math.max(upload.length + more.length, request.getContentLengthLong()) > limit) {
+      for (byte[] chunk = read(in, 1); chunk.length > 0; chunk = read(in, BUFFER_BYTES)) {
+        if (Math.max(upload.length + chunk.length, request.getContentLengthLong()) > maxBytes) {
           throw new ProblemException(
               CommonProblem.PAYLOAD_TOO_LARGE,
-              "A request body may have at most " + limit + " bytes.");
+              "A request body may have at most " + maxBytes + " bytes.");
         }
-        upload.append(more, streams);
+        upload.append(chunk, streamPermits);
       }
       if (request.getContentLengthLong() >= 0 && request.getContentLengthLong() != upload.length) {
         throw new ProblemException(
@@ -84,23 +85,23 @@ final class Upload implements AutoCloseable {
     }
   }
 
-  private void append(byte[] more, Semaphore streams) {
+  private void append(byte[] chunk, Semaphore streamPermits) {
     try {
-      if (rest == null) {
-        if (!streams.tryAcquire()) {
+      if (overflowFile == null) {
+        if (!streamPermits.tryAcquire()) {
           throw Service.tooManyStreams();
         }
-        end = streams::release;
-        // on Unix it loses its name at once, so that a killed node leaves nothing behind
-        rest =
+        releasePermit = streamPermits::release;
+        // On Unix the file is unlinked at once, so a killed node leaves nothing behind.
+        overflowFile =
             FileChannel.open(
                 Files.createTempFile("justonce-upload", null),
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);
       }
-      Channels.newOutputStream(rest).write(more);
-      length += more.length;
+      Channels.newOutputStream(overflowFile).write(chunk);
+      length += chunk.length;
     } catch (IOException e) {
       Log.of(Upload.class).warn("Cannot write an upload to a temporary file", e);
       throw new ProblemException(
@@ -112,23 +113,23 @@ final class Upload implements AutoCloseable {
     return length;
   }
 
-  /** Empty if it is too large for memory. */
+  /** Returns the body, or empty if it overflowed to a file. */
   Optional<byte[]> bytes() {
-    return rest == null ? Optional.of(start) : Optional.empty();
+    return overflowFile == null ? Optional.of(memoryPart) : Optional.empty();
   }
 
-  /** From its beginning. */
+  /** Opens the body at its beginning. */
   InputStream open() throws IOException {
-    InputStream first = new ByteArrayInputStream(start);
-    return rest == null
+    InputStream first = new ByteArrayInputStream(memoryPart);
+    return overflowFile == null
         ? first
         : new SequenceInputStream(
-            first, CloseShieldInputStream.wrap(Channels.newInputStream(rest.position(0))));
+            first, CloseShieldInputStream.wrap(Channels.newInputStream(overflowFile.position(0))));
   }
 
   @Override
   public void close() {
-    IOUtils.closeQuietly(rest);
-    end.run();
+    IOUtils.closeQuietly(overflowFile);
+    releasePermit.run();
   }
 }

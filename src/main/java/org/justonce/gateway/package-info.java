@@ -1,6 +1,7 @@
 /**
- * The API layer in front of other HTTP services, at {@code /gateway/<route>/}. A key is held by a
- * lease while the service works, and its answer is kept in the database or in Redis. May use {@code
- * idempotency}, {@code security}, {@code outbound}, {@code application} and {@code platform}.
+ * A reverse proxy at {@code /gateway/<route>/} that adds idempotency keys to other HTTP services. A
+ * key is leased while the service works, and the response is stored in the database or in Redis.
+ * May use {@code idempotency}, {@code security}, {@code outbound}, {@code application} and {@code
+ * platform}.
  */
 package org.justonce.gateway;

@@ -12,117 +12,118 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A column that the caller knows. In titles, letter case, blanks and punctuation make no
- * difference.
+ * A column that the caller wants to read, and the titles by which it is recognized. Matching
+ * ignores case, whitespace and punctuation.
  *
- * @param key how the caller and messages call it
- * @param required whether a file must have it
- * @param names titles that mean it
- * @param looseNames titles that mean it only in a file that has no other title for it, as
- *     "description" for a name
- * @param understands what may stand in brackets beside a name, such as a currency
- * @param hasKinds whether words behind a name count as if they stood in brackets, as in "price tax
- *     excluded"
- * @param shares whether a column that is mapped to it can still be found for another by its title
+ * @param key identifies the column in code and in error messages
+ * @param required whether a file must have the column
+ * @param names the titles that identify the column
+ * @param fallbackNames titles that match only if none of {@code names} does, such as "description"
+ * @param understands accepts the qualifiers that may follow a name, as in "Price (EUR)"
+ * @param allowsSuffix whether a qualifier needs no brackets, as in "price tax excluded"
+ * @param shares whether a file column that the user maps to this column may also match another
+ *     column by its title
  */
 public record Column(
     String key,
     boolean required,
     Set<String> names,
-    Set<String> looseNames,
+    Set<String> fallbackNames,
     Predicate<String> understands,
-    boolean hasKinds,
+    boolean allowsSuffix,
     boolean shares) {
   private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]*)[)\\]]");
-  private static final Pattern CHANGE = Pattern.compile("[%+±]");
-  private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
+  private static final Pattern RELATIVE_CHANGE_SIGN = Pattern.compile("[%+±]");
+  private static final Pattern WORD_SEPARATOR = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
 
-  /** What a title is to a column. */
-  enum Fit {
+  /** How a title in the file matches a column. */
+  enum TitleMatch {
     NAME,
-    LOOSE_NAME,
-    /** A name with a remark that may change its meaning. */
+    FALLBACK_NAME,
+    /** The title is a known name with a qualifier that may change its meaning. */
     UNCLEAR,
     OTHER
   }
 
   /** A column that a file must have. */
   public static Column required(String key, String... names) {
-    return new Column(key, true, allPlain(names), Set.of(), remark -> false, false, false);
+    return new Column(key, true, normalizeAll(names), Set.of(), qualifier -> false, false, false);
   }
 
   /** A column that a file may lack. */
   public static Column optional(String key, String... names) {
-    return new Column(key, false, allPlain(names), Set.of(), remark -> false, false, false);
+    return new Column(key, false, normalizeAll(names), Set.of(), qualifier -> false, false, false);
   }
 
   public Column loosely(String... titles) {
-    return new Column(key, required, names, allPlain(titles), understands, hasKinds, shares);
+    return new Column(
+        key, required, names, normalizeAll(titles), understands, allowsSuffix, shares);
   }
 
-  public Column understanding(Predicate<String> remark) {
-    return new Column(key, required, names, looseNames, remark, hasKinds, shares);
+  public Column understanding(Predicate<String> filter) {
+    return new Column(key, required, names, fallbackNames, filter, allowsSuffix, shares);
   }
 
   public Column withKinds() {
-    return new Column(key, required, names, looseNames, understands, true, shares);
+    return new Column(key, required, names, fallbackNames, understands, true, shares);
   }
 
   public Column sharing() {
-    return new Column(key, required, names, looseNames, understands, hasKinds, true);
+    return new Column(key, required, names, fallbackNames, understands, allowsSuffix, true);
   }
 
-  Fit fit(String title) {
+  TitleMatch match(String title) {
     String text = Normalizer.normalize(title, Normalizer.Form.NFKC);
-    // "In stock?" is a question, and no count
+    // "In stock?" is a yes/no column, not a quantity.
     if (text.contains("?") && !understands.test("?")) {
-      return Fit.OTHER;
+      return TitleMatch.OTHER;
     }
-    if (CHANGE.matcher(text).find() && isName(text)) {
-      return Fit.UNCLEAR;
+    if (RELATIVE_CHANGE_SIGN.matcher(text).find() && isName(text)) {
+      return TitleMatch.UNCLEAR;
     }
-    if (names.contains(plain(text)) && !hasKinds) {
-      return Fit.NAME;
+    if (names.contains(plain(text)) && !allowsSuffix) {
+      return TitleMatch.NAME;
     }
-    String bare = BRACKETS.matcher(text).replaceAll(" ");
-    List<String> remarks =
+    String withoutBrackets = BRACKETS.matcher(text).replaceAll(" ");
+    List<String> qualifiers =
         new ArrayList<>(BRACKETS.matcher(text).results().map(found -> found.group(1)).toList());
-    if (hasKinds && !isName(bare)) {
-      for (int end : NO_LETTER.matcher(bare).results().map(MatchResult::start).toList()) {
-        if (isName(bare.substring(0, end))) {
-          remarks.add(bare.substring(end));
-          return fit(bare.substring(0, end), remarks);
+    if (allowsSuffix && !isName(withoutBrackets)) {
+      for (int end :
+          WORD_SEPARATOR.matcher(withoutBrackets).results().map(MatchResult::start).toList()) {
+        if (isName(withoutBrackets.substring(0, end))) {
+          qualifiers.add(withoutBrackets.substring(end));
+          return match(withoutBrackets.substring(0, end), qualifiers);
         }
       }
     }
-    return isName(bare) ? fit(bare, remarks) : Fit.OTHER;
+    return isName(withoutBrackets) ? match(withoutBrackets, qualifiers) : TitleMatch.OTHER;
   }
 
-  private Fit fit(String name, List<String> remarks) {
-    if (!remarks.stream().allMatch(understands)) {
-      return Fit.UNCLEAR;
+  private TitleMatch match(String name, List<String> qualifiers) {
+    if (!qualifiers.stream().allMatch(understands)) {
+      return TitleMatch.UNCLEAR;
     }
-    return names.contains(plain(name)) ? Fit.NAME : Fit.LOOSE_NAME;
+    return names.contains(plain(name)) ? TitleMatch.NAME : TitleMatch.FALLBACK_NAME;
   }
 
   private boolean isName(String text) {
-    return names.contains(plain(text)) || looseNames.contains(plain(text));
+    return names.contains(plain(text)) || fallbackNames.contains(plain(text));
   }
 
-  /** Whether one of its names is a word of the title. */
+  /** Whether one word of the title is a name of this column. */
   public boolean isMentionedIn(String title) {
-    return NO_LETTER.splitAsStream(title).anyMatch(this::isName);
+    return WORD_SEPARATOR.splitAsStream(title).anyMatch(this::isName);
   }
 
-  /** What counts of a title, so that two that mean the same are equal. */
+  /** Reduces a title to its lower-case letters and digits, for comparison. */
   public static String plain(String title) {
-    return NO_LETTER
+    return WORD_SEPARATOR
         .matcher(Normalizer.normalize(title, Normalizer.Form.NFKC))
         .replaceAll("")
         .toLowerCase(Locale.ROOT);
   }
 
-  private static Set<String> allPlain(String... titles) {
+  private static Set<String> normalizeAll(String... titles) {
     return Stream.of(titles).map(Column::plain).collect(Collectors.toUnmodifiableSet());
   }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A text file, as a table with each of the separators that it can have. */
+/** A CSV file. It offers one candidate table for each separator that the file may use. */
 final class CsvFile implements RawTable.Source {
 
   /** The comma is last: in a file with one column it can be a decimal mark. */
@@ -20,12 +20,10 @@ final class CsvFile implements RawTable.Source {
   private final Path file;
   private final TextEncoding encoding;
 
-  /**
-   * @param given the encoding; null to tell it from the content
-   */
-  CsvFile(Path file, Charset given) throws IOException {
+  /** Detects the encoding from the content if {@code charset} is null. */
+  CsvFile(Path file, Charset charset) throws IOException {
     this.file = file;
-    this.encoding = TextEncoding.of(file, given);
+    this.encoding = TextEncoding.detect(file, charset);
   }
 
   @Override
@@ -34,10 +32,10 @@ final class CsvFile implements RawTable.Source {
       char[] start = new char[DECLARATION.length() + 2];
       int length = Math.max(0, reader.read(start));
       String line = new String(start, 0, length);
-      boolean declared =
+      boolean hasDeclaration =
           line.regionMatches(true, 0, DECLARATION, 0, DECLARATION.length())
               && (length == start.length - 1 || (length > 0 && isLineEnd(start[length - 1])));
-      return declared
+      return hasDeclaration
           ? List.of(table(start[DECLARATION.length()], true))
           : SEPARATORS.stream().map(separator -> table(separator, false)).toList();
     }
@@ -47,10 +45,10 @@ final class CsvFile implements RawTable.Source {
     return character == '\r' || character == '\n';
   }
 
-  private RawTable table(char separator, boolean declared) {
+  private RawTable table(char separator, boolean hasDeclaration) {
     return new RawTable() {
       @Override
-      public String place() {
+      public String displayName() {
         return "CSV, %s, %s".formatted(encoding.charset().displayName(), nameOf(separator));
       }
 
@@ -63,7 +61,7 @@ final class CsvFile implements RawTable.Source {
       public Rows open() throws IOException {
         Reader reader = encoding.open(file);
         CsvRows rows = new CsvRows(reader, separator);
-        if (declared) {
+        if (hasDeclaration) {
           rows.next();
         }
         return rows;

@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** Tells whether a separator or a quote may have moved the cells of a row. */
+/** Detects CSV rows whose cells were shifted by a stray separator or quote. */
 final class CsvLayout {
   private CsvLayout() {}
 
-  static Optional<TableProblem> fault(RawRow titles, RawRow row, char separator) {
+  static Optional<TableProblem> findProblem(RawRow titles, RawRow row, char separator) {
     int width = titles.cells().size();
     if (row.cells().stream().anyMatch(cell -> cell.text().contains("\n"))
-        && isRowByLine(row, separator, width)) {
+        && eachLineLooksLikeRow(row, separator, width)) {
       return Optional.of(
           new TableProblem(
               Code.QUOTES,
@@ -19,8 +19,8 @@ final class CsvLayout {
               "",
               "A quote opens here and closes in a later line, but these lines look like rows of their own. Delete the stray quote, or the line break."));
     }
-    // a comma also stands in numbers and names, and pushes an empty last cell out
-    int cells = separator == ',' ? row.cells().size() : filled(row);
+    // With commas, empty trailing cells count: an unquoted "1,50" may have shifted them there.
+    int cells = separator == ',' ? row.cells().size() : widthWithoutEmptyTail(row);
     return cells <= width
         ? Optional.empty()
         : Optional.of(
@@ -32,16 +32,17 @@ final class CsvLayout {
                     .formatted(cells, width)));
   }
 
-  private static boolean isRowByLine(RawRow row, char separator, int width) {
+  private static boolean eachLineLooksLikeRow(RawRow row, char separator, int width) {
     return row.cells().stream()
         .map(RawCell::text)
         .collect(Collectors.joining(String.valueOf(separator)))
         .lines()
         .filter(line -> !line.isBlank())
-        .allMatch(line -> line.chars().filter(one -> one == separator).count() >= width - 1);
+        .allMatch(
+            line -> line.chars().filter(character -> character == separator).count() >= width - 1);
   }
 
-  private static int filled(RawRow row) {
+  private static int widthWithoutEmptyTail(RawRow row) {
     int cells = row.cells().size();
     while (row.cell(cells - 1).isEmpty()) {
       cells--;

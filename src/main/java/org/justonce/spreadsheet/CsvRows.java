@@ -13,18 +13,17 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** The rows of a CSV file. Each has the number of the line in which it begins. */
+/** The rows of a CSV file, each numbered by the line on which it begins. */
 final class CsvRows implements RawTable.Rows {
 
-  /** What a decoder gives for bytes that it cannot read. */
-  private static final char UNREADABLE = '\uFFFD';
+  private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
-  private final Text text;
+  private final RowLimitingReader input;
   private final CSVParser parser;
   private final Iterator<CSVRecord> records;
 
   CsvRows(Reader reader, char separator) throws IOException {
-    text = new Text(reader);
+    input = new RowLimitingReader(reader);
     parser =
         CSVFormat.DEFAULT
             .builder()
@@ -32,51 +31,51 @@ final class CsvRows implements RawTable.Rows {
             .setIgnoreSurroundingSpaces(true)
             .setIgnoreEmptyLines(false)
             .get()
-            .parse(text);
+            .parse(input);
     records = parser.iterator();
   }
 
   @Override
   public RawRow next() throws IOException {
     int line = Math.toIntExact(parser.getCurrentLineNumber()) + 1;
-    text.beginRow();
+    input.beginRow();
     try {
       return records.hasNext() ? row(line, records.next()) : null;
     } catch (UncheckedIOException e) {
       if (e.getCause() instanceof CSVException) {
-        throw text.hasEnded ? open(line) : closedTooEarly();
+        throw input.hasEnded ? unclosedQuote(line) : textAfterClosingQuote();
       }
       throw e.getCause();
-    } catch (TooLong e) {
-      throw open(line);
+    } catch (RowTooLongException e) {
+      throw unclosedQuote(line);
     }
   }
 
   private static RawRow row(int line, CSVRecord row) {
-    if (row.size() > Limits.COLUMNS) {
+    if (row.size() > Limits.MAX_COLUMNS) {
       throw Limits.tooManyColumns(line);
     }
     List<RawCell> cells = new ArrayList<>(row.size());
     for (String cell : row) {
-      if (cell.length() > Limits.CHARACTERS) {
-        throw Limits.tooLongText(line);
+      if (cell.length() > Limits.MAX_CELL_LENGTH) {
+        throw Limits.cellTooLong(line);
       }
-      if (cell.indexOf(UNREADABLE) >= 0) {
+      if (cell.indexOf(REPLACEMENT_CHARACTER) >= 0) {
         throw TextEncoding.unreadable(line);
       }
-      cells.add(CsvText.cell(cell.replace("\r\n", "\n")));
+      cells.add(CsvText.parse(cell.replace("\r\n", "\n")));
     }
     return new RawRow(line, cells);
   }
 
-  private static TableException open(int line) {
+  private static TableException unclosedQuote(int line) {
     return new TableException(
         Code.QUOTES,
         line,
         "A quote opens here, and no quote closes the text. Add it, or delete the opening one.");
   }
 
-  private TableException closedTooEarly() {
+  private TableException textAfterClosingQuote() {
     return new TableException(
         Code.QUOTES,
         Math.toIntExact(parser.getCurrentLineNumber()),
@@ -88,35 +87,34 @@ final class CsvRows implements RawTable.Rows {
     parser.close();
   }
 
-  /** A row is longer than any that can be taken. */
-  private static final class TooLong extends RuntimeException {
+  private static final class RowTooLongException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
   }
 
-  /** Ends a row that would fill the memory, since a quote in it is not closed. */
-  private static final class Text extends FilterReader {
+  /** Limits the length of a row, so that an unclosed quote cannot exhaust the memory. */
+  private static final class RowLimitingReader extends FilterReader {
 
-    private static final int LONGEST_ROW = 2 * Limits.COLUMNS * Limits.CHARACTERS;
+    private static final int MAX_ROW_LENGTH = 2 * Limits.MAX_COLUMNS * Limits.MAX_CELL_LENGTH;
 
-    private int ofRow;
+    private int rowLength;
     private boolean hasEnded;
 
-    Text(Reader reader) {
+    RowLimitingReader(Reader reader) {
       super(reader);
     }
 
     void beginRow() {
-      ofRow = 0;
+      rowLength = 0;
     }
 
     @Override
     public int read(char[] buffer, int offset, int length) throws IOException {
       int count = super.read(buffer, offset, length);
       hasEnded = count < 0;
-      ofRow += Math.max(0, count);
-      if (ofRow > LONGEST_ROW) {
-        throw new TooLong();
+      rowLength += Math.max(0, count);
+      if (rowLength > MAX_ROW_LENGTH) {
+        throw new RowTooLongException();
       }
       return count;
     }

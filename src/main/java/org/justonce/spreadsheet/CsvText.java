@@ -3,43 +3,43 @@ package org.justonce.spreadsheet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What spreadsheets make of the texts in a CSV file, and how a text stays what it is. */
+/** Escapes and parses CSV fields, allowing for the way that spreadsheet programs treat them. */
 final class CsvText {
 
-  /** How exports keep a spreadsheet from taking a text for a number. */
-  private static final Pattern KEPT_TEXT = Pattern.compile("=\"([^\"]*)\"");
+  /** Matches {@code ="00123"}, which exports write to keep a string from becoming a number. */
+  private static final Pattern STRING_FORMULA = Pattern.compile("=\"([^\"]*)\"");
 
-  private static final String ROUNDED_FORM = "-?[0-9]([.,][0-9]+)?E\\+[0-9]{2,3}";
+  private static final String SCIENTIFIC_REGEX = "-?[0-9]([.,][0-9]+)?E\\+[0-9]{2,3}";
 
-  /** In the language of the spreadsheet, for example {@code #REF!} and {@code #BEZUG!}. */
-  private static final String ERROR_FORM = "#[\\p{Lu}0-9/]+[!?]|#N/A|#NV|#{3,}";
+  /** Matches formula errors in any language, such as {@code #REF!} and {@code #BEZUG!}. */
+  private static final String ERROR_REGEX = "#[\\p{Lu}0-9/]+[!?]|#N/A|#NV|#{3,}";
 
-  private static final Pattern ROUNDED = Pattern.compile(ROUNDED_FORM);
-  private static final Pattern ERROR = Pattern.compile(ERROR_FORM);
+  private static final Pattern SCIENTIFIC = Pattern.compile(SCIENTIFIC_REGEX);
+  private static final Pattern ERROR = Pattern.compile(ERROR_REGEX);
 
   /**
-   * A spreadsheet would calculate such a text, or it would be read as what a spreadsheet has made
-   * of another one. The apostrophes are those of texts that begin with some themselves.
+   * Matches text that would be mistaken for a formula, a rounded number or an error. Leading
+   * apostrophes match too, so that escaping is reversible.
    */
   private static final Pattern UNSAFE =
       Pattern.compile(
-          "'*([=+\\-@\uFF1D\uFF0B\uFF0D\uFF20].*|" + ROUNDED_FORM + "|" + ERROR_FORM + ")",
+          "'*([=+\\-@\uFF1D\uFF0B\uFF0D\uFF20].*|" + SCIENTIFIC_REGEX + "|" + ERROR_REGEX + ")",
           Pattern.DOTALL);
 
   private CsvText() {}
 
-  /** As it is written for spreadsheets; {@link #cell} gives the text back. */
-  static String safe(String text) {
+  /** Prefixes unsafe text with an apostrophe, which {@link #parse} removes again. */
+  static String escape(String text) {
     return UNSAFE.matcher(text).matches() ? "'" + text : text;
   }
 
-  /** Whether a spreadsheet shows it in place of a result. */
+  /** Whether the text is a formula error. */
   static boolean isError(String text) {
     return text.charAt(0) == '#' && ERROR.matcher(text).matches();
   }
 
-  static RawCell cell(String written) {
-    String text = Blanks.usual(written);
+  static RawCell parse(String field) {
+    String text = Whitespace.normalize(field);
     if (text.isEmpty()) {
       return RawCell.EMPTY;
     }
@@ -48,13 +48,15 @@ final class CsvText {
       return new RawCell(text.substring(1), RawCell.Kind.TEXT);
     }
     if (first == '=') {
-      Matcher kept = KEPT_TEXT.matcher(text);
-      return kept.matches() ? RawCell.text(kept.group(1)) : new RawCell(text, RawCell.Kind.TEXT);
+      Matcher formula = STRING_FORMULA.matcher(text);
+      return formula.matches()
+          ? RawCell.text(formula.group(1))
+          : new RawCell(text, RawCell.Kind.TEXT);
     }
     if (isError(text)) {
       return new RawCell(text, RawCell.Kind.ERROR);
     }
     return new RawCell(
-        text, ROUNDED.matcher(text).matches() ? RawCell.Kind.LOST_DIGITS : RawCell.Kind.TEXT);
+        text, SCIENTIFIC.matcher(text).matches() ? RawCell.Kind.LOST_DIGITS : RawCell.Kind.TEXT);
   }
 }

@@ -16,7 +16,7 @@ import java.util.Locale;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 
-/** CSV in UTF-8 with a byte order mark, without which Excel takes another encoding. */
+/** Writes CSV in UTF-8 with a byte order mark, which Excel needs to recognize the encoding. */
 final class CsvWriter implements TableWriter {
 
   private final CSVPrinter out;
@@ -41,14 +41,14 @@ final class CsvWriter implements TableWriter {
       if (cell instanceof Number number) {
         out.print(new BigDecimal(number.toString()).toPlainString().replace('.', decimalMark));
       } else if (cell instanceof OffsetDateTime time) {
-        // its own text would leave out seconds that are 0
+        // OffsetDateTime.toString() would omit the seconds when they are 0.
         out.print(
             time.toLocalDateTime()
                 .toInstant(ZoneOffset.UTC)
                 .toString()
                 .replace("Z", time.getOffset().getId()));
       } else {
-        out.print(cell == null ? null : CsvText.safe(Blanks.strip(cell.toString())));
+        out.print(cell == null ? null : CsvText.escape(Whitespace.strip(cell.toString())));
       }
     }
     out.println();

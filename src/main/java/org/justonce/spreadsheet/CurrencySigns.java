@@ -9,27 +9,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How people write a currency beside an amount. */
+/** Recognizes the symbols and codes that people write next to an amount. */
 public final class CurrencySigns {
 
   private static final Map<Currency, Set<String>> SIGNS = new ConcurrentHashMap<>();
 
-  /** Behind the amount, where the sign of the language stands before it. */
-  private static final Map<String, String> IN_WORDS =
+  /** Currency words that follow the amount and that the JDK's locale data lacks. */
+  private static final Map<String, String> SUFFIXES =
       Map.of("JPY", "円", "CNY", "元", "TWD", "元", "KRW", "원", "RUB", "руб.");
 
   private CurrencySigns() {}
 
-  /** Whether it names this currency; nothing names every currency. */
+  /** Whether the sign denotes the currency. An empty sign matches every currency. */
   public static boolean name(String sign, Currency currency) {
     return sign.isEmpty()
         || sign.equalsIgnoreCase(currency.getCurrencyCode())
-        || sign.equals(IN_WORDS.get(currency.getCurrencyCode()))
-        || SIGNS.computeIfAbsent(currency, CurrencySigns::signs).contains(sign);
+        || sign.equals(SUFFIXES.get(currency.getCurrencyCode()))
+        || SIGNS.computeIfAbsent(currency, CurrencySigns::localSigns).contains(sign);
   }
 
-  /** Those of the countries that pay with it. */
-  private static Set<String> signs(Currency currency) {
+  /** The symbols of the currency in the countries that use it. */
+  private static Set<String> localSigns(Currency currency) {
     Set<String> countries = Set.of(Locale.getISOCountries());
     return Stream.of(Locale.getAvailableLocales())
         .filter(locale -> countries.contains(locale.getCountry()))

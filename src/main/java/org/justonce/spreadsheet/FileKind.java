@@ -12,60 +12,60 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** Tells from the content what kind of file it is; the name says little. */
+/** File types, detected by their first bytes because file names are unreliable. */
 enum FileKind {
   ZIP("PK\u0003\u0004", ""),
   EMPTY_ZIP("PK\u0005\u0006", "an empty archive"),
   OLD_OFFICE("\u00D0\u00CF\u0011\u00E0", "an old Excel file (.xls)"),
   PDF("%PDF", "a PDF document"),
   RICH_TEXT("{\\rtf", "a text document"),
-  PACKED("\u001F\u008B", "a packed archive"),
+  GZIP("\u001F\u008B", "a packed archive"),
   PNG("\u0089PNG", "a picture"),
   JPEG("\u00FF\u00D8\u00FF", "a picture");
 
-  private static final int START = 4096;
+  private static final int PREFIX_BYTES = 4096;
   private static final String ADVICE = " Open it and save it as .xlsx or CSV.";
 
-  private static final Pattern BEFORE_TEXT =
+  private static final Pattern BOM_AND_WHITESPACE =
       Pattern.compile("^(\u00EF\u00BB\u00BF|\u00FF\u00FE|\u00FE\u00FF)?\\s*");
   private static final Pattern WEB_PAGE =
       Pattern.compile("<(!--|(!doctype|html|head|body|meta|style|table|div)\\b)");
 
-  /** The name of the part with the content of a protected file. */
-  private static final String PROTECTED =
+  /** Occurs in Office files that are protected with a password. */
+  private static final String ENCRYPTED_STREAM_NAME =
       new String("EncryptedPackage".getBytes(UTF_16LE), ISO_8859_1);
 
   private final String signature;
-  private final String name;
+  private final String description;
 
-  FileKind(String signature, String name) {
+  FileKind(String signature, String description) {
     this.signature = signature;
-    this.name = name;
+    this.description = description;
   }
 
   /**
-   * Opens it as a table.
+   * Opens a CSV or xlsx file.
    *
-   * @param encoding of a CSV file; null to tell it from the content
-   * @throws TableException if it is none
+   * @param encoding the encoding of a CSV file; null to detect it
+   * @throws TableException if the file has another type, or is too large or unreadable
    */
   static RawTable.Source open(Path file, Charset encoding) throws IOException {
-    if (Files.size(file) > Limits.BYTES) {
+    if (Files.size(file) > Limits.MAX_BYTES) {
       throw new TableException(Code.TOO_LARGE, "The file has more than 100 MB. Split it.");
     }
-    String start = start(file);
+    String prefix = readPrefix(file);
     for (FileKind kind : values()) {
-      if (start.startsWith(kind.signature)) {
+      if (prefix.startsWith(kind.signature)) {
         return kind.openAs(file);
       }
     }
-    refuseMarkup(start.replace("\0", ""));
+    rejectMarkup(prefix.replace("\0", ""));
     return new CsvFile(file, encoding);
   }
 
-  private static String start(Path file) throws IOException {
+  private static String readPrefix(Path file) throws IOException {
     try (InputStream bytes = Files.newInputStream(file)) {
-      return new String(bytes.readNBytes(START), ISO_8859_1);
+      return new String(bytes.readNBytes(PREFIX_BYTES), ISO_8859_1);
     }
   }
 
@@ -73,43 +73,42 @@ enum FileKind {
     if (this == ZIP) {
       return XlsxFile.open(file);
     }
-    if (this == OLD_OFFICE && contains(file, PROTECTED)) {
+    if (this == OLD_OFFICE && contains(file, ENCRYPTED_STREAM_NAME)) {
       throw new TableException(
           Code.PROTECTED,
           "The file is protected with a password. Open it, remove the password, and save it again.");
     }
-    throw other(name);
+    throw unsupported(description);
   }
 
-  private static void refuseMarkup(String start) {
-    String text = BEFORE_TEXT.matcher(start).replaceFirst("").toLowerCase(Locale.ROOT);
+  private static void rejectMarkup(String prefix) {
+    String text = BOM_AND_WHITESPACE.matcher(prefix).replaceFirst("").toLowerCase(Locale.ROOT);
     if (text.startsWith("<?xml") || text.startsWith("<workbook")) {
-      throw other("an XML document");
+      throw unsupported("an XML document");
     }
     if (text.startsWith("{") || text.startsWith("[{")) {
-      throw other("a JSON document");
+      throw unsupported("a JSON document");
     }
     if (WEB_PAGE.matcher(text).lookingAt()) {
-      throw other("a web page, whatever its name says");
+      throw unsupported("a web page, whatever its name says");
     }
   }
 
-  /** The file is of a kind that is not read. */
-  static TableException other(String name) {
-    return new TableException(Code.OTHER_KIND, "The file is " + name + "." + ADVICE);
+  static TableException unsupported(String description) {
+    return new TableException(Code.OTHER_KIND, "The file is " + description + "." + ADVICE);
   }
 
   private static boolean contains(Path file, String part) throws IOException {
     try (InputStream bytes = Files.newInputStream(file)) {
-      String before = "";
-      for (byte[] next = bytes.readNBytes(1 << 16);
-          next.length > 0;
-          next = bytes.readNBytes(1 << 16)) {
-        String text = before + new String(next, ISO_8859_1);
+      String overlap = "";
+      for (byte[] chunk = bytes.readNBytes(1 << 16);
+          chunk.length > 0;
+          chunk = bytes.readNBytes(1 << 16)) {
+        String text = overlap + new String(chunk, ISO_8859_1);
         if (text.contains(part)) {
           return true;
         }
-        before = text.substring(Math.max(0, text.length() - part.length()));
+        overlap = text.substring(Math.max(0, text.length() - part.length()));
       }
     }
     return false;

@@ -9,46 +9,45 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** The row of a table that has the titles, and the rows below by them; with the text above it. */
-record Header(RawTable table, RawRow titles, ColumnPlaces found, String above) {
+/** The header row of a table, which maps the cells of the rows below it to the known columns. */
+record Header(RawTable table, RawRow titles, ColumnMapping mapping, String textAbove) {
 
-  private String title(int place) {
-    return titles.cell(place).text();
+  private String title(int index) {
+    return titles.cell(index).text();
   }
 
   List<String> allTitles() {
     return titles.cells().stream().map(RawCell::text).filter(title -> !title.isEmpty()).toList();
   }
 
-  /** By key, the titles of the known columns. */
+  /** The title of each known column, by column key. */
   Map<String, String> columns() {
     Map<String, String> columns = new LinkedHashMap<>();
-    found.places().forEach((key, place) -> columns.put(key, title(place)));
+    mapping.indexes().forEach((key, index) -> columns.put(key, title(index)));
     return columns;
   }
 
-  /** A warning for each known column that the sheet hides. */
-  List<TableProblem> hiddenColumns() {
-    return found.places().values().stream()
+  List<TableProblem> hiddenColumnWarnings() {
+    return mapping.indexes().values().stream()
         .distinct()
         .filter(table::hidesColumn)
         .map(
-            place ->
+            index ->
                 new TableProblem(
                     Code.HIDDEN_COLUMN,
                     titles.number(),
-                    title(place),
+                    title(index),
                     "The column is hidden, and is read like the others."))
         .toList();
   }
 
-  /** Gives the known cells of a row to the consumer, or what is wrong with it. */
-  void read(RawRow row, RowConsumer rows) {
+  /** Passes the row's cells in the known columns, or the row's problems, to the consumer. */
+  void read(RawRow row, RowConsumer consumer) {
     if (row.isHidden()) {
       String detail = "The row is hidden, and is read like the others. Delete it to leave it out.";
-      rows.warn(new TableProblem(Code.HIDDEN_ROW, row.number(), "", detail));
+      consumer.warn(new TableProblem(Code.HIDDEN_ROW, row.number(), "", detail));
     }
-    Optional<TableProblem> ofRow =
+    Optional<TableProblem> rowProblem =
         Totals.isTotal(row)
             ? Optional.of(
                 new TableProblem(
@@ -56,47 +55,47 @@ record Header(RawTable table, RawRow titles, ColumnPlaces found, String above) {
                     row.number(),
                     "",
                     "The row looks like the total of those above, and is not read. Delete it."))
-            : table.separator().flatMap(separator -> CsvLayout.fault(titles, row, separator));
-    if (ofRow.isPresent()) {
-      rows.refuse(ofRow.get());
+            : table.separator().flatMap(separator -> CsvLayout.findProblem(titles, row, separator));
+    if (rowProblem.isPresent()) {
+      consumer.refuse(rowProblem.get());
       return;
     }
-    Set<String> fromAbove =
-        found.places().keySet().stream()
-            .filter(key -> row.isFromAbove(found.places().get(key)))
+    Set<String> keysMergedFromAbove =
+        mapping.indexes().keySet().stream()
+            .filter(key -> row.isMergedFromAbove(mapping.indexes().get(key)))
             .collect(Collectors.toSet());
-    if (fromAbove.isEmpty() && isHeading(row)) {
+    if (keysMergedFromAbove.isEmpty() && isHeading(row)) {
       String detail =
-          "Skipped: the heading " + TableProblem.quoted(row.filled().get(0).text()) + ".";
-      rows.warn(new TableProblem(Code.SKIPPED, row.number(), "", detail));
+          "Skipped: the heading " + TableProblem.quoted(row.nonEmptyCells().get(0).text()) + ".";
+      consumer.warn(new TableProblem(Code.SKIPPED, row.number(), "", detail));
       return;
     }
     Map<String, Cell> cells = new LinkedHashMap<>();
-    found
-        .places()
+    mapping
+        .indexes()
         .forEach(
-            (key, place) -> {
+            (key, index) -> {
               try {
-                cells.put(key, row.shown(place).in(row.number(), title(place)));
+                cells.put(key, row.displayedCell(index).toCell(row.number(), title(index)));
               } catch (TableException e) {
-                rows.refuse(e.problem());
+                consumer.refuse(e.problem());
               }
             });
-    if (cells.size() == found.places().size()) {
-      rows.accept(new Row(row.number(), cells, fromAbove));
+    if (cells.size() == mapping.indexes().size()) {
+      consumer.accept(new Row(row.number(), cells, keysMergedFromAbove));
     }
   }
 
-  /** Whether the row has nothing but a text that is merged into a known column to its right. */
+  /** Whether the row's only value is text that is merged rightwards into a known column. */
   private boolean isHeading(RawRow row) {
-    List<RawCell> filled = row.filled();
+    List<RawCell> filled = row.nonEmptyCells();
     if (filled.size() > 1 || filled.get(0).kind() != RawCell.Kind.TEXT) {
       return false;
     }
     return IntStream.iterate(
             row.cells().indexOf(filled.get(0)) + 1,
-            place -> row.shown(place).isCovered(),
-            place -> place + 1)
-        .anyMatch(found.places()::containsValue);
+            index -> row.displayedCell(index).isCovered(),
+            index -> index + 1)
+        .anyMatch(mapping.indexes()::containsValue);
   }
 }

@@ -10,16 +10,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** Looks for the first row that has all required columns. */
+/** Finds the header of a table: the first row that has the titles of all required columns. */
 final class HeaderSearch {
-  private static final Comparator<Header> NEARER =
-      Comparator.<Header>comparingInt(header -> header.found().places().size())
+  private static final Comparator<Header> BY_MATCH_QUALITY =
+      Comparator.<Header>comparingInt(header -> header.mapping().indexes().size())
           .thenComparingInt(header -> header.allTitles().size());
 
   private final List<Column> columns;
   private final TableChoices choices;
-  private Header nearest;
-  private TableException failure;
+  private Header bestCandidate;
+  private TableException firstFailure;
 
   HeaderSearch(List<Column> columns, TableChoices choices) {
     this.columns = columns;
@@ -27,87 +27,89 @@ final class HeaderSearch {
   }
 
   /**
-   * The header; where there is none, the row that comes nearest.
+   * Returns the header or, if there is none, the row that matches best.
    *
    * @throws TableException if there are no rows, or it is not clear which sheet is meant
    */
-  Header in(List<RawTable> tables) throws IOException {
-    List<Header> ofSheets = new ArrayList<>();
-    for (RawTable table : chosen(tables)) {
-      Optional<Header> header = in(table);
+  Header findIn(List<RawTable> tables) throws IOException {
+    List<Header> sheetHeaders = new ArrayList<>();
+    for (RawTable table : chosenTables(tables)) {
+      Optional<Header> header = findIn(table);
       if (header.isPresent() && table.separator().isPresent()) {
         return header.get();
       }
-      header.ifPresent(ofSheets::add);
+      header.ifPresent(sheetHeaders::add);
     }
-    if (ofSheets.size() > 1) {
+    if (sheetHeaders.size() > 1) {
       throw new TableException(
           Code.SHEET,
           "Each of the sheets %s can be meant. Choose one (sheet=…)."
-              .formatted(listed(ofSheets.stream().map(Header::table))));
+              .formatted(quotedNames(sheetHeaders.stream().map(Header::table))));
     }
-    return ofSheets.isEmpty() ? nearest() : ofSheets.get(0);
+    return sheetHeaders.isEmpty() ? bestCandidateOrThrow() : sheetHeaders.get(0);
   }
 
-  private Optional<Header> in(RawTable table) throws IOException {
+  private Optional<Header> findIn(RawTable table) throws IOException {
     try (RawTable.Rows rows = table.open()) {
-      StringJoiner above = new StringJoiner(" ");
+      StringJoiner textAbove = new StringJoiner(" ");
       RawRow row = rows.next();
-      for (int seen = 0; row != null && seen < Limits.HEADER_ROWS; seen++) {
-        Header header = header(table, row.asShown(), above.toString());
-        if (header.found().isHeader()) {
+      for (int rowsRead = 0; row != null && rowsRead < Limits.HEADER_SEARCH_ROWS; rowsRead++) {
+        Header header = header(table, row.asDisplayed(), textAbove.toString());
+        if (header.mapping().isHeader()) {
           return Optional.of(header);
         }
-        if (!row.isEmpty() && (nearest == null || NEARER.compare(header, nearest) > 0)) {
-          nearest = header;
+        if (!row.isEmpty()
+            && (bestCandidate == null || BY_MATCH_QUALITY.compare(header, bestCandidate) > 0)) {
+          bestCandidate = header;
         }
-        row.filled().stream()
+        row.nonEmptyCells().stream()
             .map(RawCell::text)
             .filter(text -> !text.isEmpty())
-            .takeWhile(any -> above.length() < Limits.CHARACTERS)
-            .forEach(above::add);
+            .takeWhile(any -> textAbove.length() < Limits.MAX_CELL_LENGTH)
+            .forEach(textAbove::add);
         row = rows.next();
       }
     } catch (TableException e) {
-      // with another separator the rows can be right
-      failure = failure == null ? e : failure;
+      // The file may still be readable with another separator.
+      firstFailure = firstFailure == null ? e : firstFailure;
     }
     return Optional.empty();
   }
 
   /**
-   * The header with what merged cells add to its titles.
+   * Completes the titles of a sheet's header with the text of merged cells.
    *
-   * @throws TableException if the rows below it cannot be read
+   * @throws TableException if the rows below the header cannot be read
    */
-  Header completed(Header header) throws IOException {
-    return header.table().separator().isEmpty() && header.found().isHeader()
-        ? header(header.table(), MergedTitles.of(header, columns), header.above())
+  Header withMergedTitles(Header header) throws IOException {
+    return header.table().separator().isEmpty() && header.mapping().isHeader()
+        ? header(header.table(), MergedTitles.of(header, columns), header.textAbove())
         : header;
   }
 
-  private Header header(RawTable table, RawRow titles, String above) {
-    return new Header(table, titles, new ColumnPlaces(titles, columns, choices.titles()), above);
+  private Header header(RawTable table, RawRow titles, String textAbove) {
+    return new Header(
+        table, titles, new ColumnMapping(titles, columns, choices.titles()), textAbove);
   }
 
-  private Header nearest() {
-    if (failure != null && (nearest == null || nearest.allTitles().size() < 2)) {
-      throw failure;
+  private Header bestCandidateOrThrow() {
+    if (firstFailure != null && (bestCandidate == null || bestCandidate.allTitles().size() < 2)) {
+      throw firstFailure;
     }
-    if (nearest == null) {
+    if (bestCandidate == null) {
       throw new TableException(Code.EMPTY, "The file is empty.");
     }
-    return nearest;
+    return bestCandidate;
   }
 
-  private List<RawTable> chosen(List<RawTable> tables) {
+  private List<RawTable> chosenTables(List<RawTable> tables) {
     if (choices.sheet() == null) {
       return tables;
     }
     List<RawTable> sheets = tables.stream().filter(table -> table.separator().isEmpty()).toList();
     return List.of(
         sheets.stream()
-            .filter(sheet -> sheet.place().strip().equalsIgnoreCase(choices.sheet()))
+            .filter(sheet -> sheet.displayName().strip().equalsIgnoreCase(choices.sheet()))
             .findFirst()
             .orElseThrow(
                 () ->
@@ -116,10 +118,13 @@ final class HeaderSearch {
                         "There is no sheet %s. The file has %s."
                             .formatted(
                                 TableProblem.quoted(choices.sheet()),
-                                sheets.isEmpty() ? "none" : listed(sheets.stream())))));
+                                sheets.isEmpty() ? "none" : quotedNames(sheets.stream())))));
   }
 
-  private static String listed(Stream<RawTable> sheets) {
-    return sheets.map(RawTable::place).map(TableProblem::quoted).collect(Collectors.joining(", "));
+  private static String quotedNames(Stream<RawTable> sheets) {
+    return sheets
+        .map(RawTable::displayName)
+        .map(TableProblem::quoted)
+        .collect(Collectors.joining(", "));
   }
 }

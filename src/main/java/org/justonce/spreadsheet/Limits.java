@@ -1,21 +1,20 @@
 package org.justonce.spreadsheet;
 
-/** What a file may have at most. More is refused as soon as it is seen. */
+/** The size limits of a file. Reading stops as soon as a limit is exceeded. */
 final class Limits {
 
-  /** Rows below the header, without the empty ones. */
-  static final int ROWS = 1_000_000;
+  /** Counts the non-empty rows below the header. */
+  static final int MAX_ROWS = 1_000_000;
 
-  /** Bytes of the file, and of what is read of it when it is unpacked. */
-  static final long BYTES = 100L * 1024 * 1024;
+  /** Applies to the file, and also to the unzipped XML of a workbook. */
+  static final long MAX_BYTES = 100L * 1024 * 1024;
 
-  static final int COLUMNS = 200;
+  static final int MAX_COLUMNS = 200;
 
-  /** Characters in a cell, as many as spreadsheets take. */
-  static final int CHARACTERS = 32_767;
+  /** Spreadsheet programs have the same limit. */
+  static final int MAX_CELL_LENGTH = 32_767;
 
-  /** Rows among which the header is looked for. */
-  static final int HEADER_ROWS = 50;
+  static final int HEADER_SEARCH_ROWS = 50;
 
   private Limits() {}
 
@@ -26,7 +25,7 @@ final class Limits {
         "The row has more than 200 columns. Delete those that are not needed.");
   }
 
-  static TableException tooLongText(int row) {
+  static TableException cellTooLong(int row) {
     return new TableException(
         TableProblem.Code.TOO_LARGE, row, "A text has more than 32,767 characters. Shorten it.");
   }

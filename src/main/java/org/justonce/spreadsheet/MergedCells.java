@@ -6,15 +6,15 @@ import java.util.List;
 import org.dhatim.fastexcel.reader.CellRangeAddress;
 
 /**
- * Lays the merged areas of a sheet over its rows, from the first row on. An area shows its first
- * cell, whatever the file has in the others. Its height costs neither memory nor time.
+ * Applies the merged areas of a sheet to its rows, which must be passed in order. An area shows the
+ * value of its top left cell and hides its other cells. Its height costs no memory or time.
  */
 final class MergedCells {
   private final List<CellRangeAddress> areas;
-  private int begun;
+  private int nextArea;
 
-  /** By column, the last area that has begun; null for none. */
-  private final Area[] open = new Area[Limits.COLUMNS];
+  /** For each column, the area that began most recently, or null. */
+  private final Area[] latestAreas = new Area[Limits.MAX_COLUMNS];
 
   private int width;
 
@@ -26,48 +26,51 @@ final class MergedCells {
   }
 
   /**
-   * The row as people see it.
+   * Returns the row as a spreadsheet program displays it.
    *
    * @throws TableException if areas overlap
    */
-  RawRow over(RawRow row) {
-    int index = row.number() - 1;
-    while (begun < areas.size() && areas.get(begun).getFirstRow() <= index) {
-      CellRangeAddress range = areas.get(begun++);
-      begin(range, range.getFirstRow() == index ? row.cell(range.getFirstColumn()) : RawCell.EMPTY);
+  RawRow applyTo(RawRow row) {
+    int rowIndex = row.number() - 1;
+    while (nextArea < areas.size() && areas.get(nextArea).getFirstRow() <= rowIndex) {
+      CellRangeAddress range = areas.get(nextArea++);
+      begin(
+          range,
+          range.getFirstRow() == rowIndex ? row.cell(range.getFirstColumn()) : RawCell.EMPTY);
     }
     if (width == 0 || row.isEmpty()) {
       return row;
     }
-    List<RawCell> own = new ArrayList<>(row.cells());
-    List<RawCell> merged = new ArrayList<>(width);
-    for (int place = 0; place < width; place++) {
-      Area area = open[place];
+    List<RawCell> ownCells = new ArrayList<>(row.cells());
+    List<RawCell> mergedCells = new ArrayList<>(width);
+    for (int column = 0; column < width; column++) {
+      Area area = latestAreas[column];
       boolean isCovered =
           area != null
-              && area.range().containsRow(index)
-              && (area.range().getFirstRow() < index || area.range().getFirstColumn() < place);
-      if (isCovered && place < own.size()) {
-        own.set(place, RawCell.EMPTY);
+              && area.range().containsRow(rowIndex)
+              && (area.range().getFirstRow() < rowIndex || area.range().getFirstColumn() < column);
+      if (isCovered && column < ownCells.size()) {
+        ownCells.set(column, RawCell.EMPTY);
       }
       if (!isCovered || area.value().isEmpty()) {
-        merged.add(RawCell.EMPTY);
+        mergedCells.add(RawCell.EMPTY);
       } else {
-        merged.add(area.range().getFirstColumn() < place ? RawCell.COVERED : area.value());
+        mergedCells.add(area.range().getFirstColumn() < column ? RawCell.COVERED : area.value());
       }
     }
-    return new RawRow(row.number(), own, merged, row.isHidden());
+    return new RawRow(row.number(), ownCells, mergedCells, row.isHidden());
   }
 
   private void begin(CellRangeAddress range, RawCell value) {
     Area area = new Area(range, value);
-    int last = Math.min(range.getLastColumn(), Limits.COLUMNS - 1);
-    for (int place = range.getFirstColumn(); place <= last; place++) {
-      if (open[place] != null && open[place].range().containsRow(range.getFirstRow())) {
+    int last = Math.min(range.getLastColumn(), Limits.MAX_COLUMNS - 1);
+    for (int column = range.getFirstColumn(); column <= last; column++) {
+      if (latestAreas[column] != null
+          && latestAreas[column].range().containsRow(range.getFirstRow())) {
         throw XlsxCheck.damaged();
       }
-      open[place] = area;
-      width = Math.max(width, place + 1);
+      latestAreas[column] = area;
+      width = Math.max(width, column + 1);
     }
   }
 }

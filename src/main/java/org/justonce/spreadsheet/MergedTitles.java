@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Gives each column of a sheet the title that people see above it.
+ * Works out the title of each column when the header of a sheet has merged cells.
  *
- * <p>Where the title of a required column is merged downwards, or words divide a merged title, the
- * header has several rows: "Price" above "net" is "Price net". A title that is merged sideways is
- * that of each column beneath it that has values of its own.
+ * <p>The header spans several rows if the title of a required column is merged downwards, or a
+ * merged title has subtitles: "Price" above "net" becomes "Price net". A horizontally merged title
+ * applies to each column below it that has values.
  */
 final class MergedTitles {
-  private static final int MOST_ROWS = 3;
+  private static final int MAX_HEADER_ROWS = 3;
 
   private final List<RawCell> titles;
   private int lastRow;
@@ -25,11 +25,11 @@ final class MergedTitles {
 
   /** The titles as one row, with the number of the header's last row. */
   static RawRow of(Header header, List<Column> columns) throws IOException {
-    List<Integer> required =
+    List<Integer> requiredIndexes =
         columns.stream()
             .filter(
-                column -> column.required() && header.found().places().containsKey(column.key()))
-            .map(column -> header.found().places().get(column.key()))
+                column -> column.required() && header.mapping().indexes().containsKey(column.key()))
+            .map(column -> header.mapping().indexes().get(column.key()))
             .toList();
     int first = header.titles().number();
     MergedTitles merged = new MergedTitles(header.titles());
@@ -38,12 +38,12 @@ final class MergedTitles {
       for (RawRow row = rows.next(); row != null; row = rows.next()) {
         if (row.number() > first && !row.isEmpty()) {
           inHeader &=
-              row.number() < first + MOST_ROWS
-                  && (required.stream().anyMatch(row::isFromAbove)
-                      || merged.isDividedBy(row, required));
+              row.number() < first + MAX_HEADER_ROWS
+                  && (requiredIndexes.stream().anyMatch(row::isMergedFromAbove)
+                      || merged.isSubtitleRow(row, requiredIndexes));
           if (inHeader) {
             merged.append(row);
-          } else if (!merged.spreadOver(row)) {
+          } else if (!merged.copyTitlesAboveValues(row)) {
             break;
           }
         }
@@ -52,48 +52,51 @@ final class MergedTitles {
     return new RawRow(merged.lastRow, merged.titles);
   }
 
-  /** Whether the row has nothing but words, each under its own part of a merged title. */
-  private boolean isDividedBy(RawRow row, List<Integer> required) {
-    return row.filled().size() > 1
-        && required.stream().allMatch(place -> row.cell(place).isEmpty())
+  /** Whether the row has only cells without digits, all of them below merged titles. */
+  private boolean isSubtitleRow(RawRow row, List<Integer> requiredIndexes) {
+    return row.nonEmptyCells().size() > 1
+        && requiredIndexes.stream().allMatch(index -> row.cell(index).isEmpty())
         && IntStream.range(0, row.cells().size())
-            .filter(place -> !row.cell(place).isEmpty())
+            .filter(index -> !row.cell(index).isEmpty())
             .allMatch(
-                place ->
-                    (isCovered(place) || isCovered(place + 1))
-                        && row.cell(place).text().chars().noneMatch(Character::isDigit));
+                index ->
+                    (isCovered(index) || isCovered(index + 1))
+                        && row.cell(index).text().chars().noneMatch(Character::isDigit));
   }
 
-  private boolean isCovered(int place) {
-    return place < titles.size() && titles.get(place).isCovered();
+  private boolean isCovered(int index) {
+    return index < titles.size() && titles.get(index).isCovered();
   }
 
   private void append(RawRow row) {
-    spreadOver(row);
+    copyTitlesAboveValues(row);
     lastRow = row.number();
-    for (int place = 0; place < row.cells().size(); place++) {
-      if (place == titles.size()) {
+    for (int index = 0; index < row.cells().size(); index++) {
+      if (index == titles.size()) {
         titles.add(RawCell.EMPTY);
       }
-      if (!row.cell(place).isEmpty()) {
-        titles.set(place, RawCell.text(titles.get(place).text() + " " + row.cell(place).text()));
+      if (!row.cell(index).isEmpty()) {
+        titles.set(index, RawCell.text(titles.get(index).text() + " " + row.cell(index).text()));
       }
     }
   }
 
-  /** Returns whether a merged title is left that a later row may have a value under. */
-  private boolean spreadOver(RawRow row) {
-    RawCell left = RawCell.EMPTY;
-    boolean remains = false;
-    for (int place = 0; place < titles.size(); place++) {
-      if (!titles.get(place).isCovered()) {
-        left = titles.get(place);
-      } else if (row.cell(place).isEmpty()) {
-        remains = true;
+  /**
+   * Copies each merged title to the columns in which the row has a value. Returns whether a column
+   * below a merged title is still untitled.
+   */
+  private boolean copyTitlesAboveValues(RawRow row) {
+    RawCell titleToLeft = RawCell.EMPTY;
+    boolean hasUntitledColumn = false;
+    for (int index = 0; index < titles.size(); index++) {
+      if (!titles.get(index).isCovered()) {
+        titleToLeft = titles.get(index);
+      } else if (row.cell(index).isEmpty()) {
+        hasUntitledColumn = true;
       } else {
-        titles.set(place, left);
+        titles.set(index, titleToLeft);
       }
     }
-    return remains;
+    return hasUntitledColumn;
   }
 }

@@ -8,74 +8,76 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.spreadsheet.RawCell.Kind;
 
-/** What the number in a cell of an xlsx file is to the person who sees it. */
+/** Interprets a numeric xlsx cell by its format: as a date, percentage, padded code or number. */
 final class NumberFormats {
 
-  /** Spreadsheets reckon with so many digits; what is behind them is an error of rounding. */
-  private static final MathContext DIGITS = new MathContext(15);
+  /** Spreadsheets calculate with 15 digits; further digits are rounding errors. */
+  private static final MathContext PRECISION = new MathContext(15);
 
-  private static final BigDecimal LONGEST = BigDecimal.TEN.pow(DIGITS.getPrecision());
+  private static final BigDecimal EXACT_LIMIT = BigDecimal.TEN.pow(PRECISION.getPrecision());
 
-  /** What does not tell a date: quoted and escaped texts, colours and currencies. */
-  private static final Pattern TEXTS =
+  /** Matches the literals, colours and currencies in a format, whose letters do not mean a date. */
+  private static final Pattern DECORATIONS =
       Pattern.compile("\"[^\"]*\"|[\\\\_*].|\\[(?![hms]+])[^]]*]", Pattern.CASE_INSENSITIVE);
 
   private static final Pattern DATE = Pattern.compile("[ymdhs]", Pattern.CASE_INSENSITIVE);
 
   private static final Pattern LITERAL = Pattern.compile("\"([^\"]*)\"|\\\\(.)");
 
-  /** Zeros in front of a number, also with texts around it, as in {@code "A-"0000}. */
-  private static final Pattern PADDED =
+  /** Matches formats with leading zeros and optional literals, such as {@code "A-"0000}. */
+  private static final Pattern ZERO_PADDED =
       Pattern.compile("((?:\"[^\"]*\"|\\\\.|-)*)(00+)((?:\"[^\"]*\"|\\\\.|-)*)");
 
-  /** Groups have what is shown: texts and currencies. The rest are colours, spacing and digits. */
-  private static final Pattern PART =
+  /** Captures literals and currencies. Colours, spacing and digits match without a group. */
+  private static final Pattern FORMAT_TOKEN =
       Pattern.compile(
           "\"([^\"]*)\"|\\\\(.)|\\[\\$([^]-]*)[^]]*]|\\[[^]]*]|[_*].|(?i:general|E[+-])|[0#?.,@]");
 
-  /** Formats of money; a file spells them out unless they have this sign. */
-  private static final Set<Integer> DOLLARS = Set.of(5, 6, 7, 8, 42, 44);
+  /** Built-in currency formats, which mean dollars unless the file defines them. */
+  private static final Set<Integer> DOLLAR_FORMAT_IDS = Set.of(5, 6, 7, 8, 42, 44);
 
   private NumberFormats() {}
 
   /**
-   * The cell with this number.
+   * Converts a stored number to a cell.
    *
-   * @param value as XML has it, for example {@code 1.2E11}
-   * @param id of the format; null for none
-   * @param given the format; null for none
+   * @param value the number as written in the XML, such as {@code 1.2E11}
+   * @param id the id of the cell's format, or null
+   * @param formatCode the pattern of the cell's format, or null
    */
-  static RawCell cell(String value, Integer id, String given) {
-    int format = id == null ? 0 : id;
-    String code = given == null ? "" : given;
-    BigDecimal number = number(value);
-    if (isDate(format, code)) {
-      return new RawCell(plain(number), Kind.DATE);
+  static RawCell cell(String value, Integer id, String formatCode) {
+    int formatId = id == null ? 0 : id;
+    String code = formatCode == null ? "" : formatCode;
+    BigDecimal number = parseNumber(value);
+    if (isDate(formatId, code)) {
+      return new RawCell(toPlainString(number), Kind.DATE);
     }
-    if (number.abs().compareTo(LONGEST) >= 0) {
+    if (number.abs().compareTo(EXACT_LIMIT) >= 0) {
       return new RawCell(number.toString(), Kind.LOST_DIGITS);
     }
-    if (format == 9 || format == 10 || TEXTS.matcher(code).replaceAll("").contains("%")) {
-      return new RawCell(plain(number.movePointRight(2)) + "%", Kind.TEXT);
+    if (formatId == 9 || formatId == 10 || DECORATIONS.matcher(code).replaceAll("").contains("%")) {
+      return new RawCell(toPlainString(number.movePointRight(2)) + "%", Kind.TEXT);
     }
-    Matcher padded = PADDED.matcher(code.split(";", 2)[0]);
-    if (padded.matches() && number.signum() >= 0 && plain(number).indexOf('.') < 0) {
-      String digits = plain(number);
+    Matcher padded = ZERO_PADDED.matcher(code.split(";", 2)[0]);
+    if (padded.matches() && number.signum() >= 0 && toPlainString(number).indexOf('.') < 0) {
+      String digits = toPlainString(number);
       String zeros = "0".repeat(Math.max(0, padded.group(2).length() - digits.length()));
       return RawCell.text(literal(padded.group(1)) + zeros + digits + literal(padded.group(3)));
     }
     return new RawCell(
-        plain(number), Kind.NUMBER, code.isEmpty() && DOLLARS.contains(format) ? "$" : unit(code));
+        toPlainString(number),
+        Kind.NUMBER,
+        code.isEmpty() && DOLLAR_FORMAT_IDS.contains(formatId) ? "$" : unit(code));
   }
 
   private static String unit(String code) {
-    String shown = PART.matcher(code.split(";", 2)[0]).replaceAll("$1$2$3");
+    String shown = FORMAT_TOKEN.matcher(code.split(";", 2)[0]).replaceAll("$1$2$3");
     return Normalizer.normalize(shown, Normalizer.Form.NFKC).replaceAll("[\\s()+']", "");
   }
 
-  private static BigDecimal number(String value) {
+  private static BigDecimal parseNumber(String value) {
     try {
-      BigDecimal number = new BigDecimal(value.strip()).round(DIGITS);
+      BigDecimal number = new BigDecimal(value.strip()).round(PRECISION);
       if (Math.abs((long) number.scale()) > 1000) {
         throw XlsxCheck.damaged();
       }
@@ -85,7 +87,7 @@ final class NumberFormats {
     }
   }
 
-  private static String plain(BigDecimal number) {
+  private static String toPlainString(BigDecimal number) {
     return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
   }
 
@@ -97,14 +99,14 @@ final class NumberFormats {
                 Matcher.quoteReplacement(text.group(1) == null ? text.group(2) : text.group(1)));
   }
 
-  /** The numbers up to 58 stand for formats that a file does not spell out. */
-  private static boolean isDate(int format, String code) {
+  /** Ids up to 58 are built-in formats, whose code the file may omit. */
+  private static boolean isDate(int formatId, String code) {
     if (!code.isEmpty()) {
-      return DATE.matcher(TEXTS.matcher(code).replaceAll("")).find();
+      return DATE.matcher(DECORATIONS.matcher(code).replaceAll("")).find();
     }
-    return (format >= 14 && format <= 22)
-        || (format >= 27 && format <= 36)
-        || (format >= 45 && format <= 47)
-        || (format >= 50 && format <= 58);
+    return (formatId >= 14 && formatId <= 22)
+        || (formatId >= 27 && formatId <= 36)
+        || (formatId >= 45 && formatId <= 47)
+        || (formatId >= 50 && formatId <= 58);
   }
 }

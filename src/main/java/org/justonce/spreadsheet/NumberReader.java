@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import org.justonce.spreadsheet.TableProblem.Code;
 
 /**
- * Reads the numbers in a file. Some can mean two, like {@code 1.290}; they are understood if
- * another number of the file tells which mark is the decimal one. So read the file twice: give all
- * cells with numbers to {@link #learn} first, then ask for their values.
+ * Parses the amounts and quantities in one file. An ambiguous number such as {@code 1.290} is
+ * resolved by the decimal mark of the file's other numbers. The caller therefore reads the file
+ * twice, and passes all numeric cells to {@link #learn} in the first pass.
  *
- * <p>All methods that return a number throw a {@link TableException} if the cell has none that is
- * sure, is not negative, and fits.
+ * <p>Parsing throws {@link TableException} if the number is missing, ambiguous, negative or too
+ * large.
  */
 public final class NumberReader {
 
@@ -21,20 +21,20 @@ public final class NumberReader {
       Pattern.compile(
           "[0-9]{1,2}([./-])[0-9]{1,2}\\1[0-9]{2,4}|[0-9]{4}([/-])[0-9]{1,2}\\2[0-9]{1,2}");
 
-  /** Amounts in such currencies are written with all of them. */
+  /** Amounts in a currency with three decimals are assumed to be written with all three. */
   private static final int THREE_DIGITS = 3;
 
-  private static final BigDecimal GREATEST = BigDecimal.valueOf(Long.MAX_VALUE);
+  private static final BigDecimal MAX_VALUE = BigDecimal.valueOf(Long.MAX_VALUE);
 
-  private boolean points;
-  private boolean commas;
+  private boolean sawDecimalPoint;
+  private boolean sawDecimalComma;
 
-  /** Looks which decimal mark the cell shows; what is no number is ignored. */
+  /** Records the decimal mark that the cell uses, if the cell holds an unambiguous number. */
   public void learn(Cell cell) {
     WrittenNumber number = cell.number() ? null : WrittenNumber.of(cell.text());
     if (number != null) {
-      points |= number.evidence() == '.';
-      commas |= number.evidence() == ',';
+      sawDecimalPoint |= number.impliedDecimalMark() == '.';
+      sawDecimalComma |= number.impliedDecimalMark() == ',';
     }
   }
 
@@ -48,29 +48,29 @@ public final class NumberReader {
           "%s has more than %d digits behind the decimal mark. Round the amount."
               .formatted(quoted(cell.text()), digits));
     }
-    return whole(cell, amount.movePointRight(digits));
+    return toNonNegativeLong(cell, amount.movePointRight(digits));
   }
 
-  /** The number of pieces. */
+  /** Parses a whole number of units. */
   public long pieces(Cell cell) {
     BigDecimal number = value(cell, null);
     if (number.stripTrailingZeros().scale() > 0) {
       throw cell.problem(Code.TOO_PRECISE, "%s is no whole number.".formatted(quoted(cell.text())));
     }
-    return whole(cell, number);
+    return toNonNegativeLong(cell, number);
   }
 
-  private static long whole(Cell cell, BigDecimal number) {
+  private static long toNonNegativeLong(Cell cell, BigDecimal number) {
     if (number.signum() < 0) {
       throw cell.problem(Code.NEGATIVE, "%s is less than zero.".formatted(quoted(cell.text())));
     }
-    if (number.compareTo(GREATEST) > 0) {
+    if (number.compareTo(MAX_VALUE) > 0) {
       throw cell.problem(Code.TOO_LARGE, "%s is too large.".formatted(quoted(cell.text())));
     }
     return number.longValueExact();
   }
 
-  /** The currency is null for a number without one. */
+  /** Parses an amount, or a quantity if the currency is null. */
   private BigDecimal value(Cell cell, Currency currency) {
     if (cell.number()) {
       String unit = cell.unit().replaceAll("[.,]?\\p{Pd}+", "");
@@ -102,12 +102,12 @@ public final class NumberReader {
     if (number.decimalMark() != WrittenNumber.UNCLEAR) {
       return number.value(number.decimalMark());
     }
-    return number.value(mark(cell, number, currency));
+    return number.value(resolveDecimalMark(cell, number, currency));
   }
 
-  private char mark(Cell cell, WrittenNumber number, Currency currency) {
-    if (points != commas) {
-      return points ? '.' : ',';
+  private char resolveDecimalMark(Cell cell, WrittenNumber number, Currency currency) {
+    if (sawDecimalPoint != sawDecimalComma) {
+      return sawDecimalPoint ? '.' : ',';
     }
     if (currency != null && currency.getDefaultFractionDigits() == 0) {
       return WrittenNumber.NONE;
@@ -115,18 +115,18 @@ public final class NumberReader {
     if (currency != null && currency.getDefaultFractionDigits() == THREE_DIGITS) {
       return number.digits().indexOf('.') < 0 ? ',' : '.';
     }
-    BigDecimal large = number.value(WrittenNumber.NONE);
-    BigDecimal small = number.value(number.digits().indexOf('.') < 0 ? ',' : '.');
+    BigDecimal asThousands = number.value(WrittenNumber.NONE);
+    BigDecimal asDecimal = number.value(number.digits().indexOf('.') < 0 ? ',' : '.');
     throw cell.problem(
         Code.AMBIGUOUS_NUMBER,
         "%s can mean %s or %s. Write it without a mark for thousands, and decimals with two digits."
             .formatted(
                 quoted(cell.text()),
-                large.toPlainString(),
-                small.stripTrailingZeros().toPlainString()));
+                asThousands.toPlainString(),
+                asDecimal.stripTrailingZeros().toPlainString()));
   }
 
-  /** Whether the text beside a number leaves it a count of single units. */
+  /** Whether the text is empty or a word for single units, such as "pcs". */
   public static boolean isUnitOfPieces(String text) {
     return text.isEmpty()
         || Column.plain(text).matches("pcs?|pieces|units|ea|stk?|stück|ks|szt|шт|個");

@@ -2,13 +2,13 @@ package org.justonce.spreadsheet;
 
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** A cell as the file has it, without blanks at the ends of its text. */
+/** A cell as read from the file, stripped of surrounding whitespace but not yet validated. */
 record RawCell(String text, Kind kind, String unit) {
 
   static final RawCell EMPTY = new RawCell("", Kind.TEXT);
   static final RawCell COVERED = new RawCell("", Kind.COVERED);
 
-  /** What the file says of a cell, and what is wrong with it. */
+  /** The type of a cell's content. An unusable type carries the problem to report. */
   enum Kind {
     TEXT(null, ""),
     NUMBER(null, ""),
@@ -42,7 +42,7 @@ record RawCell(String text, Kind kind, String unit) {
   }
 
   static RawCell text(String text) {
-    return new RawCell(Blanks.usual(text), Kind.TEXT);
+    return new RawCell(Whitespace.normalize(text), Kind.TEXT);
   }
 
   boolean isCovered() {
@@ -54,15 +54,15 @@ record RawCell(String text, Kind kind, String unit) {
   }
 
   /**
-   * The cell for the caller.
+   * Validates the cell and adds its position.
    *
-   * @throws TableException if it has no text or number that one can rely on
+   * @throws TableException if the cell holds no reliable text or number
    */
-  Cell in(int row, String column) {
+  Cell toCell(int row, String column) {
     if (kind.code == null) {
       return new Cell(row, column, text, kind == Kind.NUMBER, unit);
     }
-    String seen = text.isEmpty() ? "" : " It has " + TableProblem.quoted(text) + ".";
-    throw new TableException(new TableProblem(kind.code, row, column, kind.detail + seen));
+    String contentNote = text.isEmpty() ? "" : " It has " + TableProblem.quoted(text) + ".";
+    throw new TableException(new TableProblem(kind.code, row, column, kind.detail + contentNote));
   }
 }

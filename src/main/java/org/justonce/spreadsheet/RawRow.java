@@ -4,40 +4,40 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A row as the file has it; the number is that which the person sees.
+ * A row as read from the file, with the one-based row number that the user sees.
  *
- * @param cells its own; empty where a merged cell covers them
- * @param merged by column, the value of a merged cell that begins above, or {@link RawCell#COVERED}
- *     for one that begins further left
+ * @param cells the row's own cells, which are empty where a merged area covers them
+ * @param mergedCells for each column, the value of a merged area that begins above, or {@link
+ *     RawCell#COVERED} if the area begins further left
  */
-record RawRow(int number, List<RawCell> cells, List<RawCell> merged, boolean isHidden) {
+record RawRow(int number, List<RawCell> cells, List<RawCell> mergedCells, boolean isHidden) {
 
   RawRow(int number, List<RawCell> cells) {
     this(number, cells, List.of(), false);
   }
 
-  /** Also beyond the last one. */
+  /** Returns an empty cell for an index beyond the end of the row. */
   RawCell cell(int index) {
     return index < cells.size() ? cells.get(index) : RawCell.EMPTY;
   }
 
-  /** Its own cell, or what a merged one shows in its place. */
-  RawCell shown(int index) {
-    return cell(index).isEmpty() && index < merged.size() ? merged.get(index) : cell(index);
+  RawCell displayedCell(int index) {
+    return cell(index).isEmpty() && index < mergedCells.size()
+        ? mergedCells.get(index)
+        : cell(index);
   }
 
-  /** The same with all that it shows as its own cells. */
-  RawRow asShown() {
-    int width = Math.max(cells.size(), merged.size());
-    return new RawRow(number, IntStream.range(0, width).mapToObj(this::shown).toList());
+  /** Returns a copy in which the values of merged areas are ordinary cells. */
+  RawRow asDisplayed() {
+    int width = Math.max(cells.size(), mergedCells.size());
+    return new RawRow(number, IntStream.range(0, width).mapToObj(this::displayedCell).toList());
   }
 
-  boolean isFromAbove(int index) {
-    return cell(index).isEmpty() && !shown(index).isEmpty();
+  boolean isMergedFromAbove(int index) {
+    return cell(index).isEmpty() && !displayedCell(index).isEmpty();
   }
 
-  /** Its own cells that are not empty. */
-  List<RawCell> filled() {
+  List<RawCell> nonEmptyCells() {
     return cells.stream().filter(cell -> !cell.isEmpty()).toList();
   }
 

@@ -8,38 +8,38 @@ import java.util.Optional;
 /** One way to read a file as a table: a sheet, or a CSV file with one separator. */
 interface RawTable {
 
-  /** For people. */
-  String place();
+  /** The name of the sheet, or the encoding and separator of the CSV file. */
+  String displayName();
 
-  /** Empty for a sheet. */
+  /** The CSV separator; empty for a sheet. */
   Optional<Character> separator();
 
-  /** Whether people do not see this column, counted from 0. */
-  default boolean hidesColumn(int place) {
+  /** Whether the column with this zero-based index is hidden. */
+  default boolean hidesColumn(int index) {
     return false;
   }
 
-  /** From the first row on. */
+  /** Starts reading at the first row. */
   Rows open() throws IOException;
 
-  /** Rows, one after another. */
+  /** A cursor over the rows of a table. */
   interface Rows extends Closeable {
 
     /**
-     * The next row, or null behind the last one.
+     * Returns the next row, or null after the last row.
      *
      * @throws TableException if the file cannot be read any further
      */
     RawRow next() throws IOException;
   }
 
-  /** A file with the tables in it. */
+  /** An open file that contains tables. */
   interface Source extends Closeable {
 
-    /** In the order in which they are tried. */
+    /** The tables, in the order in which to search them for a header. */
     List<RawTable> tables() throws IOException;
 
-    /** The names of the sheets that are not among the tables. */
+    /** The names of the hidden sheets, which {@link #tables} omits. */
     default List<String> hiddenSheets() {
       return List.of();
     }

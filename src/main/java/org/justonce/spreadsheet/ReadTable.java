@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What was found in a file.
+ * A summary of the table that {@link TableReader} found in a file.
  *
- * @param place for people: the name of the sheet, or how the text of a CSV file was understood;
- *     null if no table was found
+ * @param place the name of the sheet, or the encoding and separator of a CSV file; null if no table
+ *     was found
  * @param headerRow as in {@link TableProblem#row()}
- * @param columns by {@link Column#key()}, the titles of the columns that were taken
- * @param labels the same as {@link TableChoices#titles()} takes them: with its position where a
- *     title is not unique
+ * @param columns the title of each column that was read, by {@link Column#key()}
+ * @param labels like {@code columns}, but with the position added to a title that is not unique, as
+ *     {@link TableChoices#titles()} expects
  * @param unknownColumns the labels of the columns that were ignored
  * @param above the text above the header
- * @param sheets all that people see
- * @param rows how many were accepted or refused; empty ones do not count
+ * @param sheets the names of the visible sheets
+ * @param rows the number of non-empty rows, whether accepted or rejected
  */
 public record ReadTable(
     String place,

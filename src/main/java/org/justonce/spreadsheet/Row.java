@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A row below the header, with the columns that the caller knows. */
+/** A data row of a table, with the cells of the columns that the caller asked for. */
 public final class Row {
 
   private final int number;
   private final Map<String, Cell> cells;
-  private final Set<String> fromAbove;
+  private final Set<String> keysMergedFromAbove;
 
-  Row(int number, Map<String, Cell> cells, Set<String> fromAbove) {
+  Row(int number, Map<String, Cell> cells, Set<String> keysMergedFromAbove) {
     this.number = number;
     this.cells = cells;
-    this.fromAbove = fromAbove;
+    this.keysMergedFromAbove = keysMergedFromAbove;
   }
 
-  /** As the person sees it: the line of a CSV file or the row of a sheet, from 1. */
+  /** The one-based line of the CSV file or row of the sheet. */
   public int number() {
     return number;
   }
@@ -39,22 +39,22 @@ public final class Row {
     return cell(key).text();
   }
 
-  /** Whether the value is that of a merged cell which begins in a row above. */
+  /** Whether the value comes from a merged cell that begins in an earlier row. */
   public boolean isFromAbove(String key) {
-    return fromAbove.contains(key);
+    return keysMergedFromAbove.contains(key);
   }
 
-  /** Whether nothing of its own stands in the known columns, but perhaps in these. */
+  /** Whether all cells outside the given columns are empty or merged from above. */
   public boolean isEmptyBut(String... keys) {
     return cells.entrySet().stream()
         .filter(cell -> !isFromAbove(cell.getKey()))
         .allMatch(cell -> cell.getValue().isEmpty() || List.of(keys).contains(cell.getKey()));
   }
 
-  /** The same with another text in a column. */
+  /** Returns a copy of the row with the text of one column replaced. */
   public Row with(String key, String text) {
-    Map<String, Cell> changed = new HashMap<>(cells);
-    changed.put(key, new Cell(number, cell(key).column(), text, false));
-    return new Row(number, changed, fromAbove);
+    Map<String, Cell> copy = new HashMap<>(cells);
+    copy.put(key, new Cell(number, cell(key).column(), text, false));
+    return new Row(number, copy, keysMergedFromAbove);
   }
 }

@@ -1,19 +1,14 @@
 package org.justonce.spreadsheet;
 
-/** Takes what {@link TableReader} reads, in the order of the file. */
+/** Receives the rows and problems that {@link TableReader} finds, in file order. */
 public interface RowConsumer {
 
-  /** Takes a row. What it throws ends the reading. */
+  /** Receives a valid row. An exception from this method aborts the reading. */
   void accept(Row row);
 
-  /**
-   * Hears why a row is not given to {@link #accept}, once for each of its problems. Reading goes
-   * on.
-   */
+  /** Receives each problem of an invalid row or header. Reading continues after an invalid row. */
   void refuse(TableProblem problem);
 
-  /**
-   * Hears of something that the sender may not expect, and that is no reason to reject the file.
-   */
+  /** Receives a warning, which is no reason to reject the file. */
   void warn(TableProblem warning);
 }

@@ -8,46 +8,45 @@ import javax.xml.stream.XMLStreamReader;
 import org.dhatim.fastexcel.reader.CellRangeAddress;
 
 /**
- * What a sheet merges and hides. The library does not tell it, and the merged areas stand behind
- * the rows, so {@link XlsxCheck} collects it beforehand.
+ * The merged areas and the hidden rows and columns of a sheet. {@link XlsxCheck} collects them in
+ * advance, because fastexcel does not expose them and the XML lists merged areas after the rows.
  */
 final class SheetLayout {
   private static final Pattern AREA =
       Pattern.compile("(?i)\\$?[A-Z]{1,3}\\$?[1-9][0-9]{0,6}(:\\$?[A-Z]{1,3}\\$?[1-9][0-9]{0,6})?");
   private static final Pattern ZERO = Pattern.compile("0+(\\.0*)?");
 
-  private final List<CellRangeAddress> merged = new ArrayList<>();
+  private final List<CellRangeAddress> mergedAreas = new ArrayList<>();
   private final BitSet hiddenRows = new BitSet();
   private final BitSet hiddenColumns = new BitSet();
 
-  /** Notes a {@code mergeCell} element. */
-  void merge(XMLStreamReader xml) {
+  void readMergeCell(XMLStreamReader xml) {
     String area = xml.getAttributeValue(null, "ref");
     if (area == null || !AREA.matcher(area).matches()) {
       throw XlsxCheck.damaged();
     }
-    merged.add(CellRangeAddress.valueOf(area));
+    mergedAreas.add(CellRangeAddress.valueOf(area));
   }
 
-  /** Notes a {@code row} element; the index counts these from 0, whatever their numbers. */
-  void row(XMLStreamReader xml, int index) {
+  /** The index counts {@code row} elements from 0, regardless of their row numbers. */
+  void readRow(XMLStreamReader xml, int index) {
     if (isHidden(xml, "ht")) {
       hiddenRows.set(index);
     }
   }
 
-  /** Notes a {@code col} element. */
-  void columns(XMLStreamReader xml) {
+  void readCol(XMLStreamReader xml) {
     if (isHidden(xml, "width")) {
-      hiddenColumns.set(Math.max(0, column(xml, "min") - 1), column(xml, "max"));
+      hiddenColumns.set(Math.max(0, columnNumber(xml, "min") - 1), columnNumber(xml, "max"));
     }
   }
 
-  private static int column(XMLStreamReader xml, String attribute) {
-    return Math.min(Limits.COLUMNS + 1, Integer.parseInt(xml.getAttributeValue(null, attribute)));
+  private static int columnNumber(XMLStreamReader xml, String attribute) {
+    return Math.min(
+        Limits.MAX_COLUMNS + 1, Integer.parseInt(xml.getAttributeValue(null, attribute)));
   }
 
-  /** What a filter or a collapsed group hides has the same attribute. */
+  /** Filters and collapsed groups also set the {@code hidden} attribute. */
   private static boolean isHidden(XMLStreamReader xml, String sizeAttribute) {
     String hidden = xml.getAttributeValue(null, "hidden");
     String size = xml.getAttributeValue(null, sizeAttribute);
@@ -56,15 +55,15 @@ final class SheetLayout {
         || (size != null && ZERO.matcher(size).matches());
   }
 
-  List<CellRangeAddress> merged() {
-    return merged;
+  List<CellRangeAddress> mergedAreas() {
+    return mergedAreas;
   }
 
   boolean hidesRow(int index) {
     return hiddenRows.get(index);
   }
 
-  boolean hidesColumn(int place) {
-    return hiddenColumns.get(place);
+  boolean hidesColumn(int index) {
+    return hiddenColumns.get(index);
   }
 }

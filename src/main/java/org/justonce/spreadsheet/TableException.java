@@ -1,13 +1,12 @@
 package org.justonce.spreadsheet;
 
-/** A file, a row or a cell cannot be taken as it is. Its message is for people. */
+/** Thrown when a file, row or cell is invalid. The message is meant for the user. */
 public class TableException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   private final transient TableProblem problem;
 
-  /** With the given problem. */
   public TableException(TableProblem problem) {
     super(problem.text());
     this.problem = problem;
@@ -18,12 +17,11 @@ public class TableException extends RuntimeException {
     this(code, 0, detail);
   }
 
-  /** A problem of a row; 0 for none. */
+  /** A problem of a row, or of the whole file if {@code row} is 0. */
   TableException(TableProblem.Code code, int row, String detail) {
     this(new TableProblem(code, row, "", detail));
   }
 
-  /** What is wrong and where. */
   public TableProblem problem() {
     return problem;
   }

@@ -6,33 +6,31 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes a table to a temporary file, whole or not at all. */
+/** Writes a table to a temporary file, and deletes the file if writing fails. */
 public final class TableFile {
 
   private TableFile() {}
 
-  /** The kind of the file, as {@link TableWriter} has them. */
-  public interface Kind {
-    /** Begins a table. */
+  /** Creates the writer for a file format. */
+  public interface WriterFactory {
     TableWriter open(OutputStream out) throws IOException;
   }
 
-  /** What stands in the file. */
+  /** Writes the rows of the table. */
   public interface Content {
-    /** Writes the rows. */
     void writeTo(TableWriter table) throws IOException;
   }
 
   /** Writes the file, which the caller deletes. */
-  public static Path write(Kind kind, Content content) throws IOException {
+  public static Path write(WriterFactory writers, Content content) throws IOException {
     Path path = Files.createTempFile("justonce-", ".export");
-    boolean isWhole = false;
+    boolean isComplete = false;
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(path));
-        TableWriter table = kind.open(out)) {
+        TableWriter table = writers.open(out)) {
       content.writeTo(table);
-      isWhole = true;
+      isComplete = true;
     } finally {
-      if (!isWhole) {
+      if (!isComplete) {
         Files.deleteIfExists(path);
       }
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The kinds of files that tables are written to. */
+/** The file formats in which tables are exported. */
 public enum TableFormat {
   CSV("text/csv; charset=UTF-8"),
   XLSX("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
@@ -15,21 +15,20 @@ public enum TableFormat {
     this.mediaType = mediaType;
   }
 
-  /** With its charset. */
   public String mediaType() {
     return mediaType;
   }
 
-  /** The name with the extension of this kind. */
+  /** Appends the extension of this format to the name. */
   public String fileName(String name) {
     return name + "." + name().toLowerCase(Locale.ROOT);
   }
 
   /**
-   * Writes a table, as {@link TableFile#write}.
+   * Writes a table to a temporary file, which the caller deletes.
    *
-   * @param sheet its name in an xlsx file
-   * @param language tells how numbers in a CSV file look
+   * @param sheet the name of the sheet in an xlsx file
+   * @param language determines the decimal mark and separator of a CSV file
    */
   public Path write(String sheet, Locale language, TableFile.Content content) throws IOException {
     return TableFile.write(

@@ -3,20 +3,19 @@ package org.justonce.spreadsheet;
 import java.util.regex.Pattern;
 
 /**
- * Why a file, a row or a cell is not taken, or what its sender should check.
+ * An error or warning about a file, row or cell.
  *
- * @param code for programs
- * @param row as the person sees it: the line of a CSV file or the row of a sheet, from 1; 0 if the
- *     problem is of no single row
- * @param column as the header of the file calls it; empty if the problem is of no single column
- * @param detail sentences for people: what is wrong and what to do
+ * @param code the machine-readable type of the problem
+ * @param row the one-based line of the CSV file or row of the sheet; 0 if no single row is affected
+ * @param column the title of the column in the file; empty if no single column is affected
+ * @param detail tells the user what is wrong and how to correct it
  */
 public record TableProblem(Code code, int row, String column, String detail) {
 
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}+");
-  private static final int QUOTED = 60;
+  private static final int MAX_QUOTED_LENGTH = 60;
 
-  /** What kind of problem it is. */
+  /** The type of a problem. */
   public enum Code {
     /** The file has no content. */
     EMPTY,
@@ -24,27 +23,27 @@ public record TableProblem(Code code, int row, String column, String detail) {
     OTHER_KIND,
     /** The file opens with a password only. */
     PROTECTED,
-    /** The file is not whole. */
+    /** The file is corrupt or truncated. */
     DAMAGED,
     /** The file, a row or a cell is over a limit. */
     TOO_LARGE,
-    /** It cannot be told which letters the file has. */
+    /** The character encoding cannot be detected, or a character cannot be decoded. */
     LETTERS,
     /** A quote is not closed, or text follows the closing one. */
     QUOTES,
     /** No row has all required columns. */
     MISSING_COLUMN,
-    /** Two columns have one meaning. */
+    /** Several titles match the same column. */
     DOUBLE_COLUMN,
-    /** A title may mean something else. */
+    /** A title has a qualifier that may change its meaning. */
     UNCLEAR_COLUMN,
     /** It is not clear which sheet is meant. */
     SHEET,
-    /** A spreadsheet or a typist may have changed the sku. */
+    /** The SKU resembles another SKU, so it may be mistyped or reformatted. */
     SIMILAR_SKU,
-    /** The row has more or fewer cells than the header. */
+    /** The row has more cells than the header. */
     CELL_COUNT,
-    /** The row looks like the sum of those above. */
+    /** The row looks like a total of the rows above it. */
     TOTAL,
     /** The cell shows an error of its formula, or its formula has no result. */
     FORMULA,
@@ -54,19 +53,19 @@ public record TableProblem(Code code, int row, String column, String detail) {
     LOST_DIGITS,
     /** The cell has no number. */
     NOT_A_NUMBER,
-    /** The cell can mean two numbers. */
+    /** The point or comma in a number may be a decimal mark or a thousands separator. */
     AMBIGUOUS_NUMBER,
     /** The number is less than zero. */
     NEGATIVE,
-    /** The number has more digits behind the decimal mark than it may have. */
+    /** The number has too many decimal places. */
     TOO_PRECISE,
-    /** An empty cell that is needed. */
+    /** A required cell is empty. */
     REQUIRED,
     /** The cell says neither yes nor no. */
     NOT_YES_OR_NO,
-    /** The name means something else. */
+    /** The value is reserved for another purpose. */
     RESERVED,
-    /** Two rows are about the same. */
+    /** Two rows describe the same item. */
     DOUBLE_ROW,
     /** The amount is in another currency. */
     OTHER_CURRENCY,
@@ -82,22 +81,24 @@ public record TableProblem(Code code, int row, String column, String detail) {
     HIDDEN_SHEET
   }
 
-  /** The place and the detail, for example {@code Row 5, column "Price": The cell is a date.} */
+  /** The message with its location: {@code Row 5, column "Price": The cell is a date.} */
   public String text() {
-    StringBuilder place = new StringBuilder();
+    StringBuilder location = new StringBuilder();
     if (row > 0) {
-      place.append("Row ").append(row);
+      location.append("Row ").append(row);
     }
     if (!column.isEmpty()) {
-      place.append(row > 0 ? ", column " : "Column ").append(quoted(column));
+      location.append(row > 0 ? ", column " : "Column ").append(quoted(column));
     }
-    return place.isEmpty() ? detail : place + ": " + detail;
+    return location.isEmpty() ? detail : location + ": " + detail;
   }
 
-  /** What stands in the file, short enough for a sentence. */
+  /** Quotes text from the file for a message, shortened to one line of 60 characters. */
   public static String quoted(String text) {
     String line = CONTROL.matcher(text).replaceAll(" ");
-    int end = line.offsetByCodePoints(0, Math.min(QUOTED, line.codePointCount(0, line.length())));
+    int end =
+        line.offsetByCodePoints(
+            0, Math.min(MAX_QUOTED_LENGTH, line.codePointCount(0, line.length())));
     return '"' + (end < line.length() ? line.substring(0, end) + "…" : line) + '"';
   }
 }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Writes a table row by row; close it to complete the file. {@link TableReader} gives back the same
- * texts, but for blanks at their ends, which are left out. Spreadsheets do not calculate them.
+ * Writes a table row by row; closing the writer completes the file. {@link TableReader} reads
+ * strings back unchanged except for surrounding whitespace. No string becomes a formula.
  *
- * <p>In xlsx a text like {@code 00123} stays one when the file is opened and saved. In CSV a
- * spreadsheet takes it for a number.
+ * <p>In xlsx, {@code 00123} stays a string when the file is opened and saved. In CSV, spreadsheet
+ * programs convert it to a number.
  */
 public interface TableWriter extends Closeable {
 
@@ -20,14 +20,13 @@ public interface TableWriter extends Closeable {
    * Writes a row; the first one is the header.
    *
    * @param cells {@link String}, {@link Long}, {@link Integer}, {@link BigDecimal}, {@link
-   *     java.time.LocalDate} or {@link java.time.OffsetDateTime}, or null for an empty cell. Days
-   *     and times are dates in xlsx, without their offset, and texts as RFC 3339 has them in CSV
+   *     java.time.LocalDate} or {@link java.time.OffsetDateTime}, or null for an empty cell. Dates
+   *     and times become date cells without an offset in xlsx, and RFC 3339 strings in CSV
    */
   void write(List<?> cells) throws IOException;
 
   /**
-   * CSV as spreadsheets of that language read it: where the decimal mark is a comma, cells are
-   * separated with semicolons.
+   * Creates a CSV writer. If the language has a decimal comma, the separator is a semicolon.
    *
    * @param out is closed with the writer
    */
@@ -36,10 +35,9 @@ public interface TableWriter extends Closeable {
   }
 
   /**
-   * An xlsx file with one sheet.
+   * Creates a writer for an xlsx file with one sheet of the given name.
    *
    * @param out is closed with the writer
-   * @param sheet its name
    */
   static TableWriter xlsx(OutputStream out, String sheet) {
     return new XlsxWriter(out, sheet);

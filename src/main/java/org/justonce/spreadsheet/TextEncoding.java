@@ -18,55 +18,50 @@ import java.util.stream.Stream;
 import org.justonce.spreadsheet.TableProblem.Code;
 import org.mozilla.universalchardet.UniversalDetector;
 
-/**
- * How the letters of a text file are stored.
- *
- * @param charset for all of the file
- * @param mark how many bytes before the text say so
- */
-record TextEncoding(Charset charset, int mark) {
+/** The character encoding of a text file, and the length of its byte order mark (BOM) in bytes. */
+record TextEncoding(Charset charset, int bomLength) {
 
-  private static final String MAC = "x-MacRoman";
+  private static final String MAC_ROMAN = "x-MacRoman";
 
-  /** Whatever the library says: it does not tell them apart, and has no guess for some files. */
-  private static final List<Charset> USUAL =
-      Stream.of("windows-1252", "ISO-8859-15", MAC).map(Charset::forName).toList();
+  /** Always tried, because {@link UniversalDetector} confuses these charsets or finds none. */
+  private static final List<Charset> WESTERN_CHARSETS =
+      Stream.of("windows-1252", "ISO-8859-15", MAC_ROMAN).map(Charset::forName).toList();
 
-  private static final int START = 4096;
+  private static final int PREFIX_BYTES = 4096;
 
   /**
-   * Told from the byte order mark, or else by the caller or from all of the text.
+   * Takes the encoding from the BOM, else from the user's choice, else from the content.
    *
-   * @param given null for none
-   * @throws TableException if it cannot be told
+   * @param chosenCharset null if the user chose none
+   * @throws TableException if the encoding cannot be detected
    */
-  static TextEncoding of(Path file, Charset given) throws IOException {
-    byte[] start = start(file);
-    if (startsWith(start, 0xEF, 0xBB, 0xBF)) {
+  static TextEncoding detect(Path file, Charset chosenCharset) throws IOException {
+    byte[] prefix = readPrefix(file);
+    if (startsWith(prefix, 0xEF, 0xBB, 0xBF)) {
       return new TextEncoding(UTF_8, 3);
     }
-    if (startsWith(start, 0xFF, 0xFE)) {
+    if (startsWith(prefix, 0xFF, 0xFE)) {
       return new TextEncoding(UTF_16LE, 2);
     }
-    if (startsWith(start, 0xFE, 0xFF)) {
+    if (startsWith(prefix, 0xFE, 0xFF)) {
       return new TextEncoding(UTF_16BE, 2);
     }
-    if (given != null) {
-      return new TextEncoding(given, 0);
+    if (chosenCharset != null) {
+      return new TextEncoding(chosenCharset, 0);
     }
-    Charset unmarked = twoBytes(start);
-    return new TextEncoding(unmarked == null ? oneByte(file) : unmarked, 0);
+    Charset utf16 = detectUtf16(prefix);
+    return new TextEncoding(utf16 == null ? detectUtf8OrLegacy(file) : utf16, 0);
   }
 
-  private static byte[] start(Path file) throws IOException {
+  private static byte[] readPrefix(Path file) throws IOException {
     try (InputStream bytes = Files.newInputStream(file)) {
-      return bytes.readNBytes(START);
+      return bytes.readNBytes(PREFIX_BYTES);
     }
   }
 
-  private static boolean startsWith(byte[] start, int... mark) {
-    for (int i = 0; i < mark.length; i++) {
-      if (i >= start.length || Byte.toUnsignedInt(start[i]) != mark[i]) {
+  private static boolean startsWith(byte[] prefix, int... bom) {
+    for (int i = 0; i < bom.length; i++) {
+      if (i >= prefix.length || Byte.toUnsignedInt(prefix[i]) != bom[i]) {
         return false;
       }
     }
@@ -74,53 +69,56 @@ record TextEncoding(Charset charset, int mark) {
   }
 
   /** In UTF-16 one byte of each separator and digit is zero, always the first or the second. */
-  private static Charset twoBytes(byte[] start) {
+  private static Charset detectUtf16(byte[] prefix) {
     int[] zeros = new int[2];
-    for (int i = 0; i < start.length; i++) {
-      if (start[i] == 0) {
+    for (int i = 0; i < prefix.length; i++) {
+      if (prefix[i] == 0) {
         zeros[i % 2]++;
       }
     }
-    int most = Math.max(zeros[0], zeros[1]);
-    if (most < 4 || most * 20 < start.length || most < 10 * Math.min(zeros[0], zeros[1])) {
+    int maxZeros = Math.max(zeros[0], zeros[1]);
+    if (maxZeros < 4
+        || maxZeros * 20 < prefix.length
+        || maxZeros < 10 * Math.min(zeros[0], zeros[1])) {
       return null;
     }
     return zeros[0] > zeros[1] ? UTF_16BE : UTF_16LE;
   }
 
-  private static Charset oneByte(Path file) throws IOException {
-    Utf8Count count = new Utf8Count();
+  private static Charset detectUtf8OrLegacy(Path file) throws IOException {
+    Utf8Detector detector = new Utf8Detector();
     try (InputStream bytes = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
       for (int next = bytes.read(); next >= 0; next = bytes.read()) {
-        count.add(next);
+        detector.add(next);
       }
     }
-    if (count.isUtf8()) {
+    if (detector.isUtf8()) {
       return UTF_8;
     }
     Charset best = null;
-    double bestScore = Plausibility.ENOUGH;
-    for (Charset charset : Stream.concat(USUAL.stream(), guess(file).stream()).toList()) {
+    double bestScore = TextPlausibility.THRESHOLD;
+    for (Charset charset :
+        Stream.concat(WESTERN_CHARSETS.stream(), guess(file).stream()).toList()) {
       try (Reader text = new InputStreamReader(Files.newInputStream(file), charset)) {
-        double score = Plausibility.of(text);
+        double score = TextPlausibility.of(text);
         if (score > bestScore) {
           best = charset;
           bestScore = score;
         }
       }
     }
-    if (best == null || (USUAL.contains(best) && isForeign(file, best))) {
-      throw unreadable(count.firstLine());
+    if (best == null || (WESTERN_CHARSETS.contains(best) && isMisdetected(file, best))) {
+      throw unreadable(detector.firstNonAsciiLine());
     }
     return best;
   }
 
-  private static boolean isForeign(Path file, Charset best) throws IOException {
-    Charset western = USUAL.get(0);
+  private static boolean isMisdetected(Path file, Charset best) throws IOException {
+    Charset western = WESTERN_CHARSETS.get(0);
     try (Reader text = new InputStreamReader(Files.newInputStream(file), western)) {
-      return best.name().equals(MAC)
-          ? ForeignLetters.areNotOfMac(text)
-          : ForeignLetters.areIn(text);
+      return best.name().equals(MAC_ROMAN)
+          ? WrongEncodingCheck.isNotMacRoman(text)
+          : WrongEncodingCheck.isNotWestern(text);
     }
   }
 
@@ -131,7 +129,7 @@ record TextEncoding(Charset charset, int mark) {
         : Optional.empty();
   }
 
-  /** Letters that cannot be read, first in this line. */
+  /** Creates the exception for a line with a character that cannot be decoded. */
   static TableException unreadable(int line) {
     return new TableException(
         Code.LETTERS,
@@ -140,10 +138,10 @@ record TextEncoding(Charset charset, int mark) {
             + " \"CSV UTF-8\"; or say which encoding it has.");
   }
 
-  /** The text behind the mark. Bytes that are no letter become {@code \uFFFD}. */
+  /** Opens the text after the BOM. Malformed bytes are decoded as {@code \uFFFD}. */
   Reader open(Path file) throws IOException {
     InputStream bytes = Files.newInputStream(file);
-    bytes.skipNBytes(mark);
+    bytes.skipNBytes(bomLength);
     return new InputStreamReader(bytes, charset);
   }
 }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Tells the sums that exports write below their rows from what the rows are about. */
+/** Recognizes the total rows that exports add below their data rows. */
 final class Totals {
 
-  private static final Set<String> WORDS =
+  private static final Set<String> TOTAL_LABELS =
       Set.of(
           "total",
           "totals",
@@ -27,14 +27,15 @@ final class Totals {
           "小計",
           "総計");
 
-  private static final Pattern REMARK = Pattern.compile("[(\\[（].*");
+  private static final Pattern BRACKETED_SUFFIX = Pattern.compile("[(\\[（].*");
 
   private Totals() {}
 
-  /** Whether the row begins with a word for a sum, and has only numbers behind it. */
+  /** Whether the row consists of a word for "total" followed only by numbers. */
   static boolean isTotal(RawRow row) {
-    List<RawCell> filled = row.filled();
-    return WORDS.contains(Column.plain(REMARK.matcher(filled.get(0).text()).replaceFirst("")))
-        && filled.stream().skip(1).allMatch(cell -> WrittenNumber.of(cell.text()) != null);
+    List<RawCell> cells = row.nonEmptyCells();
+    return TOTAL_LABELS.contains(
+            Column.plain(BRACKETED_SUFFIX.matcher(cells.get(0).text()).replaceFirst("")))
+        && cells.stream().skip(1).allMatch(cell -> WrittenNumber.of(cell.text()) != null);
   }
 }

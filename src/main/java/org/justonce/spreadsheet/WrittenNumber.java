@@ -6,14 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A number as a person has written it.
+ * The parts of a number that was typed as text in any locale, such as {@code 1.290,50 EUR}.
  *
- * @param digits with the marks between them; blanks and apostrophes, which only group, are left out
- * @param negative by a sign before or behind it, or by brackets
- * @param unit what else stands before or behind it, for example {@code EUR}; empty for nothing
- * @param decimalMark a point, a comma, or {@link #NONE}; {@link #UNCLEAR} if the only mark in it
- *     can also group thousands
- * @param groupMark a point, a comma, or {@link #NONE}
+ * @param digits the digits with their points and commas, but without spaces and apostrophes
+ * @param negative whether the number has a leading or trailing minus sign, or is in parentheses
+ * @param unit the other text before or after the digits, such as {@code EUR}; empty if none
+ * @param decimalMark a point, a comma, or {@link #NONE}; {@link #UNCLEAR} if the only mark could
+ *     also be a thousands separator
+ * @param groupMark the thousands separator: a point, a comma, or {@link #NONE}
  */
 record WrittenNumber(
     String digits, boolean negative, String unit, char decimalMark, char groupMark) {
@@ -21,53 +21,53 @@ record WrittenNumber(
   static final char NONE = ' ';
   static final char UNCLEAR = '?';
 
-  private static final Pattern FORM =
+  private static final Pattern NUMBER =
       Pattern.compile("([^0-9]*)([0-9]+(?:[.,' ][0-9]+)*)(?:[.,]-+)?([^0-9]*)");
 
-  private static final Pattern GROUPS_OF_BLANKS =
+  private static final Pattern SPACE_GROUPED =
       Pattern.compile("[0-9]{1,3}(([ '])[0-9]{3}(\\2[0-9]{3})*)?([.,][0-9]+)?");
 
   private static final Pattern SIGNS = Pattern.compile("[-+() ]");
 
-  /** Returns null if the text is no number. */
+  /** Parses the text, or returns null if it is not a number. */
   static WrittenNumber of(String text) {
-    String plain =
+    String normalizedText =
         Normalizer.normalize(text, Normalizer.Form.NFKC)
             .replaceAll("[\\p{Pd}\u2212]", "-")
             .replace('’', '\'');
-    Matcher form = FORM.matcher(plain);
-    if (!form.matches()) {
+    Matcher match = NUMBER.matcher(normalizedText);
+    if (!match.matches()) {
       return null;
     }
-    String digits = form.group(2);
+    String digits = match.group(2);
     if (digits.matches(".*[ '].*")) {
-      if (!GROUPS_OF_BLANKS.matcher(digits).matches()) {
+      if (!SPACE_GROUPED.matcher(digits).matches()) {
         return null;
       }
       digits = digits.replaceAll("[ ']", "");
-      return marked(digits, form, lastMark(digits), NONE);
+      return create(digits, match, lastMark(digits), NONE);
     }
     char last = lastMark(digits);
-    char first = last == ',' ? '.' : ',';
-    if (digits.indexOf(first) >= 0) {
-      String whole = digits.substring(0, digits.lastIndexOf(last));
-      return isGrouped(whole, first) ? marked(digits, form, last, first) : null;
+    char otherMark = last == ',' ? '.' : ',';
+    if (digits.indexOf(otherMark) >= 0) {
+      String integerPart = digits.substring(0, digits.lastIndexOf(last));
+      return isGrouped(integerPart, otherMark) ? create(digits, match, last, otherMark) : null;
     }
     if (last == NONE) {
-      return marked(digits, form, NONE, NONE);
+      return create(digits, match, NONE, NONE);
     }
     boolean grouped = isGrouped(digits, last);
     if (digits.indexOf(last) != digits.lastIndexOf(last)) {
-      return grouped ? marked(digits, form, NONE, last) : null;
+      return grouped ? create(digits, match, NONE, last) : null;
     }
-    return marked(digits, form, grouped ? UNCLEAR : last, NONE);
+    return create(digits, match, grouped ? UNCLEAR : last, NONE);
   }
 
-  private static WrittenNumber marked(String digits, Matcher form, char decimal, char group) {
-    String around = form.group(1) + form.group(3);
-    boolean negative = around.contains("-") || around.contains("(");
+  private static WrittenNumber create(String digits, Matcher match, char decimal, char group) {
+    String affixes = match.group(1) + match.group(3);
+    boolean negative = affixes.contains("-") || affixes.contains("(");
     return new WrittenNumber(
-        digits, negative, SIGNS.matcher(around).replaceAll(""), decimal, group);
+        digits, negative, SIGNS.matcher(affixes).replaceAll(""), decimal, group);
   }
 
   private static char lastMark(String digits) {
@@ -79,15 +79,15 @@ record WrittenNumber(
     return digits.matches("[1-9][0-9]{0,2}(\\" + mark + "[0-9]{3})+");
   }
 
-  /** The mark that it shows to be the decimal one in the file, or {@link #NONE}. */
-  char evidence() {
+  /** The decimal mark that this number proves the file to use, or {@link #NONE}. */
+  char impliedDecimalMark() {
     if (groupMark != NONE) {
       return groupMark == '.' ? ',' : '.';
     }
     return decimalMark == UNCLEAR ? NONE : decimalMark;
   }
 
-  /** Its value with this decimal mark; with {@link #NONE} all marks group thousands. */
+  /** The value with the given decimal mark. With {@link #NONE}, all marks separate thousands. */
   BigDecimal value(char decimal) {
     String number = digits.replaceAll("[^0-9" + decimal + "]", "").replace(decimal, '.');
     return new BigDecimal(negative ? "-" + number : number);

@@ -15,24 +15,24 @@ import javax.xml.stream.XMLStreamReader;
 import org.justonce.spreadsheet.TableProblem.Code;
 
 /**
- * Reads an xlsx file through before the library does: it takes as much memory and time as the file
- * says, for a cell in the column {@code ZZZZZZ}, for the two billionth text, for each formula of
- * many cells. On the way it collects the {@link SheetLayout} of each sheet.
+ * Validates an xlsx file before fastexcel reads it, and collects each {@link SheetLayout}.
+ * Unchecked, fastexcel would spend unbounded memory and time on a cell in column {@code ZZZZZZ}, a
+ * huge shared string index or many array formulas.
  */
 final class XlsxCheck {
 
-  private static final int MOST_TEXTS = 2 * Limits.ROWS + 100_000;
-  private static final int MOST_ARRAY_FORMULAS = 1_000;
-  private static final int MOST_MERGED = 1_000_000;
-  private static final int LETTERS_OF_A_COLUMN = 3;
+  private static final int MAX_SHARED_STRINGS = 2 * Limits.MAX_ROWS + 100_000;
+  private static final int MAX_ARRAY_FORMULAS = 1_000;
+  private static final int MAX_MERGED_AREAS = 1_000_000;
+  private static final int MAX_COLUMN_LETTERS = 3;
 
   private final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
   private final Map<String, SheetLayout> layoutsByPart = new HashMap<>();
   private final Map<String, String> partsBySheetId = new HashMap<>();
-  private long unpacked;
-  private int merged;
-  private int texts;
-  private int lastText = -1;
+  private long unzippedBytes;
+  private int mergedAreas;
+  private int sharedStrings;
+  private int maxStringIndex = -1;
   private int arrayFormulas;
   private boolean hasStyles;
   private boolean needsRepair;
@@ -45,24 +45,24 @@ final class XlsxCheck {
   /**
    * Checks a file.
    *
-   * @throws TableException if it is too large, or not as spreadsheets write it
+   * @throws TableException if the file is too large or malformed
    */
   static XlsxCheck check(ZipFile zip) throws IOException {
     XlsxCheck check = new XlsxCheck();
     for (ZipEntry part : parts(zip)) {
-      try (InputStream bytes = check.new Counted(zip.getInputStream(part))) {
+      try (InputStream bytes = check.new SizeLimitedStream(zip.getInputStream(part))) {
         check.read("/" + part.getName(), check.factory.createXMLStreamReader(bytes));
       } catch (XMLStreamException | IllegalArgumentException | IndexOutOfBoundsException e) {
         throw damaged();
       }
     }
-    if (check.lastText >= check.texts) {
+    if (check.maxStringIndex >= check.sharedStrings) {
       throw damaged();
     }
     return check;
   }
 
-  /** Those that the library may read. */
+  /** The zip entries that fastexcel may read. */
   static List<? extends ZipEntry> parts(ZipFile zip) {
     return zip.stream()
         .filter(part -> part.getName().endsWith(".xml") || part.getName().endsWith(".rels"))
@@ -86,7 +86,7 @@ final class XlsxCheck {
     return layout;
   }
 
-  /** The file is not whole, or no spreadsheet has written it. */
+  /** Creates the exception for a truncated or malformed file. */
   static TableException damaged() {
     return new TableException(
         Code.DAMAGED,
@@ -96,7 +96,7 @@ final class XlsxCheck {
   private void read(String part, XMLStreamReader xml) throws XMLStreamException {
     SheetLayout layout = new SheetLayout();
     layoutsByPart.put(part.toLowerCase(Locale.ROOT), layout);
-    boolean isText = false;
+    boolean isSharedString = false;
     boolean isNumber = false;
     int row = 0;
     while (xml.hasNext()) {
@@ -105,35 +105,35 @@ final class XlsxCheck {
       }
       switch (xml.getLocalName()) {
         case "styleSheet" -> hasStyles = true;
-        case "si" -> countText();
-        case "Relationship" -> noteSheet(part, xml);
-        case "row" -> layout.row(xml, row++);
-        case "col" -> layout.columns(xml);
+        case "si" -> countSharedString();
+        case "Relationship" -> recordSheetPart(part, xml);
+        case "row" -> layout.readRow(xml, row++);
+        case "col" -> layout.readCol(xml);
         case "mergeCell" -> {
           countMerged();
-          layout.merge(xml);
+          layout.readMergeCell(xml);
         }
         case "f" -> countFormula(xml);
         case "c" -> {
-          isText = isText(xml, row);
+          isSharedString = isSharedString(xml, row);
           isNumber = XlsxRepair.isNumber(xml.getAttributeValue(null, "t"));
           needsRepair |= "".equals(xml.getAttributeValue(null, "s"));
         }
         case "v" -> {
-          if (isText) {
-            lastText = Math.max(lastText, number(xml.getElementText()));
+          if (isSharedString) {
+            maxStringIndex = Math.max(maxStringIndex, parseStringIndex(xml.getElementText()));
           } else if (isNumber) {
             needsRepair |= xml.getElementText().isEmpty();
           }
         }
         default -> {
-          // the library reads it, or nobody does
+          // Other elements need no check.
         }
       }
     }
   }
 
-  private void noteSheet(String part, XMLStreamReader xml) {
+  private void recordSheetPart(String part, XMLStreamReader xml) {
     String type = xml.getAttributeValue(null, "Type");
     String target = xml.getAttributeValue(null, "Target");
     if (type != null && type.endsWith("sheet") && target != null) {
@@ -144,29 +144,29 @@ final class XlsxCheck {
   }
 
   private void countMerged() {
-    if (++merged > MOST_MERGED) {
+    if (++mergedAreas > MAX_MERGED_AREAS) {
       throw new TableException(
           Code.TOO_LARGE, "The file has more than 1,000,000 merged cells. Split it.");
     }
   }
 
-  private void countText() {
-    if (++texts > MOST_TEXTS) {
+  private void countSharedString() {
+    if (++sharedStrings > MAX_SHARED_STRINGS) {
       throw new TableException(Code.TOO_LARGE, "The file has too many texts. Save it as CSV.");
     }
   }
 
   private void countFormula(XMLStreamReader xml) {
-    if ("array".equals(xml.getAttributeValue(null, "t")) && ++arrayFormulas > MOST_ARRAY_FORMULAS) {
+    if ("array".equals(xml.getAttributeValue(null, "t")) && ++arrayFormulas > MAX_ARRAY_FORMULAS) {
       throw new TableException(Code.TOO_LARGE, "The file has too many formulas. Save it as CSV.");
     }
   }
 
-  /** Whether the cell has the number of a text. */
-  private static boolean isText(XMLStreamReader xml, int row) {
+  /** Validates a cell element, and returns whether its value is an index of a shared string. */
+  private static boolean isSharedString(XMLStreamReader xml, int row) {
     String address = xml.getAttributeValue(null, "r");
     if (address != null
-        && address.chars().filter(Character::isLetter).count() > LETTERS_OF_A_COLUMN) {
+        && address.chars().filter(Character::isLetter).count() > MAX_COLUMN_LETTERS) {
       throw Limits.tooManyColumns(row);
     }
     String type = xml.getAttributeValue(null, "t");
@@ -178,7 +178,7 @@ final class XlsxCheck {
     return "s".equals(type);
   }
 
-  private static int number(String text) {
+  private static int parseStringIndex(String text) {
     try {
       return text.isEmpty() ? -1 : Integer.parseUnsignedInt(text.strip());
     } catch (NumberFormatException e) {
@@ -186,18 +186,18 @@ final class XlsxCheck {
     }
   }
 
-  /** What is unpacked of all parts. */
-  private final class Counted extends FilterInputStream {
+  /** Enforces the limit on the total unzipped size of all parts. */
+  private final class SizeLimitedStream extends FilterInputStream {
 
-    Counted(InputStream part) {
+    SizeLimitedStream(InputStream part) {
       super(part);
     }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
       int count = super.read(bytes, offset, length);
-      unpacked += Math.max(0, count);
-      if (unpacked > Limits.BYTES) {
+      unzippedBytes += Math.max(0, count);
+      if (unzippedBytes > Limits.MAX_BYTES) {
         throw new TableException(
             Code.TOO_LARGE,
             "Unpacked, the file has more than 100 MB. Split it, or save it as CSV.");

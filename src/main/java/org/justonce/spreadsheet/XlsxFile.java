@@ -20,8 +20,8 @@ import org.justonce.spreadsheet.TableProblem.Code;
 /** An xlsx file, with its visible sheets as tables. */
 final class XlsxFile implements RawTable.Source {
 
-  /** What else is a zip file, by a part that it has. */
-  private static final Map<String, String> OTHERS =
+  /** Descriptions of other zip-based formats, by a zip entry that identifies the format. */
+  private static final Map<String, String> OTHER_FORMATS =
       Map.of(
           "xl/workbook.bin", "a binary workbook (.xlsb)",
           "word/document.xml", "a Word document",
@@ -33,46 +33,46 @@ final class XlsxFile implements RawTable.Source {
   private final ReadableWorkbook workbook;
 
   private final XlsxCheck check;
-  private final Optional<Path> copy;
+  private final Optional<Path> repairedCopy;
 
-  private XlsxFile(ReadableWorkbook workbook, XlsxCheck check, Optional<Path> copy) {
+  private XlsxFile(ReadableWorkbook workbook, XlsxCheck check, Optional<Path> repairedCopy) {
     this.workbook = workbook;
     this.check = check;
-    this.copy = copy;
+    this.repairedCopy = repairedCopy;
   }
 
   /**
    * Opens a zip file.
    *
-   * @throws TableException if it is no xlsx file, not whole or too large
+   * @throws TableException if the file is not xlsx, is damaged or is too large
    */
   static XlsxFile open(Path file) throws IOException {
     XlsxCheck check;
-    Optional<Path> copy;
+    Optional<Path> repairedCopy;
     try (ZipFile zip = new ZipFile(file.toFile(), ISO_8859_1)) {
-      refuseOthers(zip);
+      rejectOtherFormats(zip);
       check = XlsxCheck.check(zip);
-      copy = check.needsRepair() ? Optional.of(XlsxRepair.copyOf(zip)) : Optional.empty();
+      repairedCopy = check.needsRepair() ? Optional.of(XlsxRepair.copyOf(zip)) : Optional.empty();
     } catch (ZipException e) {
       throw XlsxCheck.damaged();
     }
     try {
       return new XlsxFile(
           new ReadableWorkbook(
-              copy.orElse(file).toFile(), new ReadingOptions(check.hasStyles(), true)),
+              repairedCopy.orElse(file).toFile(), new ReadingOptions(check.hasStyles(), true)),
           check,
-          copy);
+          repairedCopy);
     } catch (ExcelReaderException | IllegalArgumentException | NullPointerException e) {
-      delete(copy);
+      delete(repairedCopy);
       throw XlsxCheck.damaged();
     }
   }
 
-  private static void refuseOthers(ZipFile zip) {
-    OTHERS.forEach(
+  private static void rejectOtherFormats(ZipFile zip) {
+    OTHER_FORMATS.forEach(
         (part, name) -> {
           if (zip.getEntry(part) != null) {
-            throw FileKind.other(name);
+            throw FileKind.unsupported(name);
           }
         });
     if (zip.getEntry("[Content_Types].xml") == null) {
@@ -103,7 +103,7 @@ final class XlsxFile implements RawTable.Source {
   private RawTable table(Sheet sheet) {
     return new RawTable() {
       @Override
-      public String place() {
+      public String displayName() {
         return sheet.getName();
       }
 
@@ -113,8 +113,8 @@ final class XlsxFile implements RawTable.Source {
       }
 
       @Override
-      public boolean hidesColumn(int place) {
-        return check.layoutOf(sheet.getId()).hidesColumn(place);
+      public boolean hidesColumn(int index) {
+        return check.layoutOf(sheet.getId()).hidesColumn(index);
       }
 
       @Override
@@ -134,13 +134,13 @@ final class XlsxFile implements RawTable.Source {
     try {
       workbook.close();
     } finally {
-      delete(copy);
+      delete(repairedCopy);
     }
   }
 
-  private static void delete(Optional<Path> copy) throws IOException {
-    if (copy.isPresent()) {
-      Files.delete(copy.get());
+  private static void delete(Optional<Path> repairedCopy) throws IOException {
+    if (repairedCopy.isPresent()) {
+      Files.delete(repairedCopy.get());
     }
   }
 }

@@ -23,16 +23,16 @@ import javax.xml.stream.events.StartElement;
 import javax.xml.stream.events.XMLEvent;
 
 /**
- * Some programs write cells with {@code s=""}. The library fails at them. Others give a formula
- * without a result an empty value, which it takes for an empty text.
+ * Removes two quirks from a workbook: the empty style attribute {@code s=""}, on which fastexcel
+ * fails, and the empty value of an uncalculated formula, which it reads as an empty string.
  */
 final class XlsxRepair {
   private XlsxRepair() {}
 
-  /** A temporary copy of a workbook that has passed {@link XlsxCheck}; the caller deletes it. */
+  /** Writes a repaired copy of a workbook that passed {@link XlsxCheck}. The caller deletes it. */
   static Path copyOf(ZipFile zip) throws IOException {
     Path copy = Files.createTempFile("justonce-", ".upload");
-    boolean isWhole = false;
+    boolean isComplete = false;
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(copy))) {
       for (ZipEntry part : XlsxCheck.parts(zip)) {
         out.putNextEntry(new ZipEntry(part.getName()));
@@ -40,11 +40,11 @@ final class XlsxRepair {
           copy(in, new BufferedOutputStream(out));
         }
       }
-      isWhole = true;
+      isComplete = true;
     } catch (XMLStreamException e) {
       throw XlsxCheck.damaged();
     } finally {
-      if (!isWhole) {
+      if (!isComplete) {
         Files.delete(copy);
       }
     }
@@ -67,23 +67,24 @@ final class XlsxRepair {
       if (isNumber && name.equals("v") && reader.peek().isEndElement()) {
         reader.nextEvent();
       } else if (!event.isStartDocument()) {
-        writer.add(event.isStartElement() ? repaired(event.asStartElement()) : event);
+        writer.add(event.isStartElement() ? withoutEmptyStyle(event.asStartElement()) : event);
       }
     }
     writer.flush();
   }
 
-  private static StartElement repaired(StartElement element) {
-    List<Attribute> kept = new ArrayList<>();
-    element.getAttributes().forEachRemaining(kept::add);
-    return kept.removeIf(
-            one -> one.getName().getLocalPart().equals("s") && one.getValue().isEmpty())
+  private static StartElement withoutEmptyStyle(StartElement element) {
+    List<Attribute> attributes = new ArrayList<>();
+    element.getAttributes().forEachRemaining(attributes::add);
+    return attributes.removeIf(
+            attribute ->
+                attribute.getName().getLocalPart().equals("s") && attribute.getValue().isEmpty())
         ? XMLEventFactory.newDefaultFactory()
-            .createStartElement(element.getName(), kept.iterator(), element.getNamespaces())
+            .createStartElement(element.getName(), attributes.iterator(), element.getNamespaces())
         : element;
   }
 
-  /** By the attribute {@code t} of a cell. */
+  /** Whether the type attribute {@code t} of a cell denotes a number. */
   static boolean isNumber(String type) {
     return type == null || type.equals("n");
   }

@@ -13,24 +13,24 @@ import org.dhatim.fastexcel.reader.Row;
 /** The rows of a sheet of an xlsx file. */
 final class XlsxRows implements RawTable.Rows {
 
-  /** How characters are written that XML does not have, or not everywhere. */
+  /** Matches the xlsx escape for characters that XML does not allow, such as {@code _x000D_}. */
   private static final Pattern ESCAPE = Pattern.compile("_x([0-9A-Fa-f]{4})_");
 
   private final Stream<Row> stream;
   private final Iterator<Row> rows;
   private final SheetLayout layout;
-  private final MergedCells merged;
-  private int index;
-  private int number;
+  private final MergedCells mergedCells;
+  private int rowIndex;
+  private int rowNumber;
 
   XlsxRows(Stream<Row> stream, SheetLayout layout) {
     this.stream = stream;
     this.rows = stream.iterator();
     this.layout = layout;
-    this.merged = new MergedCells(layout.merged());
+    this.mergedCells = new MergedCells(layout.mergedAreas());
   }
 
-  /** The library throws all kinds of exceptions for what no spreadsheet writes. */
+  /** Reports a damaged file for any runtime exception, as fastexcel throws many different types. */
   @Override
   public RawRow next() {
     try {
@@ -42,15 +42,15 @@ final class XlsxRows implements RawTable.Rows {
     }
   }
 
-  /** The file can leave out the number of a row. */
+  /** Converts a row. If the file omits the row number, the row follows the previous row. */
   private RawRow row(Row row) {
-    number = Math.max(number + 1, row.getRowNum());
+    rowNumber = Math.max(rowNumber + 1, row.getRowNum());
     List<RawCell> cells = new ArrayList<>();
     for (int column = 0; column < row.getCellCount(); column++) {
       RawCell cell = row.hasCell(column) ? cell(row.getCell(column)) : RawCell.EMPTY;
       if (!cell.isEmpty()) {
-        if (column >= Limits.COLUMNS) {
-          throw Limits.tooManyColumns(number);
+        if (column >= Limits.MAX_COLUMNS) {
+          throw Limits.tooManyColumns(rowNumber);
         }
         while (cells.size() < column) {
           cells.add(RawCell.EMPTY);
@@ -58,7 +58,8 @@ final class XlsxRows implements RawTable.Rows {
         cells.add(cell);
       }
     }
-    return merged.over(new RawRow(number, cells, List.of(), layout.hidesRow(index++)));
+    return mergedCells.applyTo(
+        new RawRow(rowNumber, cells, List.of(), layout.hidesRow(rowIndex++)));
   }
 
   private RawCell cell(Cell cell) {
@@ -67,11 +68,11 @@ final class XlsxRows implements RawTable.Rows {
       boolean lacksResult = cell.getType() == CellType.FORMULA && value == null;
       return lacksResult ? new RawCell("", RawCell.Kind.NO_RESULT) : RawCell.EMPTY;
     }
-    if (value.length() > Limits.CHARACTERS) {
-      throw Limits.tooLongText(number);
+    if (value.length() > Limits.MAX_CELL_LENGTH) {
+      throw Limits.cellTooLong(rowNumber);
     }
-    if (cell.getValue() instanceof Boolean truth) {
-      return RawCell.text(truth ? "TRUE" : "FALSE");
+    if (cell.getValue() instanceof Boolean flag) {
+      return RawCell.text(flag ? "TRUE" : "FALSE");
     }
     if (cell.getValue() instanceof Number) {
       return NumberFormats.cell(value, cell.getDataFormatId(), cell.getDataFormatString());
@@ -88,9 +89,9 @@ final class XlsxRows implements RawTable.Rows {
         ? ESCAPE
             .matcher(text)
             .replaceAll(
-                found ->
+                match ->
                     Matcher.quoteReplacement(
-                        String.valueOf((char) Integer.parseInt(found.group(1), 16))))
+                        String.valueOf((char) Integer.parseInt(match.group(1), 16))))
         : text;
   }
 

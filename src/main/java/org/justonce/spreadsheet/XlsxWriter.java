@@ -13,22 +13,20 @@ import java.util.regex.Pattern;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
-/** An xlsx file. Its texts are in cells that are formatted as text. */
+/** Writes an xlsx file. Strings get the text format, so spreadsheets do not convert them. */
 final class XlsxWriter implements TableWriter {
 
-  /** So many rows are in memory. */
-  private static final int FLUSHED = 500;
+  private static final int ROWS_PER_FLUSH = 500;
 
-  /** Spreadsheets round longer numbers. As texts they stay as they are. */
-  private static final int MOST_DIGITS = 15;
+  /** Spreadsheets round longer numbers, so such numbers are written as strings. */
+  private static final int MAX_DIGITS = 15;
 
-  /** Of a column, in characters. */
-  private static final int WIDEST = 60;
+  private static final int MAX_COLUMN_CHARS = 60;
 
   private static final int MARGIN = 3;
-  private static final String TEXT = "@";
+  private static final String TEXT_FORMAT = "@";
 
-  /** A spreadsheet would take it for one character. */
+  /** Matches the underscore of text that would be mistaken for an escape like {@code _x000D_}. */
   private static final Pattern ESCAPE = Pattern.compile("_(?=x[0-9A-Fa-f]{4}_)");
 
   private final OutputStream out;
@@ -51,10 +49,10 @@ final class XlsxWriter implements TableWriter {
     }
     for (int column = 0; column < cells.size(); column++) {
       Object cell = cells.get(column);
-      if (row < FLUSHED) {
+      if (row < ROWS_PER_FLUSH) {
         widen(column, cell);
       }
-      if (cell instanceof Number number && isKeptBySpreadsheets(number)) {
+      if (cell instanceof Number number && fitsWithoutRounding(number)) {
         sheet.value(row, column, number);
         if (number instanceof BigDecimal decimal && decimal.scale() > 0) {
           sheet.style(row, column).format("0." + "0".repeat(decimal.scale())).set();
@@ -66,26 +64,26 @@ final class XlsxWriter implements TableWriter {
         sheet.value(row, column, time.toLocalDateTime().truncatedTo(ChronoUnit.SECONDS));
         sheet.style(row, column).format("yyyy-mm-dd hh:mm:ss").set();
       } else if (cell != null) {
-        String text = ESCAPE.matcher(Blanks.strip(cell.toString())).replaceAll("_x005F_");
+        String text = ESCAPE.matcher(Whitespace.strip(cell.toString())).replaceAll("_x005F_");
         sheet.inlineString(row, column, text);
-        sheet.style(row, column).format(TEXT).set();
+        sheet.style(row, column).format(TEXT_FORMAT).set();
       }
     }
     row++;
-    if (row % FLUSHED == 0) {
+    if (row % ROWS_PER_FLUSH == 0) {
       sheet.flush();
     }
   }
 
-  /** A number or a date that does not fit would be shown as ####. */
+  /** Widens the column, because a number or date that does not fit is displayed as ####. */
   private void widen(int column, Object cell) {
     int characters =
-        Math.min(cell == null ? 0 : cell.toString().length(), WIDEST - MARGIN) + MARGIN;
+        Math.min(cell == null ? 0 : cell.toString().length(), MAX_COLUMN_CHARS - MARGIN) + MARGIN;
     sheet.width(column, widths.merge(column, characters, Math::max));
   }
 
-  private static boolean isKeptBySpreadsheets(Number number) {
-    return new BigDecimal(number.toString()).precision() <= MOST_DIGITS;
+  private static boolean fitsWithoutRounding(Number number) {
+    return new BigDecimal(number.toString()).precision() <= MAX_DIGITS;
   }
 
   @Override

@@ -33,8 +33,8 @@ class AddressesTest {
           """)
   void onlyAddressesBelowTheRouteChange(String base, String header, String sent, String seen) {
     assertThat(
-            new Addresses(URI.create("http://shop" + base), "https://front", "/gateway/s")
-                .translate(new StoredAnswer.Header(header, sent))
+            new UrlRewriter(URI.create("http://shop" + base), "https://front", "/gateway/s")
+                .rewrite(new StoredAnswer.Header(header, sent))
                 .value())
         .isEqualTo(seen);
   }

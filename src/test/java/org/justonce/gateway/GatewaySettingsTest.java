@@ -121,7 +121,7 @@ class GatewaySettingsTest {
     assertThat(redis("rediss-sentinel://me:a%40b+c@one,[::1]:7/keys/2"))
         .isEqualTo(
             new RedisSettings(
-                RedisSettings.Kind.SENTINEL,
+                RedisSettings.Topology.SENTINEL,
                 true,
                 Set.of(new HostAndPort("one", 26379), new HostAndPort("::1", 7)),
                 "keys",
@@ -133,7 +133,7 @@ class GatewaySettingsTest {
     assertThat(redis("redis://cache"))
         .isEqualTo(
             new RedisSettings(
-                RedisSettings.Kind.SINGLE,
+                RedisSettings.Topology.SINGLE,
                 false,
                 Set.of(new HostAndPort("cache", 6379)),
                 null,

@@ -112,7 +112,7 @@ class ServiceResponseTest {
             "Content-Length: 2~~ab")) {
       try (ServiceResponse response = respond(framed)) {
         assertThat(response.arrivesWithin(Duration.ofMinutes(1))).isTrue();
-        assertThat(response.whole().orElseThrow().body()).asString(UTF_8).isEqualTo("ab");
+        assertThat(response.readFully().orElseThrow().body()).asString(UTF_8).isEqualTo("ab");
       }
     }
   }

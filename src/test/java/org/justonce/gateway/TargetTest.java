@@ -20,7 +20,7 @@ class TargetTest {
     "/gateway/shop/\u20ac, , '', /%E2%82%AC"
   })
   void pathAndQueryGoOnAsTheyWereSent(String path, String query, String base, String sent) {
-    assertThat(Target.of(path, query).orElseThrow().below(base)).isEqualTo(sent);
+    assertThat(Target.parse(path, query).orElseThrow().resolveAgainst(base)).isEqualTo(sent);
   }
 
   @ParameterizedTest
@@ -36,7 +36,7 @@ class TargetTest {
         "/./a"
       })
   void noPathLeavesItsRoute(String path) {
-    assertThatThrownBy(() -> Target.of("/gateway/shop" + path, null))
+    assertThatThrownBy(() -> Target.parse("/gateway/shop" + path, null))
         .isInstanceOf(ProblemException.class);
   }
 
@@ -50,6 +50,6 @@ class TargetTest {
         "/gateway;a/shop"
       })
   void otherPathsNameNoRoute(String path) {
-    assertThat(Target.of(path, null)).isEmpty();
+    assertThat(Target.parse(path, null)).isEmpty();
   }
 }

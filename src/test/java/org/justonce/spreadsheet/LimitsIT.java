@@ -87,14 +87,14 @@ class LimitsIT {
   void aLargeFileIsRefusedUnread() throws IOException {
     Path file = folder.resolve("large");
     try (RandomAccessFile empty = new RandomAccessFile(file.toFile(), "rw")) {
-      empty.setLength(Limits.BYTES + 1);
+      empty.setLength(Limits.MAX_BYTES + 1);
     }
     assertThat(Reading.of(file).lines).containsExactly("0 TOO_LARGE");
   }
 
   @Test
   void aFileThatIsLargeWhenUnpackedIsRefused() {
-    String blanks = " ".repeat((int) Limits.BYTES);
+    String blanks = " ".repeat((int) Limits.MAX_BYTES);
     assertThat(Reading.of(Xlsx.of(blanks).bytes()).lines).containsExactly("0 TOO_LARGE");
   }
 
@@ -106,7 +106,7 @@ class LimitsIT {
 
   @Test
   void tooManyRowsAreRefused() throws IOException {
-    byte[] file = new byte[10 + 4 * (Limits.ROWS + 1)];
+    byte[] file = new byte[10 + 4 * (Limits.MAX_ROWS + 1)];
     byte[] row = "A,1\n".getBytes(US_ASCII);
     System.arraycopy("sku,price\n".getBytes(US_ASCII), 0, file, 0, 10);
     for (int i = 10; i < file.length; i += 4) {
@@ -114,7 +114,7 @@ class LimitsIT {
     }
     Path whole = Files.write(folder.resolve("whole"), Arrays.copyOf(file, file.length - 4));
     assertThat(TableReader.read(whole, TableChoices.NONE, Reading.COLUMNS, new Memory()).rows())
-        .isEqualTo(Limits.ROWS);
+        .isEqualTo(Limits.MAX_ROWS);
     Path more = Files.write(folder.resolve("more"), file);
     assertThatThrownBy(
             () -> TableReader.read(more, TableChoices.NONE, Reading.COLUMNS, new Memory()))
@@ -128,7 +128,7 @@ class LimitsIT {
         .containsExactly("2 A|1|");
     assertThat(Reading.of((header + "A,1" + ",".repeat(199)).getBytes(US_ASCII)).lines)
         .containsExactly("2 TOO_LARGE");
-    String longest = "x".repeat(Limits.CHARACTERS);
+    String longest = "x".repeat(Limits.MAX_CELL_LENGTH);
     assertThat(Reading.of((header + longest + ",1").getBytes(US_ASCII)).lines).hasSize(1);
     assertThat(Reading.of((header + longest + "x,1").getBytes(US_ASCII)).lines)
         .containsExactly("2 TOO_LARGE");

@@ -1,14 +1,14 @@
 package org.justonce.spreadsheet;
 
-/** What people do not see at the ends of a text. */
-final class Blanks {
+/** Strips whitespace, including control and zero-width characters, from the text of cells. */
+final class Whitespace {
 
   private static final String INVISIBLE = "\uFEFF\u200B\u2060\u200E\u200F";
 
-  private Blanks() {}
+  private Whitespace() {}
 
-  /** Without blanks at the ends, and with ordinary ones within: nobody sees the difference. */
-  static String usual(String text) {
+  /** Strips the text and replaces its no-break spaces with ordinary spaces. */
+  static String normalize(String text) {
     return strip(text).replace('\u00A0', ' ').replace('\u202F', ' ');
   }
 

@@ -3,24 +3,24 @@ package org.justonce.gateway;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
-/** A service gave no whole answer. */
-final class NoAnswerException extends Exception {
+/** Thrown when a service behind the gateway sends no complete response. */
+final class NoResponseException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** How far the request came. */
+  /** How the call failed. */
   enum Kind {
-    /** No byte of it was sent. */
+    /** No byte of the request was sent. */
     UNREACHABLE,
     /** The connection broke. */
     BROKEN,
-    /** The route's timeout is over. */
+    /** The route's timeout elapsed. */
     TIMEOUT
   }
 
   private final Kind kind;
 
-  NoAnswerException(Kind kind, Exception cause) {
+  NoResponseException(Kind kind, Exception cause) {
     super(kind + ": " + cause, cause);
     this.kind = kind;
   }
@@ -29,7 +29,7 @@ final class NoAnswerException extends Exception {
     return kind;
   }
 
-  /** What the caller is told. */
+  /** Converts this failure to the problem that the gateway's caller receives. */
   ProblemException asProblem(boolean mayBeRepeated) {
     if (kind == Kind.UNREACHABLE) {
       return new ProblemException(

@@ -2,7 +2,7 @@ package org.justonce.gateway;
 
 import static org.justonce.gateway.HeaderFields.CONSOLE_COOKIE;
 import static org.justonce.gateway.HeaderFields.endToEnd;
-import static org.justonce.gateway.HeaderFields.plain;
+import static org.justonce.gateway.HeaderFields.normalizeName;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -23,13 +23,13 @@ import org.justonce.platform.RequestContext;
 import org.justonce.platform.TraceContext;
 import org.justonce.security.ApiKeyText;
 
-/** What a service gets of one request, and what it does not. */
-final class Forwarding {
+/** Builds the requests to a service from one caller's request, filtering and adding headers. */
+final class ServiceRequestFactory {
 
-  static final String CLIENT = "Justonce-Client";
+  static final String CLIENT_HEADER = "Justonce-Client";
 
-  /** The gateway says these itself, or a service might believe them of a caller. */
-  private static final Set<String> NOT_FROM_CALLERS =
+  /** Dropped from a caller's request, because the gateway sets them or a service may trust them. */
+  private static final Set<String> RESERVED_HEADERS =
       Set.of(
           "host",
           "expect",
@@ -42,7 +42,7 @@ final class Forwarding {
           TraceContext.PARENT,
           TraceContext.STATE);
 
-  private static final List<String> PREFIXES_NOT_FROM_CALLERS =
+  private static final List<String> RESERVED_HEADER_PREFIXES =
       List.of("justonce-", "x-forwarded-", "x-original-", "$ws", ":");
 
   private final Route route;
@@ -51,7 +51,7 @@ final class Forwarding {
   private final HttpServletRequest request;
   private final HttpServletResponse response;
 
-  Forwarding(
+  ServiceRequestFactory(
       Route route,
       Target target,
       List<String> keyHeaders,
@@ -64,79 +64,79 @@ final class Forwarding {
     this.response = response;
   }
 
-  /** Below the route, as it was sent. */
+  /** The undecoded path after the route's prefix. */
   String path() {
     return target.path();
   }
 
-  /** Source: RFC 9110, section 7.6.2. */
+  /** The {@code Max-Forwards} of an OPTIONS request. Source: RFC 9110, section 7.6.2. */
   Optional<Long> remainingForwards() {
     return Optional.ofNullable(request.getHeader("Max-Forwards"))
         .filter(text -> request.getMethod().equals("OPTIONS") && text.matches("[0-9]{1,18}"))
         .map(Long::valueOf);
   }
 
-  /** Anybody may send one, so it has nothing but what a browser asks, and what the gateway says. */
+  /** Builds a CORS preflight. It is unauthenticated, so only the necessary headers are kept. */
   ServiceRequest preflight() {
-    List<Header> headers = callersHeaders();
+    List<Header> headers = forwardedHeaders();
     headers.removeIf(
-        one ->
-            !plain(one.name())
+        header ->
+            !normalizeName(header.name())
                 .matches(
                     "origin|access-control-request-.*|user-agent|via|x-forwarded-.*|x-request-id|justonce-secret"));
     return new ServiceRequest(
-        "OPTIONS", target.below(route.url().getRawPath()), headers, Upload.NONE);
+        "OPTIONS", target.resolveAgainst(route.url().getRawPath()), headers, Upload.NONE);
   }
 
-  /** The question to the login check: the caller's headers, and what it asks for. No body. */
+  /** Builds the login check's request: the caller's headers, method and URI, but no body. */
   ServiceRequest loginCheck(URI authUrl) {
-    List<Header> headers = callersHeaders();
-    headers.removeIf(one -> plain(one.name()).matches("content-.*|if-.*|range"));
+    List<Header> headers = forwardedHeaders();
+    headers.removeIf(header -> normalizeName(header.name()).matches("content-.*|if-.*|range"));
     headers.add(new Header("X-Original-Method", request.getMethod()));
-    headers.add(new Header("X-Original-URI", target.below(route.url().getRawPath())));
+    headers.add(new Header("X-Original-URI", target.resolveAgainst(route.url().getRawPath())));
     String path = authUrl.getRawPath();
     return new ServiceRequest("GET", path.isEmpty() ? "/" : path, headers, Upload.NONE);
   }
 
-  /** The request for the service. With a key it asks for an answer that any retry can read. */
+  /** Builds the main request. With a key it disables compression, which a retry may not accept. */
   ServiceRequest request(Caller caller, Optional<RecordId> key, Upload body) {
-    List<Header> headers = callersHeaders();
+    List<Header> headers = forwardedHeaders();
     remainingForwards()
         .ifPresent(
-            left -> {
-              headers.removeIf(one -> plain(one.name()).equals("max-forwards"));
-              headers.add(new Header("Max-Forwards", String.valueOf(left - 1)));
+            remaining -> {
+              headers.removeIf(header -> normalizeName(header.name()).equals("max-forwards"));
+              headers.add(new Header("Max-Forwards", String.valueOf(remaining - 1)));
             });
     if (caller.name() != null) {
-      headers.add(new Header(CLIENT, caller.name()));
+      headers.add(new Header(CLIENT_HEADER, caller.name()));
     }
     if (caller.tenant() != null) {
       headers.add(new Header("Justonce-Tenant", caller.tenant()));
     }
     key.ifPresent(
         id -> {
-          headers.removeIf(one -> plain(one.name()).equals("accept-encoding"));
+          headers.removeIf(header -> normalizeName(header.name()).equals("accept-encoding"));
           headers.add(new Header("Accept-Encoding", "identity"));
           headers.add(new Header("Idempotency-Key", DownstreamKey.of(id)));
           headers.add(new Header("Justonce-Original-Key", id.key()));
         });
     return new ServiceRequest(
-        request.getMethod(), target.below(route.url().getRawPath()), headers, body);
+        request.getMethod(), target.resolveAgainst(route.url().getRawPath()), headers, body);
   }
 
-  private List<Header> callersHeaders() {
-    List<Header> sent = new ArrayList<>();
+  private List<Header> forwardedHeaders() {
+    List<Header> callerHeaders = new ArrayList<>();
     Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     for (String name : Collections.list(request.getHeaderNames())) {
       if (names.add(name)) {
         Collections.list(request.getHeaders(name))
-            .forEach(value -> sent.add(new Header(name, value)));
+            .forEach(value -> callerHeaders.add(new Header(name, value)));
       }
     }
     List<Header> headers = new ArrayList<>();
-    endToEnd(sent)
-        .filter(this::isTheCallersToSay)
-        .flatMap(Forwarding::withoutConsole)
+    endToEnd(callerHeaders)
+        .filter(this::isForwardable)
+        .flatMap(ServiceRequestFactory::withoutConsoleCookie)
         .forEach(headers::add);
     headers.add(new Header("Via", request.getProtocol().replaceFirst("^HTTP/", "") + " justonce"));
     headers.add(new Header("X-Forwarded-For", request.getRemoteAddr()));
@@ -151,30 +151,32 @@ final class Forwarding {
     return headers;
   }
 
-  private boolean isTheCallersToSay(Header header) {
-    String name = plain(header.name());
+  private boolean isForwardable(Header header) {
+    String name = normalizeName(header.name());
     if (ApiKeyText.standsIn(header.value())) {
       return false;
     }
     if (name.equals("authorization")) {
       return route.authUrl().isPresent();
     }
-    return !NOT_FROM_CALLERS.contains(name)
-        && PREFIXES_NOT_FROM_CALLERS.stream().noneMatch(name::startsWith)
-        && !name.equals(plain(route.authHeader()))
+    return !RESERVED_HEADERS.contains(name)
+        && RESERVED_HEADER_PREFIXES.stream().noneMatch(name::startsWith)
+        && !name.equals(normalizeName(route.authHeader()))
         && keyHeaders.stream().noneMatch(header.name()::equalsIgnoreCase);
   }
 
-  private static Stream<Header> withoutConsole(Header header) {
-    if (!plain(header.name()).equals("cookie")) {
+  private static Stream<Header> withoutConsoleCookie(Header header) {
+    if (!normalizeName(header.name()).equals("cookie")) {
       return Stream.of(header);
     }
-    String others =
+    String otherCookies =
         Stream.of(header.value().split(";"))
             .map(String::strip)
             .filter(cookie -> !cookie.contains(CONSOLE_COOKIE))
             .collect(Collectors.joining("; "));
-    return others.isEmpty() ? Stream.empty() : Stream.of(new Header(header.name(), others));
+    return otherCookies.isEmpty()
+        ? Stream.empty()
+        : Stream.of(new Header(header.name(), otherCookies));
   }
 
   private String prefix() {

@@ -7,42 +7,42 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Tells texts of Central Europe, Turkey and the Baltic that were read as Western European ones: the
- * letters are usual, but not where they stand.
+ * Detects Central European, Turkish or Baltic text that was decoded as Western European. The result
+ * has common accented letters, but in positions where no Western language has them.
  */
-final class ForeignLetters {
+final class WrongEncodingCheck {
 
   /**
-   * What no Western language has: õ without e, è at the beginning of a word, ì and ù within one, ã
-   * before most letters, and ð, þ and ý, but for Icelandic.
+   * Matches spellings that no Western language has: õ without e, è at the start of a word, ì and ù
+   * within a word, ã before most letters, and (except in Icelandic) ð, þ and ý.
    */
   private static final Pattern OUT_OF_PLACE =
       Pattern.compile("õ(?!e)|(?<!\\p{L})è(?=\\p{L})|[ìù](?=\\p{L})|ã(?=\\p{L})(?![oesi])|[ðþý]");
 
   private static final Pattern HUNGARIAN = Pattern.compile("[öü]");
-  private static final Pattern OF_HUNGARIAN = Pattern.compile("û");
+  private static final Pattern MISREAD_HUNGARIAN = Pattern.compile("û");
   private static final Pattern ICELANDIC = Pattern.compile("[ðþ]");
   private static final Pattern NOT_ICELANDIC = Pattern.compile("[çüèìøùëû]");
 
-  /** Of all letters that are not in ASCII; a name or two from elsewhere are no reason. */
-  private static final double MANY = 0.2;
+  /** A share of the non-ASCII letters, high enough to tolerate a few foreign names. */
+  private static final double MAX_SUSPICIOUS_SHARE = 0.2;
 
   private static final char FIRST_LETTER = 'À';
   private static final char LAST_LETTER = 'ÿ';
 
-  private static final int SAMPLE = 100_000;
+  private static final int SAMPLE_SIZE = 100_000;
 
-  private ForeignLetters() {}
+  private WrongEncodingCheck() {}
 
   /**
-   * Whether the text, read as Windows-1252, was not written on an old Mac: there the letters with
-   * accents stand where Windows has signs and a few capitals.
+   * Whether the text, decoded as Windows-1252, cannot be Mac Roman. The accented letters of Mac
+   * Roman would appear mostly as symbols.
    */
-  static boolean areNotOfMac(Reader text) throws IOException {
+  static boolean isNotMacRoman(Reader text) throws IOException {
     BufferedReader reader = new BufferedReader(text);
     int letters = 0;
     int others = 0;
-    for (int next = reader.read(); next >= 0 && others < SAMPLE; next = reader.read()) {
+    for (int next = reader.read(); next >= 0 && others < SAMPLE_SIZE; next = reader.read()) {
       if (next >= FIRST_LETTER && next <= LAST_LETTER) {
         letters++;
       } else if (next >= 0x80) {
@@ -53,11 +53,11 @@ final class ForeignLetters {
   }
 
   /** Whether the text, read as Windows-1252, was written in another encoding. */
-  static boolean areIn(Reader text) throws IOException {
+  static boolean isNotWestern(Reader text) throws IOException {
     BufferedReader reader = new BufferedReader(text);
     StringBuilder sample = new StringBuilder();
     String line = reader.readLine();
-    while (line != null && sample.length() < SAMPLE) {
+    while (line != null && sample.length() < SAMPLE_SIZE) {
       if (line.chars().anyMatch(letter -> letter >= 0x80)) {
         sample.append(line.toLowerCase(Locale.ROOT)).append('\n');
       }
@@ -66,10 +66,10 @@ final class ForeignLetters {
     long letters =
         sample.chars().filter(letter -> letter >= 0x80 && Character.isLetter(letter)).count();
     boolean isIcelandic = ICELANDIC.matcher(sample).find() && !NOT_ICELANDIC.matcher(sample).find();
-    long odd = isIcelandic ? 0 : OUT_OF_PLACE.matcher(sample).results().count();
+    long suspiciousLetters = isIcelandic ? 0 : OUT_OF_PLACE.matcher(sample).results().count();
     if (HUNGARIAN.matcher(sample).find()) {
-      odd += OF_HUNGARIAN.matcher(sample).results().count();
+      suspiciousLetters += MISREAD_HUNGARIAN.matcher(sample).results().count();
     }
-    return odd > MANY * letters;
+    return suspiciousLetters > MAX_SUSPICIOUS_SHARE * letters;
   }
 }
