@@ -11,7 +11,7 @@ import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Database;
 
-/** The refunds for which providers are asked, with the points at which that can end the server. */
+/** Adds points to {@link RefundOutcomeService} at which a crash test can kill the server. */
 @Alternative
 @Priority(Interceptor.Priority.APPLICATION)
 @ApplicationScoped
@@ -24,13 +24,13 @@ public class RefundKillPoints extends RefundOutcomeService {
   RefundKillPoints(
       OrderStore orders,
       PaymentLedger payments,
-      PaymentReversalLedger ledger,
-      PaymentReversalService moneyBack,
+      PaymentReversalLedger reversalStore,
+      PaymentReversalService reversals,
       RefundStore refunds,
       Refundables refundables,
       OrderHistory history,
       Database database) {
-    super(orders, payments, ledger, moneyBack, refunds, refundables, history, database);
+    super(orders, payments, reversalStore, reversals, refunds, refundables, history, database);
   }
 
   @Override

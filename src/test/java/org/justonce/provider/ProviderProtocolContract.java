@@ -26,9 +26,7 @@ import org.justonce.order.value.RefundStatus;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 
-/**
- * What each adapter owes to {@link ProviderProtocol}. A subclass brings its provider's stand-in.
- */
+/** The tests that every {@link ProviderProtocol} must pass. A subclass supplies a stand-in. */
 public abstract class ProviderProtocolContract {
 
   protected static final String NAME = "tested";
@@ -41,18 +39,18 @@ public abstract class ProviderProtocolContract {
 
   private final CheckoutRequest checkout = checkout("key-1");
 
-  /** What arrives in place of the stand-in's response; status 0 breaks the connection. */
+  /** A response that replaces the stand-in's; status 0 simulates a broken connection. */
   private Optional<OutboundResponse> fault = Optional.empty();
 
   private PaymentProvider provider;
 
-  /** The adapter, sending through this client. */
+  /** Creates the adapter under test, which must send through this client. */
   protected abstract ProviderProtocol protocol(ProviderHttp http);
 
-  /** Those of one provider, such as {@code url}, without their prefix. */
+  /** The provider's settings, such as {@code url}, without their prefix. */
   protected abstract Map<String, String> settings();
 
-  /** The stand-in's response. */
+  /** Passes a request to the provider's stand-in, and returns the response. */
   protected abstract OutboundResponse serve(OutboundRequest request) throws IOException;
 
   /** The JSON with which the provider rejects a request, under status 400. */
@@ -63,17 +61,17 @@ public abstract class ProviderProtocolContract {
     return true;
   }
 
-  /** The customer pays on this page; returns the reference of the money. */
+  /** Pays on this page as the customer would, and returns the payment's reference. */
   protected abstract String pay(String pageId);
 
-  /** The stand-in's events since the last call. It completes pending refunds first. */
+  /** Completes pending refunds, and returns the stand-in's events since the last call. */
   protected abstract List<JsonObject> takeEvents();
 
   /** The webhook of an event, signed at this time with a secret of {@link #settings}. */
   protected abstract SignedWebhook sign(JsonObject event, Instant at)
       throws GeneralSecurityException;
 
-  /** Whether the provider names our id in its reports of a refund. Use that wherever it can. */
+  /** Whether refund reports include our refund id. An adapter should use this where possible. */
   protected boolean echoesRefundId() {
     return true;
   }
@@ -85,7 +83,7 @@ public abstract class ProviderProtocolContract {
             new ProviderHttp() {
               @Override
               public OutboundResponse send(
-                  ProviderSettings to, OutboundRequest request, int mostBytes) throws IOException {
+                  ProviderSettings to, OutboundRequest request, int maxBytes) throws IOException {
                 OutboundResponse response = fault.orElse(serve(request));
                 if (response.statusCode() == 0) {
                   throw new IOException("connection reset");
@@ -95,13 +93,13 @@ public abstract class ProviderProtocolContract {
             });
     Map<String, String> settings = new TreeMap<>(settings());
     settings.put("type", protocol.type());
-    ProviderSettings read =
+    ProviderSettings parsedSettings =
         ProviderSettings.read(
             NAME,
             name -> Optional.ofNullable(settings.get(name.substring(name.lastIndexOf('.') + 1))),
             Set.of(protocol.type()));
-    protocol.begin(List.of(read), Duration.ofMinutes(5));
-    provider = new PaymentProvider(read, protocol);
+    protocol.begin(List.of(parsedSettings), Duration.ofMinutes(5));
+    provider = new PaymentProvider(parsedSettings, protocol);
   }
 
   @Test
@@ -118,28 +116,30 @@ public abstract class ProviderProtocolContract {
   /** Status 0 is a broken connection, and 200 comes with a body that cannot be read. */
   @ParameterizedTest
   @ValueSource(ints = {0, 200, 302, 401, 403, 408, 409, 429, 500, 503})
-  void aResponseThatProvesNothingIsUnknown(int status) {
-    String money = pay(open());
+  void anInconclusiveResponseHasAnUnknownOutcome(int status) {
+    String paymentRef = pay(open());
     respond(status, "<html>");
 
     assertThat(provider.open(checkout("key-2"))).isInstanceOf(ProviderOutcome.Unknown.class);
-    assertThat(provider.refund(refund("r-1", money))).isInstanceOf(ProviderOutcome.Unknown.class);
+    assertThat(provider.refund(refund("r-1", paymentRef)))
+        .isInstanceOf(ProviderOutcome.Unknown.class);
   }
 
   @Test
   void aRejectionIsNotDone() {
-    String money = pay(open());
+    String paymentRef = pay(open());
     respond(400, rejection());
 
     assertThat(provider.open(checkout("key-2"))).isInstanceOf(ProviderOutcome.NotDone.class);
-    assertThat(provider.refund(refund("r-1", money))).isInstanceOf(ProviderOutcome.NotDone.class);
+    assertThat(provider.refund(refund("r-1", paymentRef)))
+        .isInstanceOf(ProviderOutcome.NotDone.class);
   }
 
   @Test
   void aWebhookReportsThePaymentWithItsOrderAndAmount() throws GeneralSecurityException {
-    String money = pay(open());
+    String paymentRef = pay(open());
 
-    assertThat(deliverAll()).containsOnly(settled(money));
+    assertThat(deliverAll()).containsOnly(settled(paymentRef));
   }
 
   @Test
@@ -182,11 +182,11 @@ public abstract class ProviderProtocolContract {
       return;
     }
     assertThat(done(provider.page(ORDER, page))).isEqualTo(ProviderLookups.Page.OPEN);
-    String money = pay(page);
+    String paymentRef = pay(page);
 
     ProviderLookups.Page paid = done(provider.page(ORDER, page));
     assertThat(paid.state()).isEqualTo(ProviderLookups.PageState.PAID);
-    assertThat(paid.event().map(ProviderProtocolContract::event)).contains(settled(money));
+    assertThat(paid.event().map(ProviderProtocolContract::event)).contains(settled(paymentRef));
   }
 
   @Test
@@ -204,13 +204,13 @@ public abstract class ProviderProtocolContract {
 
   @Test
   void aRefundIsMadeOnceAndReportedUnderOurId() throws GeneralSecurityException {
-    String money = pay(open());
+    String paymentRef = pay(open());
     deliverAll();
-    RefundRequest request = refund("r-1", money);
+    RefundRequest request = refund("r-1", paymentRef);
 
-    ProviderRefund made = done(provider.refund(request));
-    assertThat(made.status()).isNotEqualTo(RefundStatus.FAILED);
-    assertThat(done(provider.refund(request)).id()).isEqualTo(made.id());
+    ProviderRefund result = done(provider.refund(request));
+    assertThat(result.status()).isNotEqualTo(RefundStatus.FAILED);
+    assertThat(done(provider.refund(request)).id()).isEqualTo(result.id());
 
     List<PaymentEvent> reported = deliverAll();
     assertThat(reported)
@@ -218,25 +218,25 @@ public abstract class ProviderProtocolContract {
         .contains(PaymentReversalFact.Change.REFUNDED)
         .doesNotContain(PaymentReversalFact.Change.REFUND_FAILED);
     if (provider.canBeAsked()) {
-      List<Callback.Genuine> listed = done(provider.refunds(money));
+      List<Callback.Genuine> listed = done(provider.refunds(paymentRef));
       assertThat(listed).hasSize(1);
       reported.add(event(listed.get(0)));
     }
     for (PaymentEvent event : reported) {
       PaymentReversalFact fact = ((PaymentEvent.GivenBack) event).fact();
-      assertThat(fact.reference()).isEqualTo(made.id());
+      assertThat(fact.reference()).isEqualTo(result.id());
       assertThat(fact.refundId()).isEqualTo(echoesRefundId() ? "r-1" : null);
-      assertThat(fact.payment().providerRef()).isEqualTo(money);
+      assertThat(fact.payment().providerRef()).isEqualTo(paymentRef);
       assertThat(fact.payment().amountMinor()).isEqualTo(500);
     }
   }
 
   @Test
-  void twoRefundsOfOnePaymentAreTwoAndEachEventHasItsOwnId() throws GeneralSecurityException {
-    String money = pay(open());
+  void twoRefundsOfOnePaymentHaveDistinctRefundAndEventIds() throws GeneralSecurityException {
+    String paymentRef = pay(open());
 
-    assertThat(done(provider.refund(refund("r-1", money))).id())
-        .isNotEqualTo(done(provider.refund(refund("r-2", money))).id());
+    assertThat(done(provider.refund(refund("r-1", paymentRef))).id())
+        .isNotEqualTo(done(provider.refund(refund("r-2", paymentRef))).id());
     List<String> ids = new ArrayList<>();
     for (JsonObject event : takeEvents()) {
       if (read(sign(event, Instant.now())) instanceof Callback.Genuine genuine) {
@@ -264,13 +264,13 @@ public abstract class ProviderProtocolContract {
     return new CheckoutRequest(key, body, now, "W-1", now.plusSeconds(3600), "installation");
   }
 
-  private static RefundRequest refund(String id, String money) {
+  private static RefundRequest refund(String id, String paymentRef) {
     return new RefundRequest(
-        id, ORDER, NAME, money, 500, "EUR", null, 0, Instant.now(), null, true, null);
+        id, ORDER, NAME, paymentRef, 500, "EUR", null, 0, Instant.now(), null, true, null);
   }
 
-  private static PaymentEvent settled(String money) {
-    return new PaymentEvent.Settled(new PaymentFact(NAME, money, ORDER, AMOUNT_MINOR, "EUR"));
+  private static PaymentEvent settled(String paymentRef) {
+    return new PaymentEvent.Settled(new PaymentFact(NAME, paymentRef, ORDER, AMOUNT_MINOR, "EUR"));
   }
 
   private List<PaymentEvent> deliverAll() throws GeneralSecurityException {

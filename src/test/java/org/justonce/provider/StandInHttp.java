@@ -12,9 +12,7 @@ import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.Transactions;
 import org.justonce.stripe.StripeApi;
 
-/**
- * Hands requests to the stand-ins without a socket, and checks that no transaction waits for them.
- */
+/** Passes requests to provider stand-ins in memory, and checks that no transaction is active. */
 public final class StandInHttp extends ProviderHttp {
 
   private final BiFunction<String, OutboundRequest, StripeApi.Response> providers;
@@ -24,14 +22,14 @@ public final class StandInHttp extends ProviderHttp {
   }
 
   @Override
-  public OutboundResponse send(ProviderSettings provider, OutboundRequest request, int mostBytes)
+  public OutboundResponse send(ProviderSettings provider, OutboundRequest request, int maxBytes)
       throws IOException {
     assertThat(Transactions.isActive()).as("a transaction during a call to the provider").isFalse();
 
     return outbound(providers.apply(provider.name(), request));
   }
 
-  /** What arrives of a stand-in's response. */
+  /** Converts a stand-in's response. Status 0 simulates a broken connection. */
   public static OutboundResponse outbound(StripeApi.Response response) throws IOException {
     if (response.status() == 0) {
       throw new IOException("connection reset");

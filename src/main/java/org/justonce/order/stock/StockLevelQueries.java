@@ -21,16 +21,14 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Where the pieces of products are, by the orders for them.
+ * Derives the available, reserved and sold units of products from their orders.
  *
- * <p>Whatever happens to orders, the pieces that are available, reserved and sold have one sum:
- * what there was at first, and what came and went since. So what is sold is the rest, and a payment
- * need not wait for the row of a product that everybody buys. For a product of an earlier release,
- * and one that was inserted by SQL, "at first" is when it is counted: soon after a node has
- * started.
+ * <p>The three add up to the opening stock plus all stock movements. Sold units are computed as the
+ * remainder, so a payment need not lock the row of a popular product. A product from an earlier
+ * release, or inserted by SQL, gets its opening stock counted soon after a node has started.
  *
- * <p>Nothing here waits for an order while it holds a product: on Derby readers lock, too, and all
- * who want the product would wait with them.
+ * <p>No method waits for an order while it locks a product. On Derby readers take locks too, so
+ * every request for that product would wait as well.
  */
 @ApplicationScoped
 @Transactional(Transactional.TxType.MANDATORY)
@@ -56,8 +54,8 @@ public class StockLevelQueries implements StockLevels {
           row -> row.getString(1));
 
   /**
-   * A union: in a join Derby would hold a product while it waits for an order. Each sum stays the
-   * same until it is stored, whatever is ordered meanwhile.
+   * This is a union, because in a join Derby would lock a product while it waits for an order. New
+   * orders do not change a sum before it is stored.
    */
   private static final String UNCOUNTED =
       """
@@ -76,7 +74,6 @@ public class StockLevelQueries implements StockLevels {
   /** For the container. */
   StockLevelQueries() {}
 
-  /** On the given entity manager. */
   public StockLevelQueries(EntityManager entityManager) {
     this.entityManager = entityManager;
     this.database = new Database(entityManager);
@@ -91,8 +88,8 @@ public class StockLevelQueries implements StockLevels {
   }
 
   private Map<String, StockLevel> inOneQuery(Collection<String> skus) {
-    String places = String.join(", ", Collections.nCopies(skus.size(), "?"));
-    Query query = entityManager.createNativeQuery(LEVELS.formatted(places));
+    String placeholders = String.join(", ", Collections.nCopies(skus.size(), "?"));
+    Query query = entityManager.createNativeQuery(LEVELS.formatted(placeholders));
     int position = 1;
     for (String sku : skus) {
       query.setParameter(position, sku).setParameter(position + skus.size(), sku);
@@ -105,24 +102,24 @@ public class StockLevelQueries implements StockLevels {
     return levels;
   }
 
-  /** Derby holds a row that it has found by its key for as long as the cursor stands on it. */
+  /** Derby locks a row that it found by key for as long as the cursor is on that row. */
   private Map<String, StockLevel> oneByOne(Collection<String> skus) {
     Map<String, StockLevel> levels = new HashMap<>();
     for (String sku : skus) {
-      SqlQuery<StockLevel> held =
+      SqlQuery<StockLevel> lockingQuery =
           new SqlQuery<>(
               "SELECT available, opening + moved FROM product WHERE sku = ?",
-              row -> level(row.getLong(1), reservedOfHeld(sku), row.getObject(2)));
-      database.read(held, sku).forEach(level -> levels.put(sku, level));
+              row -> level(row.getLong(1), reservedUnits(sku), row.getObject(2)));
+      database.read(lockingQuery, sku).forEach(level -> levels.put(sku, level));
     }
     return levels;
   }
 
   /**
-   * Waits for no order. While the product is held none is placed or given up, but a payment may
-   * count that is not committed yet.
+   * Counts reserved units without waiting for order locks. While the product is locked no order for
+   * it is placed or cancelled, but the count may reflect an uncommitted payment.
    */
-  private long reservedOfHeld(String sku) {
+  private long reservedUnits(String sku) {
     String sum =
         "SELECT SUM(CAST(l.quantity AS BIGINT)) %s AND l.sku = ?%s"
             .formatted(RESERVED, database.withoutWaiting());
@@ -130,9 +127,9 @@ public class StockLevelQueries implements StockLevels {
   }
 
   /**
-   * Whoever changes the stock by SQL leaves a sum that does not fit.
+   * Sold units are at least 0, because stock that was changed by SQL no longer matches the sum.
    *
-   * @param sum null when nobody has counted the product
+   * @param sum the opening stock plus movements; null when the product has not been counted
    */
   private static StockLevel level(long available, long reserved, Object sum) {
     long sold = sum == null ? 0 : Math.max(0, number(sum) - available - reserved);
@@ -160,8 +157,8 @@ public class StockLevelQueries implements StockLevels {
   }
 
   /**
-   * How many pieces there were of products that nobody has counted: available and reserved ones,
-   * less those that came since. What they have sold before is not known.
+   * Computes the opening stock of each product that has none: available and reserved units, minus
+   * stock movements. Units that were sold earlier are unknown.
    *
    * <p>Transaction: a new one.
    */
@@ -178,28 +175,28 @@ public class StockLevelQueries implements StockLevels {
   }
 
   /**
-   * Stores what there was of a product. On Derby one whose orders have changed under the count
+   * Stores a product's opening stock. On Derby, a product whose orders changed during the count
    * stays uncounted.
    *
    * <p>Transaction: a new one, for this product alone, so that no order waits for others.
    *
-   * @param pieces as {@link #uncounted} gave them
+   * @param units the result of {@link #uncounted}
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void open(String sku, long pieces) {
-    if (database.hasSnapshots() || countsAgainAs(sku, pieces)) {
+  public void open(String sku, long units) {
+    if (database.hasSnapshots() || recountMatches(sku, units)) {
       database.execute(
-          "UPDATE product SET opening = ? WHERE sku = ? AND opening IS NULL", pieces, sku);
+          "UPDATE product SET opening = ? WHERE sku = ? AND opening IS NULL", units, sku);
     }
   }
 
   /**
-   * The first count saw what was committed, but not at one moment. This one is of one moment, but
-   * may see a payment that is rolled back. Only both together tell.
+   * The first count saw only committed data, but no snapshot. This count is a snapshot, but may see
+   * a payment that is later rolled back. The result is reliable only if both agree.
    */
-  private boolean countsAgainAs(String sku, long pieces) {
+  private boolean recountMatches(String sku, long units) {
     String shelf = "SELECT available - moved FROM product WHERE sku = ?";
     List<Long> onShelf = database.lock(new SqlQuery<>(shelf, row -> row.getLong(1)), sku);
-    return onShelf.contains(pieces - reservedOfHeld(sku));
+    return onShelf.contains(units - reservedUnits(sku));
   }
 }

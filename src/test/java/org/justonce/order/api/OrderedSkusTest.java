@@ -22,7 +22,7 @@ class OrderedSkusTest {
       {"lines":[{"sku":"a"}],"metadata":{"sku":"b"}}                | a
       {"lines":[{"sku":1},{"sku":["b"]},{"name":"sku"},{"sku":"a"   | a
       """)
-  void theSkusOfLinesAreFoundAndTheBodyStays(String json, String skus) {
+  void theSkusOfLinesAreFoundAndTheBodyCanBeReadAgain(String json, String skus) {
     ByteArrayInputStream body = stream(json);
 
     assertThat(OrderedSkus.in(body)).containsExactlyInAnyOrder(skus.split(" ", -1));
@@ -30,7 +30,7 @@ class OrderedSkusTest {
   }
 
   @Test
-  void whatIsNoRequestHasNone() {
+  void aMalformedBodyHasNoSkus() {
     assertThat(List.of("", " ", "x", "\0", "[".repeat(100_000), "9".repeat(100_000)))
         .allSatisfy(json -> assertThat(OrderedSkus.in(stream(json))).isEmpty());
   }

@@ -8,12 +8,12 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Identifiers;
 
-/** Subscribers have stored these ids, so no release may compute others. */
+/** Pins the derivation of event ids, because subscribers have stored them for deduplication. */
 class EventIdsTest {
   private static final String ORDER = "01a22e55-cd0a-7052-ae46-43b9dbbc2648";
 
   @Test
-  void theRulesNeverChange() {
+  void knownFactsKeepTheirEventIds() {
     PaymentFact payment = new PaymentFact("demo", "pay-1", ORDER, 400, "EUR");
     PaymentReversalFact refund =
         new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, payment, "re-1", null);
@@ -24,7 +24,7 @@ class EventIdsTest {
   }
 
   @Test
-  void eachTypeHasADigit() {
+  void theIdsOfAllEventTypesAreWellFormedAndSortByType() {
     assertThat(EventAudience.TYPES.stream().map(type -> EventIds.of(ORDER, type)).toList())
         .allMatch(Identifiers::isWellFormed)
         .isSorted();

@@ -14,7 +14,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.ProblemException;
 
-/** Values that no order, payment or payment request can have: each is reported by its path. */
+/** Tests that invalid fields of orders, payments and payment requests are reported by path. */
 class InvalidFieldsTest {
 
   private static final String SKU = "tea";
@@ -79,7 +79,7 @@ class InvalidFieldsTest {
         "18446744073709551617 | range",
         "-9223372036854775809 | range"
       })
-  void aNumberThatIsNoPositiveIntegerIsRefused(String number, String code) {
+  void aNumberThatIsNotAPositiveIntegerIsRejected(String number, String code) {
     assertThat(errors(place(order("\"EUR\"", line(SKU, number)))))
         .containsExactly("lines[0].quantity " + code);
     assertThat(errors(pay("\"demo\"", "\"r\"", number, "\"EUR\"")))
@@ -98,7 +98,7 @@ class InvalidFieldsTest {
     "\\u0045UR\\u0000, length",
     "EU\\ud800, unknown-currency"
   })
-  void aCodeThatNoCurrencyHasIsRefused(String currency, String code) {
+  void anUnknownCurrencyCodeIsRejected(String currency, String code) {
     assertThat(errors(place(order("\"" + currency + "\"", line(SKU, "1")))))
         .containsExactly("currency " + code);
     assertThat(errors(pay("\"demo\"", "\"r\"", "100", "\"" + currency + "\"")))
@@ -119,7 +119,7 @@ class InvalidFieldsTest {
         "a\\udc00b|form",
         "''|length"
       })
-  void aTextThatNoDatabaseKeepsIsRefused(String text, String code) {
+  void aStringThatCannotBeStoredSafelyIsRejected(String text, String code) {
     assertThat(errors(place(order("\"EUR\"", line(text, "1")))))
         .containsExactly("lines[0].sku " + code);
     assertThat(errors(pay("\"demo\"", "\"" + text + "\"", "100", "\"EUR\"")))

@@ -17,8 +17,8 @@ import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**
- * Orders that are captured manually, at Stripe, at the generic provider {@code asked}, or at {@code
- * plain}, which has no lookups. Webhooks are lost unless a test delivers them.
+ * The fixture for tests of manual capture. The provider is {@code stripe}, {@code asked} (generic,
+ * with lookups) or {@code plain} (generic, without). Webhooks are lost unless a test delivers them.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
@@ -30,7 +30,7 @@ abstract class HeldOrderContract {
   String page;
   String ref;
 
-  /** Null at Stripe. */
+  /** The generic provider's stand-in; null when the provider is Stripe. */
   GenericAccount account;
 
   @BeforeDatabase
@@ -43,11 +43,11 @@ abstract class HeldOrderContract {
     shop.close();
   }
 
-  /** The customer has authorized the payment, and nobody knows yet. */
-  void authorize(String at) {
-    shop.reset(List.of(at));
-    provider = at;
-    account = shop.generic.get(at);
+  /** Places an order and authorizes its payment at the provider, without delivering webhooks. */
+  void authorize(String providerName) {
+    shop.reset(List.of(providerName));
+    provider = providerName;
+    account = shop.generic.get(providerName);
     order = shop.placeManual();
     authorizeAgain();
   }
@@ -57,9 +57,9 @@ abstract class HeldOrderContract {
     ref = account == null ? shop.stripe.pay(page) : account.pay(page);
   }
 
-  /** The same with its webhooks. */
-  void hold(String at) {
-    authorize(at);
+  /** Like {@link #authorize}, but also delivers the webhooks and runs the background jobs. */
+  void hold(String providerName) {
+    authorize(providerName);
     shop.deliverAll();
     work();
   }
@@ -68,7 +68,7 @@ abstract class HeldOrderContract {
     shop.pass(1, Duration.ofSeconds(5));
   }
 
-  /** Of the calls that capture; the first ones first, and then none. */
+  /** Injects these faults into the next capture calls, one per call. */
   void failCaptures(Fault... faults) {
     Queue<Fault> next = new ArrayDeque<>(List.of(faults));
     Function<String, Fault> chosen =
@@ -79,7 +79,7 @@ abstract class HeldOrderContract {
     }
   }
 
-  /** The keys of the captures that are sent from now on. */
+  /** Returns a list that collects the idempotency keys of the captures sent from now on. */
   List<String> watchKeys() {
     List<String> keys = new ArrayList<>();
     shop.watch(
@@ -111,7 +111,7 @@ abstract class HeldOrderContract {
     return account == null ? shop.stripe.holds.isHeld(ref) : account.heldPages().contains(page);
   }
 
-  /** What the provider has taken. */
+  /** The amounts that the provider has captured. */
   List<Long> taken() {
     return account == null
         ? shop.stripe.all("payment_intent", "status", "succeeded").stream()
@@ -124,7 +124,7 @@ abstract class HeldOrderContract {
     return shop.books.order(order).getJsonObject("authorization");
   }
 
-  /** The order's status, its authorization's, and what is paid. */
+  /** The order's status, its authorization's status, and the amount paid. */
   String state() {
     JsonObject json = shop.books.order(order);
     return "%s %s %d"
@@ -134,7 +134,7 @@ abstract class HeldOrderContract {
             json.getInt("paidMinor"));
   }
 
-  /** After {@code order.placed}, without the prefix. */
+  /** The order's event types after {@code order.placed}, without the prefix {@code order.}. */
   List<String> events() {
     return shop.books.events(order).stream()
         .skip(1)

@@ -16,7 +16,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Items whose subject is {@code hangs} wait for a provider that never responds. */
+/** Tests that slow work blocks no other work. An item named {@code hangs} gets no response. */
 class LaneTest {
 
   private final ExecutorService threads = Executors.newCachedThreadPool();

@@ -9,7 +9,7 @@ import org.justonce.platform.OnEachDatabase.AfterDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.stripe.StripeLedger;
 
-/** Each test has empty books but for an order whose customer has a payment page. */
+/** The fixture for Stripe tests. Each starts with one order that has an open Checkout Session. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 abstract class StripeShopContract {
@@ -45,7 +45,7 @@ abstract class StripeShopContract {
     return order().getString("status");
   }
 
-  /** Pays the order, with its webhooks; returns the payment intent. */
+  /** Pays the order, delivers the webhooks, and returns the payment intent's id. */
   String pay() {
     String intent = stripe.pay(session);
     shop.deliverAll();

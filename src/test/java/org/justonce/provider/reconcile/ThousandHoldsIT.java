@@ -12,18 +12,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.OnPostgres;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Every webhook is lost, and each capture that works is answered with an error. */
+/**
+ * Captures 1,000 holds while every webhook is lost and each successful capture returns an error.
+ */
 @OnPostgres
 @Tag("proof")
 class ThousandHoldsIT extends HeldOrderContract {
 
-  /** All of 1,000 are captured, and a tenth as many more are cancelled. */
+  /** This many holds are captured. Another tenth as many are cancelled. */
   private static final int CAPTURED = 1000;
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked"})
-  void eachIsCapturedOnceOrReleased(String at) {
-    authorize(at);
+  void eachHoldIsCapturedOnceOrReleased(String providerName) {
+    authorize(providerName);
     List<String> orders = new ArrayList<>(List.of(order));
     while (orders.size() < CAPTURED + CAPTURED / 10) {
       order = shop.placeManual();

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.provider.RefusedByProviderException;
 
-/** Source: Stripe, "Supported currencies", with its special cases. */
+/** Tests the conversion of amounts. Source: Stripe, "Supported currencies". */
 class StripeAmountTest {
 
   /** The first amount is in minor units of ISO 4217. */
@@ -24,28 +24,28 @@ class StripeAmountTest {
     "5120, KWD, 5120",
     "9223372036854775807, USD, 9223372036854775807",
   })
-  void amountsAreTranslatedBothWays(long minor, String currency, long stripes) {
-    assertThat(StripeAmount.of(minor, currency)).isEqualTo(stripes);
-    assertThat(StripeAmount.toMinor(stripes, currency).toString()).isEqualTo("" + minor);
+  void amountsAreTranslatedBothWays(long minor, String currency, long stripeAmount) {
+    assertThat(StripeAmount.of(minor, currency)).isEqualTo(stripeAmount);
+    assertThat(StripeAmount.toMinor(stripeAmount, currency).toString()).isEqualTo("" + minor);
   }
 
   @ParameterizedTest
   @CsvSource({"5124, KWD, 2, 5.124", "150, MGA, 0, 1.50"})
-  void anAmountThatStripeDoesNotTakeIsRefusedWithTheReason(
+  void anAmountThatStripeCannotRepresentIsRejectedWithTheReason(
       long minor, String currency, int digits, String shown) {
     assertThatThrownBy(() -> StripeAmount.of(minor, currency))
         .isInstanceOfSatisfying(
             RefusedByProviderException.class,
-            refusal ->
-                assertThat(refusal.problem().detail())
+            rejection ->
+                assertThat(rejection.problem().detail())
                     .isEqualTo(
                         "Stripe takes %s with at most %d decimal places, not %s.",
                         currency, digits, shown));
   }
 
-  /** Nobody rounds money: an operator sees it. */
+  /** The amount is not rounded, so that an operator sees it. */
   @Test
-  void aPartOfAMinorUnitStaysVisible() {
+  void aFractionOfAMinorUnitIsPreserved() {
     assertThat(StripeAmount.toMinor(550, "ISK")).hasToString("5.50");
     assertThat(StripeAmount.toMinor(550, "NOT")).hasToString("550");
   }

@@ -20,7 +20,7 @@ import org.justonce.provider.Callback;
 import org.justonce.provider.ProviderEvents;
 import org.justonce.provider.ProviderSettings;
 
-/** What Stripe sends, without a server. */
+/** Tests how the Stripe adapter verifies and translates webhooks, and validates its settings. */
 class StripeProtocolTest {
 
   private static final String PREFIX = "justonce.payment.providers.stripe.";
@@ -30,9 +30,10 @@ class StripeProtocolTest {
       """
       {"id":"evt_1","type":"%s","pending_webhooks":%d,"data":{"object":%s}}""";
 
-  private final StripeProtocol stripe = with(Map.of("webhook-secrets", OLD_SECRET + "," + SECRET));
+  private final StripeProtocol stripe =
+      configured(Map.of("webhook-secrets", OLD_SECRET + "," + SECRET));
 
-  private static StripeProtocol with(Map<String, String> settings) {
+  private static StripeProtocol configured(Map<String, String> settings) {
     StripeProtocol protocol = new StripeProtocol();
     ProviderSettings provider =
         ProviderSettings.read(
@@ -61,17 +62,17 @@ class StripeProtocolTest {
         body.getBytes(StandardCharsets.UTF_8));
   }
 
-  private Callback tell(String type, String object) {
-    return tell(type, 1, object);
+  private Callback deliver(String type, String object) {
+    return deliver(type, 1, object);
   }
 
-  private Callback tell(String type, int pending, String object) {
+  private Callback deliver(String type, int pending, String object) {
     String body = EVENT.formatted(type, pending, object);
     return read(body, sign(body, SECRET, Instant.now()));
   }
 
   @Test
-  void anySecretSigns() {
+  void aSignatureByAnyConfiguredSecretIsAccepted() {
     String body = EVENT.formatted("payment_intent.succeeded", 1, "{}");
     assertThat(read(body, sign(body, OLD_SECRET, Instant.now())))
         .isInstanceOf(Callback.Genuine.class);
@@ -79,7 +80,7 @@ class StripeProtocolTest {
   }
 
   @Test
-  void whyACallbackIsRefusedIsTold() {
+  void aRejectedWebhookHasItsReason() {
     String body = EVENT.formatted("payment_intent.succeeded", 1, "{}");
     assertThat(read(body)).as("nobody has signed it").isEqualTo(new Callback.Refused(null));
     assertThat(read(body, sign(body, "whsec_other", Instant.now())))
@@ -118,9 +119,9 @@ class StripeProtocolTest {
           charge.dispute.closed | {"id":"dp_1","status":"won","payment_intent":"pi_1","amount":5,"currency":"eur"} | {"type":"payment.dispute-won","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
           charge.dispute.closed | {"id":"dp_1","status":"lost","payment_intent":"pi_1","amount":5,"currency":"eur"} | {"type":"payment.dispute-lost","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
           """)
-  void eventsAreTranslated(String type, String object, String told) {
-    assertThat(tell(type, object)).isEqualTo(new Callback.Genuine("evt_1", told, true));
-    assertThat(tell(type, 2, object)).as("once more").isEqualTo(tell(type, object));
+  void eventsAreTranslated(String type, String object, String expected) {
+    assertThat(deliver(type, object)).isEqualTo(new Callback.Genuine("evt_1", expected, true));
+    assertThat(deliver(type, 2, object)).as("once more").isEqualTo(deliver(type, object));
   }
 
   @ParameterizedTest
@@ -132,23 +133,24 @@ class StripeProtocolTest {
           charge.succeeded | {"id":"ch_1"}
           checkout.session.expired | {"id":"cs_1","metadata":{}}
           """)
-  void whatTellsNothingNewIsIgnored(String type, String object) {
-    assertThat(tell(type, object)).isEqualTo(new Callback.NothingNew());
+  void redundantAndForeignEventsAreIgnored(String type, String object) {
+    assertThat(deliver(type, object)).isEqualTo(new Callback.NothingNew());
   }
 
-  /** For an operator, who finds it under its type. */
+  /** The event keeps its type, so that an operator can find it. */
   @Test
-  void whatIsUnknownIsHandedOnWithoutWhatChanges() {
-    assertThat(tell("payout.failed", 3, "{\"id\":\"po_1\"}"))
+  void anUnknownEventIsPassedOnWithoutItsDeliveryCount() {
+    assertThat(deliver("payout.failed", 3, "{\"id\":\"po_1\"}"))
         .isEqualTo(
             new Callback.Genuine(
                 "evt_1",
                 "{\"id\":\"evt_1\",\"type\":\"payout.failed\",\"data\":{\"object\":{\"id\":\"po_1\"}}}",
                 true));
-    assertThat(tell("charge.dispute.closed", "{\"status\":\"new\"}"))
+    assertThat(deliver("charge.dispute.closed", "{\"status\":\"new\"}"))
         .isInstanceOf(Callback.Genuine.class);
-    for (String odd : List.of("{}", "no JSON", "{\"type\":1,\"id\":\"\"}")) {
-      assertThat(read(odd, sign(odd, SECRET, Instant.now()))).isInstanceOf(Callback.Genuine.class);
+    for (String malformed : List.of("{}", "no JSON", "{\"type\":1,\"id\":\"\"}")) {
+      assertThat(read(malformed, sign(malformed, SECRET, Instant.now())))
+          .isInstanceOf(Callback.Genuine.class);
     }
   }
 
@@ -166,7 +168,7 @@ class StripeProtocolTest {
     "url, https://stripe.example, stripe.webhook-secrets must be set",
   })
   void wrongSettingsAreNamed(String name, String value, String message) {
-    assertThatThrownBy(() -> with(Map.of(name, value)))
+    assertThatThrownBy(() -> configured(Map.of(name, value)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);
   }
