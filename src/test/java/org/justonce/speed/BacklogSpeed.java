@@ -11,19 +11,19 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 
 /**
- * Prints whether events keep up with orders under a load that lasts, from the first order of a
- * server that has just started, and up to a durable subscriber.
+ * Benchmarks whether outbox events keep up with orders under sustained load. It measures from a
+ * cold start, and follows the events to a durable subscriber.
  */
 @Tag("speed")
 class BacklogSpeed {
 
-  private static final Duration LINE = Duration.ofSeconds(10);
-  private static final int LOOK_MILLIS = 250;
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+  private static final int POLL_INTERVAL_MS = 250;
 
   private final SpeedSettings settings = SpeedSettings.given();
 
   @Test
-  void eventsWhileOrdersArePlacedWithoutAPause() throws Exception {
+  void measuresTheEventBacklogUnderSustainedLoad() throws Exception {
     try (Laboratory laboratory = new Laboratory()) {
       Site site = laboratory.start(laboratory.createDatabase("backlog"));
       System.out.printf(
@@ -37,24 +37,24 @@ class BacklogSpeed {
 
   private void placeOrders(Shop shop, Subscriber subscriber) {
     Clients clients = new Clients(shop, settings.clients());
-    Waiting whole = new Waiting(0, 0);
+    Backlog overallPeak = new Backlog(0, 0);
     for (Duration time = Duration.ZERO;
         time.compareTo(settings.lasting()) < 0;
-        time = time.plus(LINE)) {
-      Watch watch = new Watch(shop.rows());
-      Slice slice = clients.send(Slice.Limit.of(LINE), Kind.FIRST);
-      Waiting seen = watch.end();
-      whole = whole.most(seen);
+        time = time.plus(REPORT_INTERVAL)) {
+      BacklogMonitor monitor = new BacklogMonitor(shop.rows());
+      Slice slice = clients.send(Slice.Limit.of(REPORT_INTERVAL), Kind.FIRST);
+      Backlog peak = monitor.stop();
+      overallPeak = overallPeak.max(peak);
       System.out.printf(
           Locale.ROOT,
           "from %d s: %.0f orders a second, p99 %.0f ms; %s; the subscriber is %,d behind%n",
           time.toSeconds(),
           slice.throughput(),
           slice.percentileMs(0.99),
-          seen,
+          peak,
           clients.orders() - subscriber.events());
     }
-    System.out.printf("in all: %s%n", whole);
+    System.out.printf("in all: %s%n", overallPeak);
     shop.require(clients.orders(), clients.keys());
     shop.awaitEvents();
     subscriber.require(clients.orders());
@@ -62,15 +62,15 @@ class BacklogSpeed {
   }
 
   /**
-   * What was seen of unsent events.
+   * The peak backlog of the outbox.
    *
-   * @param events at most
-   * @param oldestMs the greatest age
+   * @param events the largest number of unsent events
+   * @param oldestMs the greatest age of an unsent event
    */
-  private record Waiting(long events, long oldestMs) {
+  private record Backlog(long events, long oldestMs) {
 
-    Waiting most(Waiting other) {
-      return new Waiting(Math.max(events, other.events), Math.max(oldestMs, other.oldestMs));
+    Backlog max(Backlog other) {
+      return new Backlog(Math.max(events, other.events), Math.max(oldestMs, other.oldestMs));
     }
 
     @Override
@@ -79,23 +79,23 @@ class BacklogSpeed {
     }
   }
 
-  /** Looks at the outbox again and again, until its end. */
-  private static final class Watch {
+  /** Polls the outbox in the background, and keeps the peak backlog. */
+  private static final class BacklogMonitor {
 
-    private final CountDownLatch ended = new CountDownLatch(1);
-    private final CompletableFuture<Waiting> most;
+    private final CountDownLatch stopSignal = new CountDownLatch(1);
+    private final CompletableFuture<Backlog> result;
 
-    Watch(Rows rows) {
-      most = CompletableFuture.supplyAsync(() -> look(rows));
+    BacklogMonitor(Rows rows) {
+      result = CompletableFuture.supplyAsync(() -> poll(rows));
     }
 
-    private Waiting look(Rows rows) {
-      Waiting seen = new Waiting(0, 0);
+    private Backlog poll(Rows rows) {
+      Backlog peak = new Backlog(0, 0);
       try {
-        while (!ended.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-          seen =
-              seen.most(
-                  new Waiting(
+        while (!stopSignal.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+          peak =
+              peak.max(
+                  new Backlog(
                       rows.count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL"),
                       rows.count(
                           """
@@ -106,12 +106,12 @@ class BacklogSpeed {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      return seen;
+      return peak;
     }
 
-    Waiting end() {
-      ended.countDown();
-      return most.join();
+    Backlog stop() {
+      stopSignal.countDown();
+      return result.join();
     }
   }
 }

@@ -10,8 +10,9 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.TestArchive;
 
 /**
- * Prints what a stand-alone broker costs orders with new keys, beside the embedded one and the
- * plain application. It shares the machine, and its processor time is not counted as the server's.
+ * Benchmarks orders with new idempotency keys on a stand-alone broker, against the embedded broker
+ * and the baseline application. The stand-alone broker shares the machine, but its CPU time is not
+ * counted as the server's.
  */
 @Tag("speed")
 class BrokersSpeed {
@@ -22,9 +23,9 @@ class BrokersSpeed {
   private final SpeedSettings settings = SpeedSettings.given();
 
   @Test
-  void withEitherBroker() throws Exception {
+  void comparesEmbeddedAndStandAloneBroker() throws Exception {
     try (Laboratory laboratory = new Laboratory()) {
-      // a database for each: relays would send one another's events
+      // each server needs its own database, or the relays would send each other's events
       PostgresDatabase database = laboratory.createDatabase("embedded");
       Subject embedded = new Subject(laboratory.start(database), settings);
       embedded.warmUp(Kind.FIRST);
@@ -41,23 +42,23 @@ class BrokersSpeed {
       subjects.put(EMBEDDED, () -> embedded.measure(Kind.FIRST));
       subjects.put(PLAIN, () -> plain.measure(Kind.UNKEYED));
       subjects.put(STAND_ALONE, () -> standAlone.measure(Kind.FIRST));
-      Rounds seen = Rounds.of(settings.rounds(), subjects);
+      Rounds results = Rounds.of(settings.rounds(), subjects);
       List.of(embedded, plain, standAlone).forEach(Subject::check);
 
       System.out.printf(
           "%n%s%n== With either broker: %d clients ==%n%s%n%s",
           Laboratory.describe(database.rows()),
           settings.clients(),
-          seen.table(),
-          toPlain(seen, EMBEDDED)
-              + toPlain(seen, STAND_ALONE)
-              + seen.throughput(STAND_ALONE, EMBEDDED).line());
+          results.table(),
+          ratiosToBaseline(results, EMBEDDED)
+              + ratiosToBaseline(results, STAND_ALONE)
+              + results.throughput(STAND_ALONE, EMBEDDED).line());
     }
   }
 
-  private static String toPlain(Rounds seen, String subject) {
-    return seen.throughput(subject, PLAIN).line()
-        + seen.p99(subject, PLAIN).line()
-        + seen.busy(subject, PLAIN).line();
+  private static String ratiosToBaseline(Rounds results, String subject) {
+    return results.throughput(subject, PLAIN).line()
+        + results.p99(subject, PLAIN).line()
+        + results.busy(subject, PLAIN).line();
   }
 }

@@ -19,9 +19,9 @@ import org.justonce.it.rig.TcpProxy;
 import org.justonce.it.rig.TestArchive;
 
 /**
- * Prints this build beside that of {@code speed.before}, each with a stand-alone broker: first with
- * 1 ms to the database, then without. Then this build in floods, and beside unpaid orders; then
- * starts.
+ * Benchmarks this build against the WAR that {@code speed.before} names, each with a stand-alone
+ * broker, with and without 1 ms of database latency. It also measures this build under overload and
+ * with many unpaid orders, and compares startup times.
  */
 @Tag("speed")
 class BuildsSpeed {
@@ -29,13 +29,13 @@ class BuildsSpeed {
   private final SpeedSettings settings = SpeedSettings.given();
 
   @Test
-  void besideAnotherBuild() throws IOException {
+  void comparesWithAnotherBuild() throws IOException {
     Assumptions.assumeTrue(settings.before().isPresent(), "speed.before names no WAR");
     try (Laboratory laboratory = new Laboratory()) {
       PostgresDatabase database = laboratory.createDatabase("later");
       System.out.printf("%n%s", Laboratory.describe(database.rows()));
-      try (TcpProxy distance = TcpProxy.to(database.port())) {
-        List<Integer> ports = List.of(distance.port(), database.port());
+      try (TcpProxy latencyProxy = TcpProxy.to(database.port())) {
+        List<Integer> ports = List.of(latencyProxy.port(), database.port());
         List<Site> sites =
             List.of(
                 laboratory.startAsShipped(database.through(ports), TestArchive.product()),
@@ -45,9 +45,9 @@ class BuildsSpeed {
         List<Subject> builds = sites.stream().map(site -> new Subject(site, settings)).toList();
         builds.forEach(build -> build.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ, Kind.PAID));
 
-        distance.delay(Duration.ofMillis(1).dividedBy(2));
+        latencyProxy.delay(Duration.ofMillis(1).dividedBy(2));
         compare("1 ms to the database", builds, Kind.FIRST, Kind.HOT);
-        distance.cut();
+        latencyProxy.cut();
         sites.forEach(this::awaitNewConnections);
         compare(
             "database on loopback",
@@ -61,7 +61,7 @@ class BuildsSpeed {
         builds.forEach(build -> build.measure(Kind.BASKET));
         compare("database on loopback", builds, Kind.BASKET);
         builds.forEach(Subject::warmUpPayments);
-        print(
+        measureAndPrint(
             "payment results by JMS",
             settings.rounds(),
             "now",
@@ -84,9 +84,9 @@ class BuildsSpeed {
                     "SELECT relname || ' ' || pg_total_relation_size(relid) / (SELECT COUNT(*) FROM customer_order) FROM pg_stat_user_tables ORDER BY pg_total_relation_size(relid) DESC LIMIT 5"));
         sites.get(1).server().stop();
         System.out.printf("%n== floods ==%n%s", new Flood(sites.get(0)).report(settings));
-        ofThisBuild(builds.get(0), database.rows());
+        measureProductReads(builds.get(0), database.rows());
         sites.get(0).server().stop();
-        print(
+        measureAndPrint(
             "starts",
             3,
             "now",
@@ -98,17 +98,19 @@ class BuildsSpeed {
   }
 
   private void awaitNewConnections(Site site) {
-    Clients uncounted = new Clients(Shop.open(site), settings.clients());
+    Clients warmUpClients = new Clients(Shop.open(site), settings.clients());
     await()
         .atMost(Duration.ofMinutes(2))
         .ignoreExceptions()
         .until(
-            () -> uncounted.send(Slice.Limit.of(Duration.ofSeconds(5)), Kind.FIRST).requests() > 0);
+            () ->
+                warmUpClients.send(Slice.Limit.of(Duration.ofSeconds(5)), Kind.FIRST).requests()
+                    > 0);
   }
 
   private void compare(String condition, List<Subject> builds, Kind... kinds) {
     for (Kind kind : kinds) {
-      print(
+      measureAndPrint(
           kind + ", " + condition,
           settings.rounds(),
           "now",
@@ -118,36 +120,37 @@ class BuildsSpeed {
     }
   }
 
-  private void ofThisBuild(Subject build, Rows rows) {
-    print(
+  private void measureProductReads(Subject build, Rows rows) {
+    measureAndPrint(
         "reading a product beside unpaid orders",
         settings.rounds(),
         "2,000",
-        () -> readBeside(2_000, build, rows),
+        () -> readProductWithUnpaidOrders(2_000, build, rows),
         "20,000",
-        () -> readBeside(20_000, build, rows));
+        () -> readProductWithUnpaidOrders(20_000, build, rows));
   }
 
-  private static Slice readBeside(int unpaid, Subject build, Rows rows) {
-    String first = "(SELECT id FROM customer_order ORDER BY id OFFSET " + unpaid + " LIMIT 1)";
+  private static Slice readProductWithUnpaidOrders(int unpaid, Subject build, Rows rows) {
+    String boundaryId = "(SELECT id FROM customer_order ORDER BY id OFFSET " + unpaid + " LIMIT 1)";
     rows.run(
         "UPDATE customer_order SET status = 'EXPIRED' WHERE status <> 'EXPIRED' AND id >= "
-            + first);
+            + boundaryId);
     rows.run(
         "UPDATE customer_order SET status = 'INVENTORY_RESERVED' WHERE status = 'EXPIRED' AND id < "
-            + first);
+            + boundaryId);
     rows.run("VACUUM ANALYZE customer_order, order_line");
     return build.measure(Kind.PRODUCT);
   }
 
-  private static void print(
+  private static void measureAndPrint(
       String title,
       int rounds,
       String name,
-      Supplier<Slice> one,
-      String by,
-      Supplier<Slice> other) {
-    Rounds seen = Rounds.of(rounds, Map.of(name, one, by, other));
-    System.out.printf("%n== %s ==%n%s%s", title, seen.table(), seen.throughput(name, by).line());
+      Supplier<Slice> subject,
+      String baselineName,
+      Supplier<Slice> baseline) {
+    Rounds results = Rounds.of(rounds, Map.of(name, subject, baselineName, baseline));
+    System.out.printf(
+        "%n== %s ==%n%s%s", title, results.table(), results.throughput(name, baselineName).line());
   }
 }

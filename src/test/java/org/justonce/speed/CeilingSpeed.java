@@ -15,61 +15,68 @@ import org.justonce.it.rig.SentStatement;
 import org.justonce.it.rig.Site;
 
 /**
- * Prints what the database alone makes of an order with a new key, and the most that other
- * statements could gain. No server can be faster.
+ * Benchmarks the database alone, by replaying the statements of an order with pgbench. The result
+ * is an upper bound for the server, and shows how much alternative statements could gain.
  */
 @Tag("speed")
 class CeilingSpeed {
 
-  private static final String AS_SENT = "with a key";
+  private static final String KEYED = "with a key";
   private static final String UNKEYED = "without a key";
-  private static final String ANSWER = "UPDATE idempotency_record";
+  private static final String STORE_RESPONSE_SQL = "UPDATE idempotency_record";
 
   private final SpeedSettings settings = SpeedSettings.given();
 
   @Test
-  void theDatabaseAlone() throws Exception {
+  void measuresTheDatabaseAlone() throws Exception {
     assumeTrue(PgBench.isThere(), "pgbench is not installed");
-    Map<String, UnaryOperator<List<SentStatement>>> changes = new LinkedHashMap<>();
-    changes.put(AS_SENT, UnaryOperator.identity());
-    changes.put("record with the order", CeilingSpeed::recordWithTheOrder);
-    changes.put("commit without waiting", CeilingSpeed::commitWithoutWaiting);
+    Map<String, UnaryOperator<List<SentStatement>>> variants = new LinkedHashMap<>();
+    variants.put(KEYED, UnaryOperator.identity());
+    variants.put("record with the order", CeilingSpeed::recordWithTheOrder);
+    variants.put("commit without waiting", CeilingSpeed::commitWithoutWaiting);
     try (Laboratory laboratory = new Laboratory()) {
       PostgresDatabase database = laboratory.createDatabase("ceiling");
       Site site = laboratory.start(database);
       Map<String, PgBench> benches = new LinkedHashMap<>();
       benches.put(
           UNKEYED, new PgBench(Shop.open(site), database, Kind.UNKEYED, settings.clients()));
-      changes.forEach(
-          (name, change) ->
+      variants.forEach(
+          (name, variant) ->
               benches.put(
                   name,
-                  new PgBench(Shop.open(site), database, Kind.FIRST, settings.clients(), change)));
+                  new PgBench(Shop.open(site), database, Kind.FIRST, settings.clients(), variant)));
       site.server().stop();
 
       Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
       benches.forEach((name, bench) -> subjects.put(name, () -> bench.run(settings.slice())));
-      Rounds seen = Rounds.of(settings.rounds(), subjects);
+      Rounds results = Rounds.of(settings.rounds(), subjects);
       benches.values().forEach(PgBench::check);
       System.out.printf(
           "%n== The database alone: %d clients ==%n%s%s%n",
-          settings.clients(), Laboratory.describe(site.rows()), seen.table());
-      changes.keySet().forEach(name -> System.out.print(seen.throughput(name, UNKEYED).line()));
+          settings.clients(), Laboratory.describe(site.rows()), results.table());
+      variants.keySet().forEach(name -> System.out.print(results.throughput(name, UNKEYED).line()));
     }
   }
 
-  /** No claim at all: the completed record is inserted in the statement of the order. */
+  /** Drops the claim, and inserts the completed idempotency record in the order's statement. */
   private static List<SentStatement> recordWithTheOrder(List<SentStatement> order) {
     return order.stream()
-        .filter(sent -> !sent.sql().startsWith("SET LOCAL lock_timeout"))
-        .filter(sent -> !sent.sql().startsWith("INSERT INTO idempotency_record"))
-        .map(sent -> sent.sql().contains(ANSWER) ? insertingTheAnswer(sent) : sent)
+        .filter(statement -> !statement.sql().startsWith("SET LOCAL lock_timeout"))
+        .filter(statement -> !statement.sql().startsWith("INSERT INTO idempotency_record"))
+        .map(
+            statement ->
+                statement.sql().contains(STORE_RESPONSE_SQL)
+                    ? withResponseInsert(statement)
+                    : statement)
         .toList();
   }
 
-  /** The answer is the end of the statement, and the last of its values is the claim's owner. */
-  private static SentStatement insertingTheAnswer(SentStatement sent) {
-    int owner = sent.values().size();
+  /**
+   * Replaces the UPDATE that stores the response with an INSERT. That UPDATE ends the statement,
+   * and its last parameter is the claim's owner.
+   */
+  private static SentStatement withResponseInsert(SentStatement statement) {
+    int ownerIndex = statement.values().size();
     String insert =
         """
         INSERT INTO idempotency_record
@@ -77,12 +84,13 @@ class CeilingSpeed {
            completed_at, expires_at)
         VALUES ($%d, $%d, $%d, $%d, $%d, repeat('f', 67), 'COMPLETED', now(), now(),
                 now() + interval '1 day')"""
-            .formatted(owner - 5, owner - 4, owner - 3, owner - 2, owner - 1);
-    String writes = sent.sql().substring(0, sent.sql().indexOf(ANSWER));
-    return new SentStatement(writes + insert, sent.values(), sent.atOnce());
+            .formatted(
+                ownerIndex - 5, ownerIndex - 4, ownerIndex - 3, ownerIndex - 2, ownerIndex - 1);
+    String writes = statement.sql().substring(0, statement.sql().indexOf(STORE_RESPONSE_SQL));
+    return new SentStatement(writes + insert, statement.values(), statement.atOnce());
   }
 
-  /** Not durable: no way of sharing the wait for the disk can gain more. */
+  /** Turns off synchronous commit. This is not durable, but bounds the gain of any group commit. */
   private static List<SentStatement> commitWithoutWaiting(List<SentStatement> order) {
     List<SentStatement> changed = new ArrayList<>(order);
     changed.add(2, new SentStatement("SET LOCAL synchronous_commit = off", List.of(), true));

@@ -11,18 +11,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A service that costs next to nothing, so that all that is measured is the gateway: it answers
- * each request with a new number. A thread for each connection.
+ * A minimal HTTP upstream for the gateway benchmark, which responds to each request with a new
+ * number. It uses one thread per connection.
  */
 final class CountingService implements AutoCloseable {
 
-  private static final String LENGTH = "content-length:";
+  private static final String CONTENT_LENGTH = "content-length:";
 
   private final ServerSocket listener = new ServerSocket(0, 128, InetAddress.getLoopbackAddress());
   private final AtomicLong requests = new AtomicLong();
 
   CountingService() throws IOException {
-    begin(this::accept);
+    startDaemon(this::accept);
   }
 
   URI uri() {
@@ -37,14 +37,14 @@ final class CountingService implements AutoCloseable {
     void run() throws IOException;
   }
 
-  private static void begin(Work work) {
+  private static void startDaemon(Work work) {
     Thread thread =
         new Thread(
             () -> {
               try {
                 work.run();
               } catch (IOException e) {
-                // the socket is closed; a caller that misses an answer says so
+                // the socket was closed; a client that misses a response reports the failure
               }
             });
     thread.setDaemon(true);
@@ -55,7 +55,7 @@ final class CountingService implements AutoCloseable {
     while (!listener.isClosed()) {
       Socket socket = listener.accept();
       socket.setTcpNoDelay(true);
-      begin(() -> serve(socket));
+      startDaemon(() -> serve(socket));
     }
   }
 
@@ -66,16 +66,16 @@ final class CountingService implements AutoCloseable {
                 new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1))) {
       long length = 0;
       for (String line = in.readLine(); line != null; line = in.readLine()) {
-        if (line.regionMatches(true, 0, LENGTH, 0, LENGTH.length())) {
-          length = Long.parseLong(line.substring(LENGTH.length()).strip());
+        if (line.regionMatches(true, 0, CONTENT_LENGTH, 0, CONTENT_LENGTH.length())) {
+          length = Long.parseLong(line.substring(CONTENT_LENGTH.length()).strip());
         } else if (line.isEmpty() && in.skip(length) == length) {
           String body = "{\"number\":" + requests.incrementAndGet() + "}";
-          String answer =
+          String response =
               "HTTP/1.1 201 Created\r\nContent-Type: application/json\r\nLocation: /b\r\nContent-Length: "
                   + body.length()
                   + "\r\n\r\n"
                   + body;
-          socket.getOutputStream().write(answer.getBytes(StandardCharsets.ISO_8859_1));
+          socket.getOutputStream().write(response.getBytes(StandardCharsets.ISO_8859_1));
           length = 0;
         }
       }

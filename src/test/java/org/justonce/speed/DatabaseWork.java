@@ -5,25 +5,31 @@ import java.util.HashMap;
 import java.util.Map;
 import org.justonce.it.rig.Rows;
 
-/** The processor time that each process of a PostgreSQL on this machine had used at one moment. */
+/** A snapshot of the CPU time that each process of a local PostgreSQL has used. */
 record DatabaseWork(Map<Long, Duration> byProcess) {
 
   static DatabaseWork of(Rows rows) {
-    Map<Long, Duration> used = new HashMap<>();
+    Map<Long, Duration> cpuTimes = new HashMap<>();
     for (String id : rows.run("SELECT pid FROM pg_stat_activity")) {
       long pid = Long.parseLong(id);
       ProcessHandle.of(pid)
           .flatMap(process -> process.info().totalCpuDuration())
-          .ifPresent(time -> used.put(pid, time));
+          .ifPresent(time -> cpuTimes.put(pid, time));
     }
-    return new DatabaseWork(used);
+    return new DatabaseWork(cpuTimes);
   }
 
-  /** Without the processes that have ended in between, as those of a vacuum. */
+  /**
+   * Returns the CPU time used since the earlier snapshot. Processes that have exited in between,
+   * such as vacuum workers, are not counted.
+   */
   Duration since(DatabaseWork before) {
     return byProcess.entrySet().stream()
         .map(
-            one -> one.getValue().minus(before.byProcess.getOrDefault(one.getKey(), Duration.ZERO)))
+            entry ->
+                entry
+                    .getValue()
+                    .minus(before.byProcess.getOrDefault(entry.getKey(), Duration.ZERO)))
         .reduce(Duration.ZERO, Duration::plus);
   }
 }

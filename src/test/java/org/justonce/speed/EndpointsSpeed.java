@@ -18,23 +18,28 @@ import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 
-/** Prints what hundreds of dead endpoints with millions of events cost one that works. */
+/**
+ * Benchmarks how much hundreds of failing webhook endpoints, with millions of pending events, slow
+ * down a healthy endpoint.
+ */
 @Tag("speed")
 class EndpointsSpeed {
 
-  private static final int DEAD = Integer.getInteger("speed.endpoints", 300);
-  private static final int WAITING = Integer.getInteger("speed.waiting", 2_000_000);
+  private static final int DEAD_ENDPOINTS = Integer.getInteger("speed.endpoints", 300);
+  private static final int PENDING_EVENTS = Integer.getInteger("speed.waiting", 2_000_000);
   private static final int BACKLOG = 20_000;
 
-  /** Beyond the timeout, so that the silent ones fail while it is measured. */
-  private static final Duration SLICE = Duration.ofSeconds(15);
+  /**
+   * Longer than the delivery timeout, so that unresponsive endpoints fail during the measurement.
+   */
+  private static final Duration MEASUREMENT_TIME = Duration.ofSeconds(15);
 
   private final SpeedSettings settings = SpeedSettings.given();
 
   @Test
-  void oneEndpointThatWorksBesideManyThatDoNot() throws Exception {
+  void measuresAHealthyEndpointAmongManyFailingOnes() throws Exception {
     try (Laboratory laboratory = new Laboratory();
-        Receiver good = new Receiver();
+        Receiver healthy = new Receiver();
         Receiver silent = new Receiver();
         Receiver broken = new Receiver()) {
       silent.behave(Receiver.silent());
@@ -46,9 +51,15 @@ class EndpointsSpeed {
       Rows rows = site.rows();
       Shop shop = Shop.open(site);
       List<String> urls = List.of(silent.url(), broken.url(), "http://127.0.0.1:" + Ports.free());
-      IntStream.range(0, DEAD)
-          .forEach(i -> add(rows, "dead-" + i, urls.get(i % urls.size()), WAITING / DEAD));
-      add(rows, "good", good.url(), 0);
+      IntStream.range(0, DEAD_ENDPOINTS)
+          .forEach(
+              i ->
+                  addEndpoint(
+                      rows,
+                      "dead-" + i,
+                      urls.get(i % urls.size()),
+                      PENDING_EVENTS / DEAD_ENDPOINTS));
+      addEndpoint(rows, "good", healthy.url(), 0);
       rows.run(
           "INSERT INTO webhook_subscription VALUES (?, 'order.placed', 'good')", shop.tenant());
       rows.run("UPDATE webhook_endpoint SET state = 'ENABLED' WHERE id = 'good'");
@@ -57,28 +68,33 @@ class EndpointsSpeed {
       client.send(Slice.Limit.of(settings.warmUp().multipliedBy(3)), Kind.FIRST);
 
       Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-      subjects.put("alone", () -> beside("state = 'DISABLED'", rows, client, good));
+      subjects.put("alone", () -> measureDelivery("state = 'DISABLED'", rows, client, healthy));
       subjects.put(
           "as all others fail",
-          () -> beside("state = 'ENABLED', failures = 0, paused_until = NULL", rows, client, good));
+          () ->
+              measureDelivery(
+                  "state = 'ENABLED', failures = 0, paused_until = NULL", rows, client, healthy));
       subjects.put(
           "others long dead",
           () ->
-              beside(
-                  "state = 'ENABLED', failures = 1000, paused_until = now()", rows, client, good));
+              measureDelivery(
+                  "state = 'ENABLED', failures = 1000, paused_until = now()",
+                  rows,
+                  client,
+                  healthy));
       Rounds rounds = Rounds.of(settings.rounds(), subjects);
       System.out.printf(
           "%n== From an order to its event at an endpoint: 1 client; %d dead endpoints, %,d waiting events ==%n%s%n%s%n",
-          DEAD, WAITING, Laboratory.describe(rows), rounds.table());
+          DEAD_ENDPOINTS, PENDING_EVENTS, Laboratory.describe(rows), rounds.table());
       subjects.keySet().stream()
           .skip(1)
           .forEach(name -> System.out.print(rounds.throughput(name, "alone").line()));
-      catchUp(rows, good);
+      measureCatchUp(rows, healthy);
     }
   }
 
-  /** A disabled endpoint with so many events, two of each order. */
-  private static void add(Rows rows, String id, String url, int events) {
+  /** Inserts a disabled endpoint with this many pending events, two for each order. */
+  private static void addEndpoint(Rows rows, String id, String url, int events) {
     rows.run(
         """
         INSERT INTO webhook_endpoint (id, tenant, url, events, secrets, state, created_at, failures)
@@ -93,45 +109,50 @@ class EndpointsSpeed {
             .formatted(id, events));
   }
 
-  /** Places orders for a while. The latencies are those from each order to its event's arrival. */
-  private static Slice beside(String others, Rows rows, Clients client, Receiver good) {
-    awaitAllTaken(rows, "good");
-    rows.run("UPDATE webhook_endpoint SET " + others + " WHERE id LIKE 'dead-%'");
-    int before = good.requests().size();
-    Slice orders = client.send(Slice.Limit.of(SLICE), Kind.FIRST);
-    awaitAllTaken(rows, "good");
+  /**
+   * Applies the SQL assignments to the failing endpoints, then places orders and measures the time
+   * from each order to the arrival of its event.
+   */
+  private static Slice measureDelivery(
+      String assignments, Rows rows, Clients client, Receiver healthy) {
+    awaitAllDelivered(rows, "good");
+    rows.run("UPDATE webhook_endpoint SET " + assignments + " WHERE id LIKE 'dead-%'");
+    int before = healthy.requests().size();
+    Slice orders = client.send(Slice.Limit.of(MEASUREMENT_TIME), Kind.FIRST);
+    awaitAllDelivered(rows, "good");
     long[] latencies =
-        good.requests().stream()
+        healthy.requests().stream()
             .skip(before)
             .mapToLong(
-                one ->
+                request ->
                     Duration.between(
-                            Instant.parse(one.event().getString("timestamp")), one.arrivedAt())
+                            Instant.parse(request.event().getString("timestamp")),
+                            request.arrivedAt())
                         .toNanos())
             .toArray();
     assertThat(latencies).hasSameSizeAs(orders.latenciesNs());
     System.out.printf(
         "%s: the slowest took %d ms%n",
-        others, LongStream.of(latencies).max().orElseThrow() / 1_000_000);
+        assignments, LongStream.of(latencies).max().orElseThrow() / 1_000_000);
     return Slice.of(orders.elapsed(), List.of(latencies));
   }
 
-  private static void catchUp(Rows rows, Receiver good) {
+  private static void measureCatchUp(Rows rows, Receiver healthy) {
     rows.run(
         "UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000, paused_until = now() WHERE id LIKE 'dead-%'");
-    add(rows, "back", good.url(), BACKLOG);
-    int before = good.requests().size();
-    long begin = System.nanoTime();
+    addEndpoint(rows, "back", healthy.url(), BACKLOG);
+    int before = healthy.requests().size();
+    long startNs = System.nanoTime();
     rows.run(
         "UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000, paused_until = now() WHERE id = 'back'");
-    awaitAllTaken(rows, "back");
+    awaitAllDelivered(rows, "back");
     System.out.printf(
         "a shop that is back takes %,d events at %.0f a second%n",
-        BACKLOG, BACKLOG * 1e9 / (System.nanoTime() - begin));
-    assertThat(good.requests().size() - before).isEqualTo(BACKLOG);
+        BACKLOG, BACKLOG * 1e9 / (System.nanoTime() - startNs));
+    assertThat(healthy.requests().size() - before).isEqualTo(BACKLOG);
   }
 
-  private static void awaitAllTaken(Rows rows, String id) {
+  private static void awaitAllDelivered(Rows rows, String id) {
     await()
         .atMost(Duration.ofMinutes(10))
         .until(

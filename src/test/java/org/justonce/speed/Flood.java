@@ -21,40 +21,40 @@ import java.util.stream.Stream;
 import org.justonce.it.rig.Site;
 
 /**
- * One tenant sends over many connections and ignores {@code Retry-After}; a quiet one orders over
- * one.
+ * A noisy-neighbour benchmark. One tenant sends requests over many connections and ignores {@code
+ * Retry-After}, while a quiet tenant places orders over one connection.
  */
 final class Flood {
 
-  private static final String USUAL = "16, orders";
-  private static final int UNPAID = 150_000;
+  private static final String BASELINE = "16, orders";
+  private static final int UNPAID_ORDERS = 150_000;
 
-  private final Shop loud;
+  private final Shop noisy;
   private final Shop quiet;
-  private final AtomicLong loudPlaced = new AtomicLong();
+  private final AtomicLong noisyOrderCount = new AtomicLong();
 
-  /** What both tenants send, and what the quiet one has seen of it. */
-  private final class Wave {
+  /** The requests of both tenants in one scenario, and the quiet tenant's results. */
+  private final class Scenario {
     final int connections;
-    final Supplier<byte[]> loudRequests;
+    final Supplier<byte[]> noisyRequests;
     final Supplier<byte[]> quietRequests;
     final AtomicLong quietSent = new AtomicLong();
     final AtomicLong quietRejected = new AtomicLong();
-    final List<Double> quietMedians = new ArrayList<>();
+    final List<Double> quietMediansMs = new ArrayList<>();
 
-    Wave(int connections, Supplier<byte[]> loudRequests) {
-      this(connections, loudRequests, () -> order(quiet, Shop.PRODUCTS));
+    Scenario(int connections, Supplier<byte[]> noisyRequests) {
+      this(connections, noisyRequests, () -> order(quiet, Shop.PRODUCTS));
     }
 
-    Wave(int connections, Supplier<byte[]> loudRequests, Supplier<byte[]> quietRequests) {
+    Scenario(int connections, Supplier<byte[]> noisyRequests, Supplier<byte[]> quietRequests) {
       this.connections = connections;
-      this.loudRequests = loudRequests;
+      this.noisyRequests = noisyRequests;
       this.quietRequests = quietRequests;
     }
   }
 
   Flood(Site site) {
-    loud = Shop.open(site);
+    noisy = Shop.open(site);
     quiet = Shop.open(site);
   }
 
@@ -62,39 +62,46 @@ final class Flood {
     return shop.order(ThreadLocalRandom.current().nextInt(products), UUID.randomUUID().toString());
   }
 
-  /** The requests that were served once all clients were at work, up to the last of them. */
-  private Slice measure(Wave wave, Duration time) {
+  /**
+   * Runs one round. Measures the successful requests from the moment at which all clients are
+   * active.
+   */
+  private Slice measure(Scenario scenario, Duration time) {
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
-      Window window = new Window(wave.connections + 1, time);
+      Window window = new Window(scenario.connections + 1, time);
       List<CompletableFuture<long[]>> clients =
-          Stream.concat(Stream.of(quiet), Collections.nCopies(wave.connections, loud).stream())
-              .map(shop -> CompletableFuture.supplyAsync(() -> send(shop, wave, window), threads))
+          Stream.concat(Stream.of(quiet), Collections.nCopies(scenario.connections, noisy).stream())
+              .map(
+                  shop ->
+                      CompletableFuture.supplyAsync(() -> send(shop, scenario, window), threads))
               .toList();
-      List<long[]> served = clients.stream().map(CompletableFuture::join).toList();
-      long[] beside = served.get(0);
-      wave.quietMedians.add(
-          beside.length == 0 ? Double.NaN : Slice.of(time, List.of(beside)).percentileMs(0.5));
-      loud.awaitEvents();
-      return Slice.of(window.elapsed(), served);
+      List<long[]> latenciesByClient = clients.stream().map(CompletableFuture::join).toList();
+      long[] quietLatencies = latenciesByClient.get(0);
+      scenario.quietMediansMs.add(
+          quietLatencies.length == 0
+              ? Double.NaN
+              : Slice.of(time, List.of(quietLatencies)).percentileMs(0.5));
+      noisy.awaitEvents();
+      return Slice.of(window.elapsed(), latenciesByClient);
     } finally {
       threads.shutdownNow();
     }
   }
 
-  private long[] send(Shop shop, Wave wave, Window window) {
+  private long[] send(Shop shop, Scenario scenario, Window window) {
     LongStream.Builder latencies = LongStream.builder();
     try (HttpConnection connection = shop.connect()) {
       try {
-        sendOne(shop, wave, connection);
+        sendOne(shop, scenario, connection);
       } finally {
         window.arrive(System.nanoTime());
       }
-      for (long sent = System.nanoTime(); !window.isOver(sent); sent = System.nanoTime()) {
-        if (sendOne(shop, wave, connection)) {
+      for (long sentNs = System.nanoTime(); !window.isOver(sentNs); sentNs = System.nanoTime()) {
+        if (sendOne(shop, scenario, connection)) {
           long now = System.nanoTime();
           if (window.count(now)) {
-            latencies.add(now - sent);
+            latencies.add(now - sentNs);
           }
         }
       }
@@ -104,70 +111,72 @@ final class Flood {
     return latencies.build().toArray();
   }
 
-  /** False if the request was rejected. */
-  private boolean sendOne(Shop shop, Wave wave, HttpConnection connection) throws IOException {
-    byte[] request = (shop == quiet ? wave.quietRequests : wave.loudRequests).get();
-    HttpAnswer answer = connection.send(request);
-    boolean isRejected = answer.status() == 503 && answer.text().contains("overloaded");
-    boolean isRead = request[0] == 'G' && answer.status() == 200;
+  /** Sends one request, and returns false if the server shed it. */
+  private boolean sendOne(Shop shop, Scenario scenario, HttpConnection connection)
+      throws IOException {
+    byte[] request = (shop == quiet ? scenario.quietRequests : scenario.noisyRequests).get();
+    HttpAnswer response = connection.send(request);
+    boolean isRejected = response.status() == 503 && response.text().contains("overloaded");
+    boolean isRead = request[0] == 'G' && response.status() == 200;
     if (!isRejected && !isRead) {
-      answer.requirePlaced(false);
-      loudPlaced.addAndGet(shop == loud ? 1 : 0);
+      response.requirePlaced(false);
+      noisyOrderCount.addAndGet(shop == noisy ? 1 : 0);
     }
     if (shop == quiet) {
-      wave.quietSent.incrementAndGet();
-      wave.quietRejected.addAndGet(isRejected ? 1 : 0);
+      scenario.quietSent.incrementAndGet();
+      scenario.quietRejected.addAndGet(isRejected ? 1 : 0);
     }
     return !isRejected;
   }
 
   /**
-   * Measures floods of orders and of reads beside 16 connections that order, and checks that no
-   * rejected order was placed.
+   * Compares floods of orders and reads with a baseline of 16 ordering connections, and checks that
+   * no rejected order was placed.
    */
   String report(SpeedSettings settings) {
-    Map<String, Wave> waves = new LinkedHashMap<>();
-    waves.put(USUAL, new Wave(16, () -> order(loud, Shop.PRODUCTS)));
-    waves.put("256, orders", new Wave(256, () -> order(loud, Shop.PRODUCTS)));
-    waves.put("1024, orders", new Wave(1024, () -> order(loud, Shop.PRODUCTS)));
-    waves.put("256, one product", new Wave(256, () -> order(loud, 1)));
-    waves.put(
+    Map<String, Scenario> scenarios = new LinkedHashMap<>();
+    scenarios.put(BASELINE, new Scenario(16, () -> order(noisy, Shop.PRODUCTS)));
+    scenarios.put("256, orders", new Scenario(256, () -> order(noisy, Shop.PRODUCTS)));
+    scenarios.put("1024, orders", new Scenario(1024, () -> order(noisy, Shop.PRODUCTS)));
+    scenarios.put("256, one product", new Scenario(256, () -> order(noisy, 1)));
+    scenarios.put(
         "256, 12 shared products",
-        new Wave(256, () -> order(loud, 12), () -> quiet.orderOfMany(loud, 8)));
-    waves.put(
-        "256, lists of 200 orders", new Wave(256, () -> loud.get("/api/v1/orders?limit=200")));
-    waves.put("256, lists of products", new Wave(256, () -> loud.get("/api/v1/products")));
-    loud.addUnpaid(UNPAID);
+        new Scenario(256, () -> order(noisy, 12), () -> quiet.orderOfMany(noisy, 8)));
+    scenarios.put(
+        "256, lists of 200 orders", new Scenario(256, () -> noisy.get("/api/v1/orders?limit=200")));
+    scenarios.put("256, lists of products", new Scenario(256, () -> noisy.get("/api/v1/products")));
+    noisy.addUnpaid(UNPAID_ORDERS);
 
     Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-    waves.forEach(
-        (name, wave) -> {
-          measure(wave, settings.slice());
-          wave.quietMedians.clear();
-          subjects.put(name, () -> measure(wave, settings.slice()));
+    scenarios.forEach(
+        (name, scenario) -> {
+          measure(scenario, settings.slice());
+          scenario.quietMediansMs.clear();
+          subjects.put(name, () -> measure(scenario, settings.slice()));
         });
-    Rounds seen = Rounds.of(settings.rounds(), subjects);
-    loud.requireOrders(loudPlaced.get() + UNPAID, loudPlaced.get());
+    Rounds results = Rounds.of(settings.rounds(), subjects);
+    noisy.requireOrders(noisyOrderCount.get() + UNPAID_ORDERS, noisyOrderCount.get());
 
-    StringBuilder report = new StringBuilder(seen.table());
-    report.append(seen.throughput("256, orders", USUAL).atLeast(0.85));
-    report.append(seen.throughput("1024, orders", USUAL).line());
-    waves.forEach(
-        (name, wave) ->
+    StringBuilder report = new StringBuilder(results.table());
+    report.append(results.throughput("256, orders", BASELINE).atLeast(0.85));
+    report.append(results.throughput("1024, orders", BASELINE).line());
+    scenarios.forEach(
+        (name, scenario) ->
             report
                 .append(
                     "%s: %s of the quiet tenant's %s orders rejected; its median"
-                        .formatted(name, wave.quietRejected, wave.quietSent))
-                .append(new Ratio(" in ms", wave.quietMedians).line())
-                .append(quietBeside(wave, waves.get(USUAL)).line()));
+                        .formatted(name, scenario.quietRejected, scenario.quietSent))
+                .append(new Ratio(" in ms", scenario.quietMediansMs).line())
+                .append(quietLatencyRatio(scenario, scenarios.get(BASELINE)).line()));
     return report.toString();
   }
 
-  private static Ratio quietBeside(Wave wave, Wave usual) {
+  private static Ratio quietLatencyRatio(Scenario scenario, Scenario baseline) {
     return new Ratio(
-        "  by that beside " + USUAL,
-        IntStream.range(0, usual.quietMedians.size())
-            .mapToObj(round -> wave.quietMedians.get(round) / usual.quietMedians.get(round))
+        "  by that beside " + BASELINE,
+        IntStream.range(0, baseline.quietMediansMs.size())
+            .mapToObj(
+                round -> scenario.quietMediansMs.get(round) / baseline.quietMediansMs.get(round))
             .toList());
   }
 }

@@ -21,16 +21,19 @@ import org.justonce.it.rig.RedisProcess;
 import org.justonce.it.rig.Site;
 import org.justonce.platform.Rivals;
 
-/** Prints what the gateway costs beside its service alone, and Redis beside PostgreSQL. */
+/**
+ * Benchmarks the gateway against direct calls to its upstream, with Redis and with PostgreSQL as
+ * its store.
+ */
 @Tag("speed")
 class GatewaySpeed {
 
   private static final String API_KEY = "key-of-the-measurement";
   private static final String BODY = "{\"guest\":\"somebody\"}";
-  private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(10);
-  private static final String ALONE = "service alone";
+  private static final Duration MAX_WARM_UP = Duration.ofMinutes(10);
+  private static final String DIRECT = "service alone";
 
-  /** What the clients send. */
+  /** The kind of request that the clients send. */
   private enum Traffic {
     UNKEYED,
     NEW_KEY,
@@ -38,10 +41,10 @@ class GatewaySpeed {
   }
 
   private final SpeedSettings settings = SpeedSettings.given();
-  private final AtomicLong firstAnswers = new AtomicLong();
+  private final AtomicLong expectedUpstreamRequests = new AtomicLong();
 
   @Test
-  void theGatewayBesideItsService() throws Exception {
+  void comparesTheGatewayWithDirectCalls() throws Exception {
     try (Laboratory laboratory = new Laboratory();
         CountingService service = new CountingService();
         RedisProcess redis = RedisProcess.start()) {
@@ -59,7 +62,7 @@ class GatewaySpeed {
 
       Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
       subjects.put(
-          ALONE, () -> send(service.uri().resolve("/b"), Traffic.UNKEYED, settings.clients()));
+          DIRECT, () -> send(service.uri().resolve("/b"), Traffic.UNKEYED, settings.clients()));
       subjects.put("without a key", () -> send(onPostgres, "shop", Traffic.UNKEYED));
       subjects.put("new key, PostgreSQL", () -> send(onPostgres, "shop", Traffic.NEW_KEY));
       subjects.put("new key, Redis", () -> send(onRedis, "shop", Traffic.NEW_KEY));
@@ -77,33 +80,33 @@ class GatewaySpeed {
           settings.clients(), Laboratory.describe(onPostgres.rows()), rounds.table());
       subjects.keySet().stream()
           .skip(1)
-          .forEach(name -> System.out.print(rounds.throughput(name, ALONE).line()));
+          .forEach(name -> System.out.print(rounds.throughput(name, DIRECT).line()));
       System.out.print(rounds.throughput("new key, Redis", "new key, PostgreSQL").line());
       System.out.print(rounds.throughput("replay, Redis", "replay, PostgreSQL").line());
       assertThat(service.requests())
           .as("only first answers are the service's")
-          .isEqualTo(firstAnswers.get());
+          .isEqualTo(expectedUpstreamRequests.get());
     }
   }
 
   /**
-   * Until the compilers use less than a tenth of a processor. With one client: many would leave
-   * them next to none.
+   * Sends requests until the JIT compilers use less than a tenth of a CPU. Uses one client, because
+   * more would starve the compilers.
    */
   private void warmUp(Site site) {
-    long begun = System.nanoTime();
-    double compiling;
+    long startNs = System.nanoTime();
+    double compilerLoad;
     do {
-      assertThat(System.nanoTime() - begun)
+      assertThat(System.nanoTime() - startNs)
           .as("the server still compiles")
-          .isLessThan(LONGEST_WARM_UP.toNanos());
+          .isLessThan(MAX_WARM_UP.toNanos());
       double before = ServerJvm.compiledSeconds(site.server());
       Stream.of(Traffic.values()).forEach(traffic -> send(uri(site, "shop"), traffic, 1));
       send(uri(site, "once"), Traffic.NEW_KEY, 1);
-      compiling =
+      compilerLoad =
           (ServerJvm.compiledSeconds(site.server()) - before)
               / (4.0 * settings.slice().toSeconds());
-    } while (System.nanoTime() - begun < settings.warmUp().toNanos() || compiling > 0.1);
+    } while (System.nanoTime() - startNs < settings.warmUp().toNanos() || compilerLoad > 0.1);
   }
 
   private static URI uri(Site site, String route) {
@@ -122,26 +125,26 @@ class GatewaySpeed {
 
   private Slice send(URI uri, Traffic traffic, int count) {
     try (Rivals clients = new Rivals()) {
-      long begun = System.nanoTime();
-      long end = begun + settings.slice().toNanos();
-      List<long[]> latencies = clients.race(count, () -> sendUntil(end, uri, traffic));
-      return Slice.of(Duration.ofNanos(System.nanoTime() - begun), latencies);
+      long startNs = System.nanoTime();
+      long endNs = startNs + settings.slice().toNanos();
+      List<long[]> latencies = clients.race(count, () -> sendUntil(endNs, uri, traffic));
+      return Slice.of(Duration.ofNanos(System.nanoTime() - startNs), latencies);
     }
   }
 
-  private long[] sendUntil(long end, URI uri, Traffic traffic) throws IOException {
+  private long[] sendUntil(long endNs, URI uri, Traffic traffic) throws IOException {
     LongStream.Builder latencies = LongStream.builder();
     try (HttpConnection connection = new HttpConnection(uri)) {
       byte[] request = null;
       HttpAnswer first = null;
-      for (long now = System.nanoTime(); now - end < 0; now = System.nanoTime()) {
+      for (long now = System.nanoTime(); now - endNs < 0; now = System.nanoTime()) {
         if (traffic == Traffic.REPLAY && first != null) {
           connection.send(request).requireReplayOf(first);
         } else {
           String key = traffic == Traffic.UNKEYED ? null : UUID.randomUUID().toString();
           request = HttpConnection.post(uri, API_KEY, key, BODY);
           first = connection.send(request).requirePlaced(false);
-          firstAnswers.incrementAndGet();
+          expectedUpstreamRequests.incrementAndGet();
         }
         latencies.add(System.nanoTime() - now);
       }

@@ -29,24 +29,24 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 
-/** Prints whether reconciliation keeps up with new payment pages at a provider that is slow. */
+/** Benchmarks whether reconciliation keeps up with new hosted payment pages at a slow provider. */
 @Tag("speed")
 class PagesSpeed {
 
   private static final String PROVIDER = "slow-pay";
-  private static final int PER_SECOND = Integer.getInteger("speed.pages", 50);
+  private static final int PAGES_PER_SECOND = Integer.getInteger("speed.pages", 50);
   private static final int SECONDS = 30;
-  private static final long CALL_MS = 200;
+  private static final long PROVIDER_LATENCY_MS = 200;
 
-  /** From opening a page to its webhook. */
-  private static final long CUSTOMER_MS = 3000;
+  /** The time from opening a payment page to its webhook. */
+  private static final long WEBHOOK_DELAY_MS = 3000;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicLong lookups = new AtomicLong();
-  private final AtomicLong busy = new AtomicLong();
+  private final AtomicLong busyResponses = new AtomicLong();
 
   @Test
-  void pagesWithAndWithoutWebhooks() throws IOException {
+  void measuresReconciliationWithAndWithoutWebhooks() throws IOException {
     HttpServer provider =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1000);
     provider.createContext("/", this::respond);
@@ -71,12 +71,17 @@ class PagesSpeed {
               "INSERT INTO product (sku, currency, price_minor, available) SELECT 'page-' || n, 'EUR', 100, 1000000 FROM generate_series(0, 99) n");
       System.out.printf(
           "%n== Payment pages at a provider that takes %d ms per call ==%n%s%n",
-          CALL_MS, Laboratory.describe(site.rows()));
-      measure("warm-up", site, PER_SECOND / 2, order -> report(site, order, ""));
-      measure("warm-up", site, PER_SECOND, order -> report(site, order, order));
-      measure("webhooks name their page", site, PER_SECOND, order -> report(site, order, order));
-      measure("webhooks name no page", site, PER_SECOND, order -> report(site, order, ""));
-      measure("webhooks are lost", site, PER_SECOND, order -> {});
+          PROVIDER_LATENCY_MS, Laboratory.describe(site.rows()));
+      measure("warm-up", site, PAGES_PER_SECOND / 2, order -> sendWebhook(site, order, ""));
+      measure("warm-up", site, PAGES_PER_SECOND, order -> sendWebhook(site, order, order));
+      measure(
+          "webhooks name their page",
+          site,
+          PAGES_PER_SECOND,
+          order -> sendWebhook(site, order, order));
+      measure(
+          "webhooks name no page", site, PAGES_PER_SECOND, order -> sendWebhook(site, order, ""));
+      measure("webhooks are lost", site, PAGES_PER_SECOND, order -> {});
     } finally {
       provider.stop(0);
       threads.shutdownNow();
@@ -85,17 +90,17 @@ class PagesSpeed {
 
   private void measure(String name, Site site, int perSecond, Consumer<String> webhook) {
     lookups.set(0);
-    busy.set(0);
+    busyResponses.set(0);
     int pages = perSecond * SECONDS;
-    long begin = System.nanoTime();
+    long startNs = System.nanoTime();
     CompletableFuture<Void> all =
         CompletableFuture.allOf(
             IntStream.range(0, pages)
                 .mapToObj(
                     i ->
                         CompletableFuture.supplyAsync(
-                                () -> open(site, i), after(i * 1000L / perSecond))
-                            .thenAcceptAsync(webhook, after(CUSTOMER_MS)))
+                                () -> openPaymentPage(site, i), delayedBy(i * 1000L / perSecond))
+                            .thenAcceptAsync(webhook, delayedBy(WEBHOOK_DELAY_MS)))
                 .toArray(CompletableFuture<?>[]::new));
     AtomicLong longestWaitMs = new AtomicLong();
     await()
@@ -115,9 +120,9 @@ class PagesSpeed {
         name,
         pages,
         perSecond,
-        (System.nanoTime() - begin) / 1e9,
+        (System.nanoTime() - startNs) / 1e9,
         lookups.get(),
-        busy.get(),
+        busyResponses.get(),
         longestWaitMs.get() / 1e3);
   }
 
@@ -127,7 +132,7 @@ class PagesSpeed {
             "SELECT GREATEST(0, CAST(1000 * EXTRACT(EPOCH FROM now() - MIN(due_at)) AS BIGINT)) FROM work_item");
   }
 
-  private Executor after(long ms) {
+  private Executor delayedBy(long ms) {
     return CompletableFuture.delayedExecutor(ms, MILLISECONDS, threads);
   }
 
@@ -135,13 +140,13 @@ class PagesSpeed {
   private Answer send(Call call) {
     Answer response = call.send();
     while (response.status() == 503) {
-      busy.incrementAndGet();
-      response = CompletableFuture.supplyAsync(call::send, after(1000)).join();
+      busyResponses.incrementAndGet();
+      response = CompletableFuture.supplyAsync(call::send, delayedBy(1000)).join();
     }
     return response;
   }
 
-  private String open(Site site, int number) {
+  private String openPaymentPage(Site site, int number) {
     Api shop = site.acme();
     String order =
         send(shop.order("page-" + number % 100, 1).key(UUID.randomUUID().toString())).orderId();
@@ -149,7 +154,7 @@ class PagesSpeed {
     return order;
   }
 
-  private void report(Site site, String order, String page) {
+  private void sendWebhook(Site site, String order, String page) {
     String event =
         Settlement.of(order)
             .withReference("money-" + order)
@@ -158,7 +163,9 @@ class PagesSpeed {
     assertThat(send(site.webhooks().as(PROVIDER).deliver(order, event)).status()).isEqualTo(200);
   }
 
-  /** A page has the id of its order, and is paid when it is looked up. */
+  /**
+   * Acts as the provider: a payment page gets its order's id, and every lookup reports it as paid.
+   */
   private void respond(HttpExchange exchange) throws IOException {
     String request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     String response;
@@ -173,7 +180,9 @@ class PagesSpeed {
               .formatted(exchange.getRequestURI().getPath().substring("/payments/".length()));
     }
     byte[] body =
-        CompletableFuture.supplyAsync(() -> response.getBytes(UTF_8), after(CALL_MS)).join();
+        CompletableFuture.supplyAsync(
+                () -> response.getBytes(UTF_8), delayedBy(PROVIDER_LATENCY_MS))
+            .join();
     try (exchange) {
       exchange.sendResponseHeaders(200, body.length);
       exchange.getResponseBody().write(body);

@@ -9,17 +9,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RatioTest {
 
-  /** The ranks are those of the sign test at 5 %, on both sides. */
+  /** The expected bounds are the ranks of a two-sided sign test at the 5 % level. */
   @ParameterizedTest
   @CsvSource({"6, 3.50, 1, 6", "9, 5.00, 2, 8", "15, 8.00, 4, 12", "100, 50.50, 40, 61"})
-  void moreRoundsTellTheMedianBetter(int rounds, String median, int from, int to) {
-    assertThat(oneTo(rounds).line())
+  void theConfidenceIntervalOfTheMedianFollowsTheSignTest(
+      int rounds, String median, int from, int to) {
+    assertThat(ratioOfOneTo(rounds).line())
         .contains(" " + median + " ", "interval %d.00 to %d.00".formatted(from, to));
   }
 
   @Test
   void fiveRoundsGiveNoInterval() {
-    assertThat(oneTo(5).atLeast(0.5).strip())
+    assertThat(ratioOfOneTo(5).atLeast(0.5).strip())
         .contains("(rounds 1.00 to 5.00)")
         .endsWith("met, perhaps by chance");
   }
@@ -35,13 +36,17 @@ class RatioTest {
           12 | missed, perhaps by chance | met
           13 | missed                    | met
           """)
-  void theMedianDecidesAndTheIntervalSaysHowSurely(int target, String atLeast, String atMost) {
-    assertThat(oneTo(15).atLeast(target).strip()).endsWith(atLeast);
-    assertThat(oneTo(15).atMost(target).strip()).endsWith(atMost);
+  void theMedianDecidesATargetAndTheIntervalFlagsUncertainty(
+      int target, String atLeast, String atMost) {
+    assertThat(ratioOfOneTo(15).atLeast(target).strip()).endsWith(atLeast);
+    assertThat(ratioOfOneTo(15).atMost(target).strip()).endsWith(atMost);
   }
 
-  /** Not in their order. */
-  private static Ratio oneTo(int rounds) {
+  /**
+   * Returns a ratio with the values 1 to {@code rounds}, in descending order to exercise the
+   * sorting.
+   */
+  private static Ratio ratioOfOneTo(int rounds) {
     return new Ratio(
         "a / b", IntStream.range(0, rounds).mapToObj(i -> (double) rounds - i).toList());
   }

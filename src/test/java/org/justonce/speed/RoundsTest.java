@@ -15,13 +15,13 @@ class RoundsTest {
   /** The machine loses a third of its speed in the middle of the third round. */
   @Test
   void aRatioComparesOnlyWhatWasMeasuredInTheSameRound() {
-    Rounds seen =
+    Rounds results =
         Rounds.of(
             5,
             Map.of(
                 "keyed", perSecond(900, 900, 900, 600, 600),
                 "plain", perSecond(1500, 1500, 1000, 1000, 1000)));
-    assertThat(seen.throughput("keyed", "plain").atLeast(0.75))
+    assertThat(results.throughput("keyed", "plain").atLeast(0.75))
         .contains(" 0.60 ", "rounds 0.60 to 0.90", "missed");
   }
 

@@ -4,23 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Some of the things that were added, for one thread at a time. */
+/**
+ * A bounded sample of values. Once it is full, a new value replaces a random one. Not thread-safe.
+ */
 final class Sample<T> {
 
-  private static final int SIZE = 1_000;
+  private static final int CAPACITY = 1_000;
 
-  private final List<T> kept = new ArrayList<>();
+  private final List<T> values = new ArrayList<>();
 
-  void add(T thing) {
-    if (kept.size() < SIZE) {
-      kept.add(thing);
+  void add(T value) {
+    if (values.size() < CAPACITY) {
+      values.add(value);
     } else {
-      kept.set(ThreadLocalRandom.current().nextInt(SIZE), thing);
+      values.set(ThreadLocalRandom.current().nextInt(CAPACITY), value);
     }
   }
 
-  /** Any of them; something must have been added. */
+  /** Returns a random value. The sample must not be empty. */
   T any() {
-    return kept.get(ThreadLocalRandom.current().nextInt(kept.size()));
+    return values.get(ThreadLocalRandom.current().nextInt(values.size()));
   }
 }

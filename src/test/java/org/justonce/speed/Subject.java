@@ -3,7 +3,7 @@ package org.justonce.speed;
 import java.time.Duration;
 import org.justonce.it.rig.Site;
 
-/** A server, and clients of a shop of their own. */
+/** A server under benchmark, with its own tenant and load-generating clients. */
 final class Subject {
 
   private final SpeedSettings settings;
@@ -30,21 +30,21 @@ final class Subject {
   }
 
   Slice measure(Kind kind) {
-    Duration busy = ServerJvm.busy(site.server());
-    DatabaseWork database = DatabaseWork.of(site.rows());
-    long begun = System.nanoTime();
-    Slice sent = clients.send(Slice.Limit.of(settings.slice()), kind);
+    Duration serverCpuBefore = ServerJvm.busy(site.server());
+    DatabaseWork databaseCpuBefore = DatabaseWork.of(site.rows());
+    long startNs = System.nanoTime();
+    Slice slice = clients.send(Slice.Limit.of(settings.slice()), kind);
     shop.awaitEvents();
     return new Slice(
-        Duration.ofNanos(System.nanoTime() - begun),
-        sent.latenciesNs(),
-        ServerJvm.busy(site.server()).minus(busy),
-        DatabaseWork.of(site.rows()).since(database));
+        Duration.ofNanos(System.nanoTime() - startNs),
+        slice.latenciesNs(),
+        ServerJvm.busy(site.server()).minus(serverCpuBefore),
+        DatabaseWork.of(site.rows()).since(databaseCpuBefore));
   }
 
   Slice takePayments() {
-    Duration busy = ServerJvm.busy(site.server());
-    Slice taken = payments.consume("paid-", settings.messages());
+    Duration serverCpuBefore = ServerJvm.busy(site.server());
+    Slice slice = payments.consume("paid-", settings.messages());
     shop.awaitEvents();
     long untilSentMs =
         site.rows()
@@ -53,9 +53,9 @@ final class Subject {
                   SELECT CEIL(1000 * EXTRACT(EPOCH FROM
                     (SELECT MAX(sent_at) FROM outbox) - (SELECT MAX(recorded_at) FROM payment)))""");
     return new Slice(
-        taken.elapsed().plusMillis(untilSentMs),
-        taken.latenciesNs(),
-        ServerJvm.busy(site.server()).minus(busy),
+        slice.elapsed().plusMillis(untilSentMs),
+        slice.latenciesNs(),
+        ServerJvm.busy(site.server()).minus(serverCpuBefore),
         Duration.ZERO);
   }
 

@@ -15,23 +15,26 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 
 /**
- * Counts the events of a durable subscription. Only for such a one does the broker write events to
- * its disk. The subscription outlives this, so the broker must be the measurement's own.
+ * Counts order events through a durable subscription, without which the broker would not write them
+ * to disk. The subscription is never removed, so the benchmark must have its own broker.
  */
 final class Subscriber implements AutoCloseable {
 
   private static final String TOPIC = "justonce.order-events";
 
-  /** The id of a message that is sent behind all events. */
-  private static final String END = "end";
+  /** The id of the marker message that is sent after all events. */
+  private static final String END_MARKER = "end";
 
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
-  private final AtomicLong repeated = new AtomicLong();
+  private final AtomicLong duplicates = new AtomicLong();
   private final ActiveMQConnectionFactory broker;
   private final JMSContext jms;
   private final JMSConsumer consumer;
 
-  /** Acknowledges many events at once: one by one, each would wait for the broker's disk. */
+  /**
+   * Subscribes with lazy acknowledgement, because each single acknowledgement would wait for the
+   * disk.
+   */
   Subscriber(Site site) {
     broker = new ActiveMQConnectionFactory(site.server().setup().brokerUrl());
     jms =
@@ -44,29 +47,33 @@ final class Subscriber implements AutoCloseable {
   private void count(Message event) {
     try {
       if (!ids.add(event.getStringProperty("id"))) {
-        repeated.incrementAndGet();
+        duplicates.incrementAndGet();
       }
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  /** How many different events have arrived. */
+  /** Returns the number of distinct events received. */
   long events() {
     return ids.size();
   }
 
-  /** Waits for all that the broker has taken, and sees that it is so many events, none twice. */
+  /**
+   * Waits for all events that the broker has accepted, and checks their count and that none came
+   * twice.
+   */
   void require(long expected) {
     try (JMSContext sender = jms.createContext(JMSContext.AUTO_ACKNOWLEDGE)) {
-      sender.createProducer().setProperty("id", END).send(sender.createTopic(TOPIC), "");
+      sender.createProducer().setProperty("id", END_MARKER).send(sender.createTopic(TOPIC), "");
     }
     await("the events at the subscriber")
         .atMost(Duration.ofMinutes(1))
-        .until(() -> ids.remove(END));
-    if (events() != expected || repeated.get() != 0) {
+        .until(() -> ids.remove(END_MARKER));
+    if (events() != expected || duplicates.get() != 0) {
       throw new WrongAnswerException(
-          "%d events of %d orders, and %d repeated".formatted(events(), expected, repeated.get()));
+          "%d events of %d orders, and %d repeated"
+              .formatted(events(), expected, duplicates.get()));
     }
   }
 

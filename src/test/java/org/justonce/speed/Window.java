@@ -5,46 +5,52 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The time in which the answers of a crowd count. It opens when each client has had a first answer,
- * because starting a thousand threads and connections on busy processors can outlast a round.
- * Instants are those of {@link System#nanoTime}.
+ * The measurement window of a benchmark with many clients. It opens when every client has received
+ * a first response, because starting a thousand threads and connections on busy CPUs can take
+ * longer than a round. All times are {@link System#nanoTime} values.
  */
 final class Window {
 
-  private final AtomicInteger missing;
+  private final AtomicInteger missingClients;
   private final Duration length;
   private final AtomicLong lastCountedNs = new AtomicLong();
-  private volatile long opened;
+  private volatile long openedAtNs;
   private volatile boolean isOpened;
 
   Window(int clients, Duration length) {
-    this.missing = new AtomicInteger(clients);
+    this.missingClients = new AtomicInteger(clients);
     this.length = length;
   }
 
-  /** Each client calls this once. */
-  void arrive(long now) {
-    if (missing.decrementAndGet() == 0) {
-      opened = now;
+  /**
+   * Records that a client is ready. Each client calls this once, and the last call opens the
+   * window.
+   */
+  void arrive(long nowNs) {
+    if (missingClients.decrementAndGet() == 0) {
+      openedAtNs = nowNs;
       isOpened = true;
     }
   }
 
-  /** Whether clients stop sending. */
-  boolean isOver(long now) {
-    return isOpened && now - opened >= length.toNanos();
+  /** Returns whether the clients should stop sending. */
+  boolean isOver(long nowNs) {
+    return isOpened && nowNs - openedAtNs >= length.toNanos();
   }
 
-  /** Counts an answer, unless it came before the opening. One that comes late counts. */
-  boolean count(long now) {
-    if (!isOpened || now - opened < 0) {
+  /**
+   * Records a response, and returns false if it came before the window opened. A response after the
+   * end still counts.
+   */
+  boolean count(long nowNs) {
+    if (!isOpened || nowNs - openedAtNs < 0) {
       return false;
     }
-    lastCountedNs.accumulateAndGet(now - opened, Math::max);
+    lastCountedNs.accumulateAndGet(nowNs - openedAtNs, Math::max);
     return true;
   }
 
-  /** From the opening to the last answer that counted. */
+  /** Returns the time from the opening to the last counted response. */
   Duration elapsed() {
     return Duration.ofNanos(lastCountedNs.get());
   }

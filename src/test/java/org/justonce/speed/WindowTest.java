@@ -27,7 +27,7 @@ class WindowTest {
   }
 
   @Test
-  void measuresFromTheOpeningToTheLastAnswer() {
+  void measuresFromTheOpeningToTheLastResponse() {
     window.arrive(0);
     window.arrive(1_000);
 

@@ -10,15 +10,17 @@ import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.PostgresDatabase;
 
 /**
- * Prints how near the product comes to a plain application that writes the same orders, on the same
- * database. That sends no events; the product's work ends when the last of its events is sent. So
- * does that of the floor, a key and an event at the least cost.
+ * Benchmarks Justonce against a plain baseline application that writes the same orders to the same
+ * database, and sends no events.
+ *
+ * <p>A second baseline, printed as "floor", adds an idempotency key and an event at the least
+ * possible cost. Measurements that include events end when the last event is sent.
  */
 @Tag("speed")
 class YardstickSpeed {
 
   private static final String PLAIN_ORDER = "plain order";
-  private static final String FLOOR = "floor";
+  private static final String KEYED_BASELINE = "floor";
   private static final String PLAIN_READ = "plain read";
   private static final String ORDER = "order";
   private static final String KEYED_ORDER = "order with a key";
@@ -31,7 +33,7 @@ class YardstickSpeed {
   private final SpeedSettings settings = SpeedSettings.given();
 
   @Test
-  void besideAPlainApplication() throws Exception {
+  void comparesWithTheBaselineApplication() throws Exception {
     try (Laboratory laboratory = new Laboratory()) {
       PostgresDatabase database = laboratory.createDatabase("yardstick");
       Subject product = new Subject(laboratory.start(database), settings);
@@ -40,8 +42,8 @@ class YardstickSpeed {
       plain.warmUp(Kind.UNKEYED, Kind.FIRST, Kind.READ);
       product.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
       Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-      // the two sides of a target are neighbours: a machine changes its speed within seconds
-      subjects.put(FLOOR, () -> plain.measure(Kind.FIRST));
+      // measure compared subjects back to back, because a machine's speed changes within seconds
+      subjects.put(KEYED_BASELINE, () -> plain.measure(Kind.FIRST));
       subjects.put(PLAIN_ORDER, () -> plain.measure(Kind.UNKEYED));
       subjects.put(KEYED_ORDER, () -> product.measure(Kind.FIRST));
       subjects.put(ORDER, () -> product.measure(Kind.UNKEYED));
@@ -57,31 +59,31 @@ class YardstickSpeed {
                           laboratory.startEarlier(laboratory.createDatabase("earlier"), war),
                           settings));
       before.ifPresent(earlier -> addEarlier(subjects, earlier, product));
-      Rounds seen = Rounds.of(settings.rounds(), subjects);
+      Rounds results = Rounds.of(settings.rounds(), subjects);
       plain.check();
       product.check();
       System.out.printf(
           "%n== Beside a plain application: %d clients ==%n%s%n%s",
-          settings.clients(), seen.table(), ratios(seen));
+          settings.clients(), results.table(), ratios(results));
       if (before.isPresent()) {
         before.get().check();
         List.of(KEYED_ORDER, READ, REPLAY)
-            .forEach(name -> System.out.print(seen.throughput(name, name + BEFORE).line()));
-        System.out.print(seen.throughput(PAYMENT, PAYMENT + BEFORE).atLeast(1.30));
+            .forEach(name -> System.out.print(results.throughput(name, name + BEFORE).line()));
+        System.out.print(results.throughput(PAYMENT, PAYMENT + BEFORE).atLeast(1.30));
       }
     }
   }
 
   /**
-   * The plain application takes no payment results, so they are measured beside an earlier build
-   * only.
+   * Adds the earlier build. Payment results are compared only with that build, because the baseline
+   * application does not process them.
    */
   private static void addEarlier(
       Map<String, Supplier<Slice>> subjects, Subject earlier, Subject product) {
     earlier.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ);
     earlier.warmUpPayments();
     product.warmUpPayments();
-    // what orders share with payments is compiled anew now
+    // warm up again, because payments make the JIT recompile code that orders also use
     earlier.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ);
     product.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
     subjects.put(REPLAY + BEFORE, () -> earlier.measure(Kind.REPLAY));
@@ -91,17 +93,17 @@ class YardstickSpeed {
     subjects.put(PAYMENT, product::takePayments);
   }
 
-  private static String ratios(Rounds seen) {
-    return seen.throughput(ORDER, PLAIN_ORDER).line()
-        + seen.throughput(KEYED_ORDER, PLAIN_ORDER).atLeast(0.75)
-        + seen.throughput(READ, PLAIN_READ).atLeast(0.80)
-        + seen.throughput(REPLAY, PLAIN_READ).atLeast(0.80)
-        + seen.p99(KEYED_ORDER, PLAIN_ORDER).atMost(1.50)
-        + seen.busy(KEYED_ORDER, PLAIN_ORDER).atMost(1.70)
-        + seen.databaseBusy(KEYED_ORDER, PLAIN_ORDER).line()
-        + seen.throughput(FLOOR, PLAIN_ORDER).line()
-        + seen.p99(FLOOR, PLAIN_ORDER).line()
-        + seen.busy(FLOOR, PLAIN_ORDER).line()
-        + seen.throughput(KEYED_ORDER, FLOOR).line();
+  private static String ratios(Rounds results) {
+    return results.throughput(ORDER, PLAIN_ORDER).line()
+        + results.throughput(KEYED_ORDER, PLAIN_ORDER).atLeast(0.75)
+        + results.throughput(READ, PLAIN_READ).atLeast(0.80)
+        + results.throughput(REPLAY, PLAIN_READ).atLeast(0.80)
+        + results.p99(KEYED_ORDER, PLAIN_ORDER).atMost(1.50)
+        + results.busy(KEYED_ORDER, PLAIN_ORDER).atMost(1.70)
+        + results.databaseBusy(KEYED_ORDER, PLAIN_ORDER).line()
+        + results.throughput(KEYED_BASELINE, PLAIN_ORDER).line()
+        + results.p99(KEYED_BASELINE, PLAIN_ORDER).line()
+        + results.busy(KEYED_BASELINE, PLAIN_ORDER).line()
+        + results.throughput(KEYED_ORDER, KEYED_BASELINE).line();
   }
 }

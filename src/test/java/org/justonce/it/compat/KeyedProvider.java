@@ -19,7 +19,7 @@ import org.justonce.it.rig.ProviderServer.Request;
  */
 final class KeyedProvider implements AutoCloseable {
 
-  /** The amounts whose capture is rejected, or stays pending. */
+  /** A capture of this amount is rejected. */
   static final int REJECTED_CAPTURE = 1313;
 
   static final int PENDING_CAPTURE = 7777;
@@ -35,11 +35,11 @@ final class KeyedProvider implements AutoCloseable {
   }
 
   /** From now on, requests for payments and refunds get no response. */
-  void fallSilent() {
+  void stopResponding() {
     silent = true;
   }
 
-  void speakAgain() {
+  void resumeResponding() {
     silent = false;
   }
 
@@ -59,10 +59,11 @@ final class KeyedProvider implements AutoCloseable {
   }
 
   /**
-   * The calls so far, as {@code capture <amount> <key>}, {@code cancel} or {@code refund <amount>
-   * <providerRef>}.
+   * Returns the calls so far, as {@code capture <amount> <key>}, {@code cancel} or {@code refund
+   * <amount> <providerRef>}.
    *
-   * @param subject the page of a hold, or the order of a refund, or its payment if it has no order
+   * @param subject for a hold, the provider's payment id; for a refund, the order id, or the
+   *     payment reference if there is no order
    */
   List<String> callsAbout(String subject) {
     return Stream.concat(
@@ -101,7 +102,7 @@ final class KeyedProvider implements AutoCloseable {
     }
   }
 
-  /** Captured money gets another reference than its hold. */
+  /** A captured payment gets a different reference than its hold. */
   private static String captureResult(Request request) {
     int amount = request.json().getInt("amountMinor");
     return switch (amount) {

@@ -6,7 +6,7 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Data of a node with everything embedded. */
+/** Runs the upgrade tests on schema 15 data in embedded Derby. */
 @Tag("not-per-server")
 @OwnServers
 @ExtendWith(TestBedExtension.class)

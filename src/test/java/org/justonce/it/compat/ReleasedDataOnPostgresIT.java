@@ -7,7 +7,7 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Data of a node with a PostgreSQL. */
+/** Runs the upgrade tests on schema 15 data in PostgreSQL. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("the embedded broker's folder")

@@ -124,7 +124,7 @@ class ReleasedDataWriter {
     schema55.checkTheRecovery();
     await("the expiry")
         .until(() -> new Api(server, shopApiKey).statusOf(order("expired")).equals("EXPIRED"));
-    provider.speakAgain();
+    provider.resumeResponding();
     new Schema39Writer(server, shopApiKey, this::command, memory, pathsToRecord).write();
     Schema55Holds holds = new Schema55Holds(schema55, namedOrders, peers.cards(), memory);
     holds.write();
@@ -134,7 +134,7 @@ class ReleasedDataWriter {
     holds.leaveOutcomesUnknown();
     leaveWorkPending();
     recordExpectedState();
-    provider.fallSilent();
+    provider.stopResponding();
     schema30.leaveARefundUnanswered(new Api(server, shopApiKey), provider);
     server.stop();
     data.database().change(rows -> Schema39Writer.assertSecretsAreEncrypted(new JdbcRows(rows)));
@@ -306,7 +306,7 @@ class ReleasedDataWriter {
 
   /** Kills the server during a provider call, which leaves the idempotency key claimed. */
   private void interruptPaymentRequest() {
-    provider.fallSilent();
+    provider.stopResponding();
     RecordedRequest request =
         new RecordedRequest(
             shopApiKey,

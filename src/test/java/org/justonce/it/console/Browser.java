@@ -31,16 +31,19 @@ import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** An operator at a real Chromium without a screen. */
+/** Drives the admin console in a headless Chromium, as an operator would. */
 final class Browser implements AutoCloseable {
 
   private static final Path SCREENSHOTS = Path.of("target", "screenshots");
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Duration LOOK = Duration.ofMillis(100);
-  private static final int MOST_TABS = 60;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final int MAX_TABS = 60;
 
-  /** What a reader clicks to see an element, once the page has unfolded what it does by itself. */
-  private static final String FOLD =
+  /**
+   * Finds the control that expands a hidden element. The script returns null until the page has
+   * loaded, because the page expands some sections by itself.
+   */
+  private static final String FIND_EXPANDER_SCRIPT =
       """
       const [hidden] = arguments;
       return document.readyState !== 'complete' ? null
@@ -48,9 +51,9 @@ final class Browser implements AutoCloseable {
           ?? document.querySelector(`.toolbar [aria-controls="${hidden.closest('.panel:not(.shown)')?.id}"]`)
           ?? (hidden.closest('nav:not(.shown)') && document.querySelector('button.menu'));""";
 
-  private static final String AXE = axe();
+  private static final String AXE_SCRIPT = axe();
 
-  private static final String BROKEN =
+  private static final String VIOLATIONS_SCRIPT =
       """
       const [done] = arguments;
       const rules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
@@ -59,7 +62,7 @@ final class Browser implements AutoCloseable {
           .map(rule => rule.help + ': ' + rule.nodes.map(node => node.html).join(', '))),
         error => done([String(error)]));""";
 
-  private static final String WATCH =
+  private static final String WATCH_SCRIPT =
       """
       const selector = arguments[0];
       window.wasSeen = false;
@@ -70,7 +73,7 @@ final class Browser implements AutoCloseable {
   private final URI console;
   private int clicks;
 
-  /** A new browser, which knows no session. */
+  /** Starts a browser without a session. */
   Browser(URI console) {
     this.console = console;
     ChromeOptions options = new ChromeOptions();
@@ -94,7 +97,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Opens a page of the console and waits until it is there. */
+  /** Opens a console page and waits until it has loaded. */
   void open(String page) {
     driver.get(console.resolve("/admin/" + page).toString());
   }
@@ -107,15 +110,15 @@ final class Browser implements AutoCloseable {
     return driver.findElement(By.tagName("body")).getText();
   }
 
-  /** Types into the field with this label, in place of what is there. */
+  /** Replaces the content of the field with this label by typing. */
   void type(String label, String text) {
     WebElement input = field(label);
     input.clear();
     input.sendKeys(text);
   }
 
-  /** What stands in the field with this label. */
-  String typed(String label) {
+  /** Returns the value of the field with this label. */
+  String fieldValue(String label) {
     return field(label).getDomProperty("value");
   }
 
@@ -129,12 +132,12 @@ final class Browser implements AutoCloseable {
     field(label).sendKeys(file.toAbsolutePath().toString());
   }
 
-  /** Chooses the box whose label begins so. */
+  /** Clicks the checkbox whose label starts with this text. */
   void tick(String label) {
     click(field(label));
   }
 
-  /** By its whole label, else by the beginning of one. */
+  /** Finds a field by its exact label or, failing that, by a prefix of its label. */
   private WebElement field(String label) {
     String field = "//*[@id = //label[%1$s]/@for] | //label[%1$s]/input";
     return find(
@@ -148,16 +151,18 @@ final class Browser implements AutoCloseable {
   }
 
   /** Presses keys, wherever the focus is. */
-  void keys(CharSequence... keys) {
+  void pressKeys(CharSequence... keys) {
     new Actions(driver).sendKeys(keys).perform();
   }
 
-  /** Presses Tab until what has this name has the focus, and a ring that shows it. */
+  /**
+   * Presses Tab until the element with this name has the focus, and asserts a visible focus ring.
+   */
   void tabTo(String name) {
     for (int i = 0;
-        i < MOST_TABS && !driver.switchTo().activeElement().getAccessibleName().equals(name);
+        i < MAX_TABS && !driver.switchTo().activeElement().getAccessibleName().equals(name);
         i++) {
-      keys(Keys.TAB);
+      pressKeys(Keys.TAB);
     }
     WebElement focus = driver.switchTo().activeElement();
     assertThat(focus.getAccessibleName()).isEqualTo(name);
@@ -168,57 +173,58 @@ final class Browser implements AutoCloseable {
     click(find(button(button)));
   }
 
-  /** Waits for the filtered page: the one before may show all that a test looks for, too. */
+  /** Presses Filter and waits for the new page, because the old page may also satisfy the test. */
   void filter() {
     driver.executeScript("window.isUnfiltered = true");
     press("Filter");
     awaitTrue("!window.isUnfiltered && document.readyState === 'complete'");
   }
 
-  /** Waits until the action has shown something, for however short a time. */
-  void awaitGlimpse(String selector, Runnable action) {
-    driver.executeScript(WATCH, selector);
+  /** Runs the action and waits until an element has matched the selector, however briefly. */
+  void awaitAppearance(String selector, Runnable action) {
+    driver.executeScript(WATCH_SCRIPT, selector);
     action.run();
     awaitTrue("window.wasSeen");
   }
 
   private void awaitTrue(String expression) {
-    new WebDriverWait(driver, PATIENCE, LOOK)
+    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
         .ignoring(WebDriverException.class)
         .until(any -> (Boolean) driver.executeScript("return " + expression));
   }
 
-  /** Presses a button that asks, and the same one in the question. */
+  /** Presses a button, then the button with the same label in the confirmation dialog. */
   void pressAndConfirm(String button) {
     press(button);
-    WebElement yes = awaitQuestion();
-    assertThat(yes.getText()).isEqualTo(button);
-    click(yes);
+    WebElement confirmButton = awaitConfirmation();
+    assertThat(confirmButton.getText()).isEqualTo(button);
+    click(confirmButton);
   }
 
-  /** Presses a button that asks; what it asks. */
-  String question(String button) {
+  /** Presses a button and returns the message of its confirmation dialog. */
+  String openConfirmation(String button) {
     press(button);
-    awaitQuestion();
+    awaitConfirmation();
     return driver.findElement(By.className("ui-confirm-dialog-message")).getText();
   }
 
-  /** Waits until a question that was answered has faded out. */
-  void awaitNoQuestion() {
+  /** Waits until the confirmation dialog has faded out. */
+  void awaitConfirmationClosed() {
     awaitTrue("!document.querySelector('.ui-widget-overlay')");
   }
 
-  /** Waits until a question has found its place; its button that says yes. */
-  WebElement awaitQuestion() {
-    WebElement yes = find(By.className("ui-confirmdialog-yes"));
+  /** Waits until the confirmation dialog has stopped moving, and returns its confirm button. */
+  WebElement awaitConfirmation() {
+    WebElement confirmButton = find(By.className("ui-confirmdialog-yes"));
     AtomicReference<Rectangle> before = new AtomicReference<>();
-    new WebDriverWait(driver, PATIENCE, LOOK)
-        .until(any -> yes.getRect().equals(before.getAndSet(yes.getRect())));
-    return yes;
+    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
+        .until(any -> confirmButton.getRect().equals(before.getAndSet(confirmButton.getRect())));
+    return confirmButton;
   }
 
   /**
-   * Presses a button whose form has no reason yet: that field gets the focus, and nothing is asked.
+   * Presses a button while the Reason field is empty. Asserts that the field gets the focus and
+   * that no confirmation dialog opens.
    */
   void pressWithoutReason(String button) {
     press(button);
@@ -236,31 +242,30 @@ final class Browser implements AutoCloseable {
     clicks++;
   }
 
-  /** How often it was clicked since this was last asked; what is typed does not count. */
-  int clicks() {
-    int counted = clicks;
+  /** Returns the number of clicks since the previous call, and resets the count. */
+  int takeClickCount() {
+    int count = clicks;
     clicks = 0;
-    return counted;
+    return count;
   }
 
-  /** The first text of the page that has this form. */
-  String code(String form) {
-    Matcher found = Pattern.compile(form).matcher(text());
+  /** Returns the first match of the regular expression in the page's text. */
+  String firstMatch(String regex) {
+    Matcher found = Pattern.compile(regex).matcher(text());
     assertThat(found.find()).as(text()).isTrue();
     return found.group();
   }
 
-  /** The address of the page. */
-  String place() {
+  String url() {
     return driver.getCurrentUrl();
   }
 
-  /** What the page is made of. */
+  /** Returns the page's HTML. */
   String source() {
     return driver.getPageSource();
   }
 
-  /** Of the first element that the selector finds. */
+  /** Returns an attribute of the first element that matches the selector. */
   String attribute(String selector, String name) {
     return (String)
         driver.executeScript(
@@ -285,19 +290,19 @@ final class Browser implements AutoCloseable {
     driver.navigate().refresh();
   }
 
-  /** Follows the link with this text, or to the thing with this whole id. */
+  /** Follows the link with this text or title. The title of a shortened id is the full id. */
   void follow(String link) {
     follow(By.xpath("//a[normalize-space(.) = \"%1$s\" or @title = \"%1$s\"]".formatted(link)));
   }
 
   /** Follows the first link with these words in its text. */
-  void followPart(String words) {
+  void followLinkContaining(String words) {
     follow(By.xpath("//main//a[contains(., \"" + words + "\")]"));
   }
 
-  /** A page that refreshes itself may replace the link between the look and the click. */
+  /** Retries, because an auto-refresh may replace the link between the lookup and the click. */
   private void follow(By link) {
-    new WebDriverWait(driver, PATIENCE, LOOK)
+    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
         .ignoring(StaleElementReferenceException.class)
         .until(
             any -> {
@@ -307,44 +312,45 @@ final class Browser implements AutoCloseable {
   }
 
   /**
-   * What can be used now or soon, in the first of the places that has something; unfolded if need
-   * be.
+   * Waits for a visible element of the first locator that matches, expanding its section if needed.
    */
-  private WebElement find(By... places) {
-    return new WebDriverWait(driver, PATIENCE, LOOK)
+  private WebElement find(By... locators) {
+    return new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
         .withMessage(
             () ->
                 "%s at %s after %d clicks in: %s"
-                    .formatted(places[0], driver.getCurrentUrl(), clicks, text()))
+                    .formatted(locators[0], driver.getCurrentUrl(), clicks, text()))
         .ignoring(WebDriverException.class)
         .until(
             any ->
-                Stream.of(places)
+                Stream.of(locators)
                     .map(driver::findElements)
                     .filter(found -> !found.isEmpty())
                     .findFirst()
-                    .map(this::shown)
+                    .map(this::firstVisibleOrExpand)
                     .orElse(null));
   }
 
-  private WebElement shown(List<WebElement> found) {
-    Optional<WebElement> shown = found.stream().filter(WebElement::isDisplayed).findFirst();
-    if (shown.isEmpty() && driver.executeScript(FOLD, found.get(0)) instanceof WebElement fold) {
-      click(fold);
+  private WebElement firstVisibleOrExpand(List<WebElement> found) {
+    Optional<WebElement> visible = found.stream().filter(WebElement::isDisplayed).findFirst();
+    if (visible.isEmpty()
+        && driver.executeScript(FIND_EXPANDER_SCRIPT, found.get(0))
+            instanceof WebElement expander) {
+      click(expander);
     }
-    return shown.orElse(null);
+    return visible.orElse(null);
   }
 
-  /** However often the page is replaced meanwhile, which may break a look at it off. */
+  /** Waits until the page shows the text, ignoring the errors caused by page loads in between. */
   void awaitText(String text) {
-    new WebDriverWait(driver, PATIENCE, LOOK)
+    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
         .ignoring(WebDriverException.class)
         .until(ExpectedConditions.textToBePresentInElementLocated(By.tagName("body"), text));
   }
 
-  /** Waits until something is shown to be in this state. */
+  /** Waits until the page has a status badge with this text. */
   void awaitState(String state) {
-    new WebDriverWait(driver, PATIENCE, LOOK)
+    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
         .ignoring(WebDriverException.class)
         .until(
             ExpectedConditions.presenceOfElementLocated(
@@ -354,22 +360,21 @@ final class Browser implements AutoCloseable {
                         + "']")));
   }
 
-  void width(int pixels) {
+  void setWidth(int pixels) {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", pixels, "height", 900, "deviceScaleFactor", 1, "mobile", false));
     driver.executeAsyncScript("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
   }
 
-  /** Whether the page has to be moved sideways to be read. */
+  /** Returns whether the page needs horizontal scrolling. */
   boolean isWiderThanItsWindow() {
     return (Boolean)
         driver.executeScript(
             "return document.documentElement.scrollWidth > document.documentElement.clientWidth");
   }
 
-  /** Nothing is left of who was logged in. */
-  void forget() {
+  void deleteCookies() {
     driver.manage().deleteAllCookies();
   }
 
@@ -379,29 +384,29 @@ final class Browser implements AutoCloseable {
         : driver.manage().getCookieNamed(name).getValue();
   }
 
-  /** From now on the operator prefers this scheme of colours, {@code light} or {@code dark}. */
-  void prefer(String scheme) {
+  /** Emulates the preferred colour scheme, {@code light} or {@code dark}. */
+  void setColorScheme(String scheme) {
     driver.executeCdpCommand(
         "Emulation.setEmulatedMedia",
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
   }
 
-  /** What the browser has complained of: a script or a style that was refused, for example. */
-  List<String> complaints() {
+  /** Returns the entries of the browser's log, such as a blocked script or style. */
+  List<String> logEntries() {
     return driver.manage().logs().get("browser").getAll().stream().map(Object::toString).toList();
   }
 
-  /**
-   * No rule of WCAG 2.2 A and AA that a machine can check is broken, nor one of its best practices.
-   */
+  /** Asserts that axe finds no violation of WCAG 2.2 A or AA, or of its own best practices. */
   void assertAccessible() {
     if (!Boolean.TRUE.equals(driver.executeScript("return 'axe' in window"))) {
-      driver.executeScript(AXE);
+      driver.executeScript(AXE_SCRIPT);
     }
-    assertThat((List<?>) driver.executeAsyncScript(BROKEN)).as(driver.getCurrentUrl()).isEmpty();
+    assertThat((List<?>) driver.executeAsyncScript(VIOLATIONS_SCRIPT))
+        .as(driver.getCurrentUrl())
+        .isEmpty();
   }
 
-  /** Keeps what is seen now, for people who look at the build. */
+  /** Saves a screenshot to {@code target/screenshots}. */
   void screenshot(String name) {
     try {
       Files.createDirectories(SCREENSHOTS);
@@ -412,22 +417,22 @@ final class Browser implements AutoCloseable {
   }
 
   /**
-   * Accessible, light and dark, and no wider than its window, from a telephone over a zoom of 200 %
-   * to a large screen; leaves pictures.
+   * Asserts that the page is accessible in light and dark mode, and needs no horizontal scrolling
+   * on a phone, at 200 % zoom or on a large screen. Also saves screenshots.
    */
-  void assertServesEverybody(String page) {
+  void assertAccessibleAndResponsive(String page) {
     assertAccessible();
     String name = page.isEmpty() ? "start" : page.replaceAll("\\.xhtml.*", "");
     screenshot(name);
     for (int pixels : List.of(1920, 1130, 900, 640, 360)) {
-      width(pixels);
+      setWidth(pixels);
       assertThat(isWiderThanItsWindow()).as("%s at %d pixels", page, pixels).isFalse();
     }
-    prefer("dark");
+    setColorScheme("dark");
     assertAccessible();
     screenshot(name + "-360");
-    prefer("light");
-    width(1280);
+    setColorScheme("light");
+    setWidth(1280);
   }
 
   @Override

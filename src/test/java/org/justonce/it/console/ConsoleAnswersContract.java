@@ -22,7 +22,10 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The console says what is wrong and what to do, and offers what can work, on each database. */
+/**
+ * Tests that the console explains problems with keys, payments and messages, and offers only
+ * actions that can succeed.
+ */
 @ExtendWith(TestBedExtension.class)
 abstract class ConsoleAnswersContract {
 
@@ -38,19 +41,19 @@ abstract class ConsoleAnswersContract {
     this.operator = ConsolePages.of(site, Api.OPERATOR);
   }
 
-  private String found(String text) {
-    String place =
+  private String searchResultPage(String text) {
+    String location =
         operator
             .open("search.xhtml?q=" + encode(text))
             .header("Location")
             .orElse("/admin/search.xhtml");
-    return place.substring(place.indexOf("/admin/") + "/admin/".length());
+    return location.substring(location.indexOf("/admin/") + "/admin/".length());
   }
 
   @Test
-  void aKeySaysWhatItWasUsedForAndHowOftenItRefused() {
+  void theKeyPageShowsTheFirstRequestAndCountsRejectedReuses() {
     String order = site.acme().order(TestArchive.sku(46), 1).key(id).send().orderId();
-    String page = found(id);
+    String page = searchResultPage(id);
     assertThat(operator.read(page))
         .contains("First request POST /api/v1/orders ", "No request with this key was rejected");
 
@@ -75,9 +78,9 @@ abstract class ConsoleAnswersContract {
   }
 
   @Test
-  void aKeyThatIsUsedAnewNamesItsNewRequest() {
+  void aKeyReusedAfterExpiryShowsItsNewRequest() {
     String order = site.acme().order(TestArchive.sku(46), 1).key(id).send().orderId();
-    String page = found(id);
+    String page = searchResultPage(id);
     operator.submit(page, "expiry", "do", Map.of("expiry:reason", "on purpose"));
 
     await().until(() -> site.acme().pay(Settlement.of(order)).key(id).send().status() == 201);
@@ -87,7 +90,7 @@ abstract class ConsoleAnswersContract {
   }
 
   @Test
-  void anOrderSaysWhereItsPaymentIs() {
+  void anUnpaidOrderListsPaymentsThatMayBelongToIt() {
     String order = shop.order("W-" + id, amount);
     String page = "order.xhtml?id=" + order;
     assertThat(operator.read(page))
@@ -111,29 +114,29 @@ abstract class ConsoleAnswersContract {
 
   @Test
   void onlyOrdersThatCanTakeThePaymentAreProposed() {
-    String waiting = shop.order("W-" + id, amount);
+    String unpaid = shop.order("W-" + id, amount);
     String paid = shop.order("P-" + id, amount);
-    String dearer = shop.order("D-" + id, amount + 1);
+    String costlierOrder = shop.order("D-" + id, amount + 1);
     shop.money("first-" + id, paid, amount);
     String page = "payment.xhtml?id=" + shop.money("second-" + id, paid, amount);
 
     assertThat(operator.open(page).text())
-        .contains("name=\"candidate0\" value=\"" + waiting + "\"")
-        .doesNotContain("candidate1", dearer, "dismissal:dismiss");
+        .contains("name=\"candidate0\" value=\"" + unpaid + "\"")
+        .doesNotContain("candidate1", costlierOrder, "dismissal:dismiss");
     assertThat(operator.read(page)).contains("It comes from the customer whose order it names.");
-    assertThat(operator.read("order.xhtml?id=" + waiting)).doesNotContain("second-" + id);
-    Map<String, String> shown =
-        Map.of("candidate0", waiting, "accepted0", "", "candidates:reason", "because");
-    assertThat(operator.submit(page, "candidates", "apply0", shown).status()).isEqualTo(302);
-    assertThat(site.acme().statusOf(waiting)).isEqualTo("PAID");
+    assertThat(operator.read("order.xhtml?id=" + unpaid)).doesNotContain("second-" + id);
+    Map<String, String> fields =
+        Map.of("candidate0", unpaid, "accepted0", "", "candidates:reason", "because");
+    assertThat(operator.submit(page, "candidates", "apply0", fields).status()).isEqualTo(302);
+    assertThat(site.acme().statusOf(unpaid)).isEqualTo("PAID");
   }
 
   @Test
-  void aDifferenceThatThePageHasNotNamedIsNotAccepted() {
+  void anAmountDifferenceThatThePageDidNotShowIsRejected() {
     String order = shop.order("W-" + id, amount);
     String page = "payment.xhtml?id=" + shop.money("tx-" + id, order, amount - 1);
 
-    Answer refused =
+    Answer rejected =
         operator.submit(
             page,
             "candidates",
@@ -146,7 +149,7 @@ abstract class ConsoleAnswersContract {
                 "candidates:reason",
                 "because " + id));
 
-    assertThat(refused.text()).contains("has changed meanwhile", "value=\"because " + id + "\"");
+    assertThat(rejected.text()).contains("has changed meanwhile", "value=\"because " + id + "\"");
     assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
     operator.submit(
         page,
@@ -163,10 +166,10 @@ abstract class ConsoleAnswersContract {
   }
 
   @Test
-  void aNumberThatSeveralTenantsHaveNamesNoOrder() {
-    String ours = shop.order(id, amount);
-    assertThat(site.acme().cancel(ours).send().status()).isEqualTo(200);
-    String theirs = shop.order(site.globex(), id, amount);
+  void aReferenceSharedBySeveralTenantsIsAmbiguous() {
+    String acmeOrder = shop.order(id, amount);
+    assertThat(site.acme().cancel(acmeOrder).send().status()).isEqualTo(200);
+    String globexOrder = shop.order(site.globex(), id, amount);
     String page = "payment.xhtml?id=" + shop.money("tx-" + id, id, amount);
 
     assertThat(operator.read(page)).doesNotContain("The payment names it.");
@@ -179,11 +182,11 @@ abstract class ConsoleAnswersContract {
                     Map.of("resolution:order", id, "resolution:reason", "because"))
                 .text())
         .contains("Orders of several tenants have this reference.");
-    assertThat(site.globex().statusOf(theirs)).isEqualTo("INVENTORY_RESERVED");
+    assertThat(site.globex().statusOf(globexOrder)).isEqualTo("INVENTORY_RESERVED");
   }
 
   @Test
-  void aDiscardedLetterIsGoneButItsTextIsKept() {
+  void aDiscardedDeadLetterLeavesTheQueueButItsTextIsKept() {
     try (PaymentQueue queue = site.queue()) {
       queue.send(id, "hopeless " + id);
       await().until(() -> queue.deadMessages().contains(id));
@@ -192,7 +195,7 @@ abstract class ConsoleAnswersContract {
               () ->
                   assertThat(operator.read("index.xhtml"))
                       .containsPattern("dead letters? of payment-results"));
-      String page = found(id);
+      String page = searchResultPage(id);
       assertThat(page).startsWith("dead-letter.xhtml");
       assertThat(operator.submit(page, "redrive", "discard", Map.of("redrive:reason", "")).text())
           .contains("Give a reason");
@@ -208,7 +211,7 @@ abstract class ConsoleAnswersContract {
     }
     assertThat(site.rows().count("SELECT COUNT(*) FROM message_failure WHERE message_id = ?", id))
         .isZero();
-    assertThat(operator.read(found(id)))
+    assertThat(operator.read(searchResultPage(id)))
         .contains("Dead letter discarded", "hopeless " + id, "no payment")
         .doesNotContain("not confirmed");
     assertThat(
@@ -219,19 +222,20 @@ abstract class ConsoleAnswersContract {
   }
 
   @Test
-  void anAcknowledgedFailureIsBackWhenItFailsAgain() {
+  void anAcknowledgedFailureReappearsWhenTheMessageFailsAgain() {
     Settlement payment = Settlement.of(site.acme().newOrder());
     site.webhooks().deliver(id, payment.asCallback()).send();
     site.webhooks().deliver(id, payment.withAmount(1).asCallback()).send();
     String list = "message-failures.xhtml?messageId=" + id;
     assertThat(operator.read("index.xhtml")).containsPattern("[0-9] failed message");
-    Matcher box =
+    Matcher checkbox =
         Pattern.compile("name=\"ticked\" value=\"([^\"]+)\"").matcher(operator.open(list).text());
-    assertThat(box.find()).isTrue();
+    assertThat(checkbox.find()).isTrue();
     assertThat(operator.submit(list, "chosen", "do", Map.of("chosen:reason", "known")).text())
         .contains("Select at least one message.");
 
-    operator.submit(list, "chosen", "do", Map.of("ticked", box.group(1), "chosen:reason", "known"));
+    operator.submit(
+        list, "chosen", "do", Map.of("ticked", checkbox.group(1), "chosen:reason", "known"));
 
     assertThat(operator.read(list)).contains("No failed messages found.");
     assertThat(operator.read("closed-message.xhtml?id=" + id))
@@ -241,7 +245,7 @@ abstract class ConsoleAnswersContract {
   }
 
   @Test
-  void aKeyThatIsHeldForLongNeedsAttention() {
+  void aStuckKeyIsShownOnTheOverview() {
     String row =
         """
         INSERT INTO idempotency_record (tenant, idempotency_key, fingerprint, state, owner, lease_until, created_at, expires_at)
@@ -260,7 +264,7 @@ abstract class ConsoleAnswersContract {
   }
 
   @Test
-  void aDayStandsBesideTheDayAndTheWeekBefore() {
+  void hourlyFiguresAreComparedWithTheDayAndTheWeekBefore() {
     LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(20);
     String move = "UPDATE customer_order SET created_at = '%s' WHERE id = ?";
     for (String time :

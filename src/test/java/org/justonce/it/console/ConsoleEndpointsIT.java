@@ -51,12 +51,12 @@ class ConsoleEndpointsIT {
     browser.open("login.xhtml");
     browser.type("API key", Api.OPERATOR);
     browser.press("Log in");
-    browser.followPart("failing webhook endpoint");
+    browser.followLinkContaining("failing webhook endpoint");
     browser.awaitText("Disabled: 410 Gone");
-    browser.assertServesEverybody("endpoints");
+    browser.assertAccessibleAndResponsive("endpoints");
     browser.follow(receiver.url());
     browser.awaitText("410 <b>moved away</b>");
-    browser.assertServesEverybody("endpoint");
+    browser.assertAccessibleAndResponsive("endpoint");
 
     receiver.behave(Receiver.answering(200, "thanks"));
     browser.pressWithoutReason("Enable");
@@ -66,7 +66,7 @@ class ConsoleEndpointsIT {
     shop.awaitNothingWaits(id);
     browser.follow(receiver.requests().get(0).id());
     browser.awaitText("thanks");
-    browser.assertServesEverybody("delivery");
+    browser.assertAccessibleAndResponsive("delivery");
 
     browser.follow("Resend this event");
     browser.awaitText("To one endpoint");
@@ -77,7 +77,7 @@ class ConsoleEndpointsIT {
         "From", LocalDateTime.now(ZoneOffset.UTC).minusMinutes(1).toString().substring(0, 16));
     resendAndAwait("The resend has started");
     await().until(() -> receiver.steps(order).size() == 4);
-    browser.assertServesEverybody("resends-to-endpoint");
+    browser.assertAccessibleAndResponsive("resends-to-endpoint");
 
     String event = receiver.requests().get(0).id();
     await()
@@ -95,7 +95,7 @@ class ConsoleEndpointsIT {
                             "SELECT COUNT(*) FROM event_resend WHERE event_id = ? AND endpoint_id IS NULL AND events = 1",
                             event)
                     == 1);
-    assertThat(browser.complaints()).isEmpty();
+    assertThat(browser.logEntries()).isEmpty();
   }
 
   private void resendAndAwait(String expected) {

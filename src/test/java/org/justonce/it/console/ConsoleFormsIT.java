@@ -24,7 +24,9 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** What operators type into the console is kept, understood, and never lost without a word. */
+/**
+ * Tests how console forms parse input, report errors and keep the entered values after a failure.
+ */
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class ConsoleFormsIT {
@@ -54,7 +56,7 @@ class ConsoleFormsIT {
   }
 
   @Test
-  void aReferenceIsFoundHoweverItIsTyped() {
+  void aReferenceIsFoundDespiteWhitespaceAndUnicodeForm() {
     String order = site.globex().newOrder();
     site.webhooks()
         .deliver(id, Settlement.of(order).withReference("caf\u00e9-" + id).asCallback())
@@ -70,21 +72,21 @@ class ConsoleFormsIT {
     "providerRef=a%09b, Payment reference must not contain",
     "after=x, This link to a page of the list is not valid"
   })
-  void aSearchThatIsNotUnderstoodDoesNotSayThatNothingWasFound(String query, String message) {
+  void anInvalidFilterShowsAnErrorInsteadOfAnEmptyResult(String query, String message) {
     assertThat(operator.open("orders.xhtml?" + query).text())
         .contains(message)
         .doesNotContain("No orders found");
   }
 
   @Test
-  void aTimeThatIsNoneIsRefusedInAListOfMessages() {
+  void anInvalidTimeInAMessageFilterIsRejected() {
     assertThat(operator.read("message-failures.xhtml?failedBefore=yesterday"))
         .contains("must be a UTC time such as");
   }
 
-  /** Browsers ask for it before they send the form; the server does not rely on that. */
+  /** Browsers require the reason before they submit the form, but the server must check it too. */
   @Test
-  void theServerRefusesEachActionWithoutAReason() {
+  void theServerRejectsEachActionWithoutAReason() {
     String order = site.acme().newOrder();
     site.acme().pay(Settlement.of(order)).send();
     String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
@@ -114,15 +116,15 @@ class ConsoleFormsIT {
   }
 
   @Test
-  void aRefusedFormKeepsItsAddressAndWhatWasTyped() {
+  void aRejectedFormKeepsItsUrlAndInput() {
     String order = site.globex().newOrder();
-    String address = "order.xhtml?id=" + order;
-    String page = operator.open(address).text();
-    assertThat(page).contains("action=\"" + address + "\"");
-    Answer refused =
+    String url = "order.xhtml?id=" + order;
+    String page = operator.open(url).text();
+    assertThat(page).contains("action=\"" + url + "\"");
+    Answer rejected =
         operator
             .sending(
-                address,
+                url,
                 "payment",
                 ConsolePages.view(page),
                 Map.of(
@@ -130,19 +132,19 @@ class ConsoleFormsIT {
                     "payment:do", "",
                     "primefaces.nonce", ConsolePages.nonce(page)))
             .send();
-    assertThat(refused.text())
+    assertThat(rejected.text())
         .contains("Payment reference is required")
         .contains("value=\"acme-pay\"")
-        .contains("action=\"" + address + "\"");
+        .contains("action=\"" + url + "\"");
   }
 
   @Test
-  void anAttemptToPayEndsOnceHoweverOftenTheFormIsSent() {
+  void resubmittingTheFormClosesAPaymentAttemptOnlyOnce() {
     String order = site.globex().newOrder();
     provider.respond(order, 500, "");
     site.globex().requestPayment(order, "test-pay").send();
-    String address = "order.xhtml?id=" + order;
-    String page = operator.open(address).text();
+    String url = "order.xhtml?id=" + order;
+    String page = operator.open(url).text();
     Map<String, String> fields =
         Map.of(
             "which",
@@ -156,19 +158,16 @@ class ConsoleFormsIT {
     Map<String, String> withoutReason = new HashMap<>(fields);
     withoutReason.put("attempt:reason", "");
     assertThat(
-            operator
-                .sending(address, "attempt", ConsolePages.view(page), withoutReason)
-                .send()
-                .text())
+            operator.sending(url, "attempt", ConsolePages.view(page), withoutReason).send().text())
         .contains("Give a reason", "selected=\"selected\">test-pay, attempt 1");
-    Call form = operator.sending(address, "attempt", ConsolePages.view(page), fields);
+    Call form = operator.sending(url, "attempt", ConsolePages.view(page), fields);
     assertThat(form.send().status()).isEqualTo(302);
-    assertThat(operator.open(address).text())
+    assertThat(operator.open(url).text())
         .contains("test-pay: Closed.", "because " + id)
         .doesNotContain("Close attempt");
     site.globex().requestPayment(order, "test-pay").send();
     assertThat(form.send().status()).isEqualTo(302);
-    assertThat(operator.open(address).text()).contains("Close attempt", "In progress");
+    assertThat(operator.open(url).text()).contains("Close attempt", "In progress");
     assertThat(
             site.rows()
                 .count(
@@ -178,17 +177,17 @@ class ConsoleFormsIT {
   }
 
   @Test
-  void aFormOfAnEndedSessionSaysThatNothingWasChangedAndLeadsBack() {
+  void aFormOfAnExpiredSessionChangesNothingAndReopensAfterLogin() {
     String order = site.globex().newOrder();
-    String address = "/admin/order.xhtml?id=" + order;
-    Answer sent = site.as(null).post(address, "payment_SUBMIT=1").send();
+    String url = "/admin/order.xhtml?id=" + order;
+    Answer sent = site.as(null).post(url, "payment_SUBMIT=1").send();
     String login = sent.header("Location").orElseThrow();
-    assertThat(login).endsWith("/admin/login.xhtml?refused=" + encode(address));
+    assertThat(login).endsWith("/admin/login.xhtml?refused=" + encode(url));
     assertThat(site.as(null).get(login.substring(login.indexOf("/admin/"))).send().text())
         .contains("Your session ended. Nothing was changed.")
-        .contains("name=\"page\" value=\"" + address + "\"");
-    assertThat(ConsolePages.login(site, Api.OPERATOR, address).header("Location").orElseThrow())
-        .endsWith(address);
+        .contains("name=\"page\" value=\"" + url + "\"");
+    assertThat(ConsolePages.login(site, Api.OPERATOR, url).header("Location").orElseThrow())
+        .endsWith(url);
   }
 
   @ParameterizedTest
@@ -198,13 +197,13 @@ class ConsoleFormsIT {
     "/admin/../api/v1/orders",
     "/admin/order.xhtml.evil.example"
   })
-  void aLoginLeadsNowhereButToTheConsole(String page) {
+  void loginRedirectsOnlyToConsolePages(String page) {
     assertThat(ConsolePages.login(site, Api.OPERATOR, page).header("Location").orElseThrow())
         .endsWith("/admin/index.xhtml");
   }
 
   @Test
-  void aPaymentThatCannotBeReadShowsWhatWasReceivedAndWhatCanBeDone() {
+  void anUnreadablePaymentShowsItsRawEventAndTheAvailableActions() {
     String unreadable = new KeptPayments(site).unreadable(site.globex().newOrder());
     assertThat(operator.open("payment.xhtml?id=" + unreadable).text())
         .contains("Event as received", "payment.settled", "Dismiss")

@@ -60,7 +60,7 @@ class ConsoleIT {
 
   @AfterEach
   void forgetTheSession() {
-    browser.forget();
+    browser.deleteCookies();
   }
 
   @AfterAll
@@ -125,7 +125,7 @@ class ConsoleIT {
     browser.choose("File", file);
     browser.press("Show what would change");
     browser.awaitText("can be the price");
-    browser.assertServesEverybody("import-mapping");
+    browser.assertAccessibleAndResponsive("import-mapping");
     browser.set("Price", "Preis@D");
     browser.press("Read again");
     browser.awaitText("A new product needs a currency");
@@ -207,7 +207,7 @@ class ConsoleIT {
     browser.awaitText(cause);
     browser.pressWithoutReason("Send again");
     browser.awaitText(cause);
-    browser.assertServesEverybody("dead-letter-with-reason");
+    browser.assertAccessibleAndResponsive("dead-letter-with-reason");
     browser.type("Reason", "the database takes it now");
     browser.pressAndConfirm("Send again");
     browser.awaitText("The message was sent again.");
@@ -245,7 +245,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.open("order.xhtml?id=" + order);
     browser.awaitText("A payment was started at test-pay, but not completed.");
-    browser.assertServesEverybody("order-with-attempt.xhtml");
+    browser.assertAccessibleAndResponsive("order-with-attempt.xhtml");
     browser.pressWithoutReason("Close attempt");
     browser.type("Reason for closing", "the provider shows none");
     browser.pressAndConfirm("Close attempt");
@@ -365,7 +365,7 @@ class ConsoleIT {
     browser.type("Message", key);
     browser.filter();
     browser.awaitText("webhook:" + Settlement.PROVIDER);
-    browser.assertServesEverybody("message-failures-found");
+    browser.assertAccessibleAndResponsive("message-failures-found");
     browser.type("Reason", "the sender knows");
     browser.press("Acknowledge");
     browser.awaitText("Failures acknowledged: 1.");
@@ -495,10 +495,10 @@ class ConsoleIT {
     browser.type("Client tenant", "acme");
     browser.press("Create key");
     browser.awaitText("It will not be shown again");
-    String made = browser.code("jo_[A-Za-z0-9_-]{43}");
+    String made = browser.firstMatch("jo_[A-Za-z0-9_-]{43}");
     browser.assertAccessible();
     browser.screenshot("api-key-new");
-    assertThat(browser.place()).doesNotContain(made);
+    assertThat(browser.url()).doesNotContain(made);
     assertThat(site.as(made).order(TestArchive.sku(0), 1).send().status()).isEqualTo(201);
     browser.reload();
     browser.awaitText("shop-" + key);
@@ -507,7 +507,7 @@ class ConsoleIT {
     browser.type("Reason for replacing", "it is old");
     browser.pressAndConfirm("Replace key");
     browser.awaitText("It will not be shown again");
-    String successor = browser.code("jo_[A-Za-z0-9_-]{43}");
+    String successor = browser.firstMatch("jo_[A-Za-z0-9_-]{43}");
     assertThat(successor).isNotEqualTo(made);
     assertThat(site.as(made).get(Api.ORDERS).send().status()).isEqualTo(200);
 

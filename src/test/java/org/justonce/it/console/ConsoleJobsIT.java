@@ -57,7 +57,7 @@ class ConsoleJobsIT {
   @BeforeEach
   void reset() {
     id = UUID.randomUUID().toString();
-    browser.width(1280);
+    browser.setWidth(1280);
   }
 
   @AfterAll
@@ -67,11 +67,11 @@ class ConsoleJobsIT {
 
   private void startAtOverview() {
     browser.open("index.xhtml");
-    browser.clicks();
+    browser.takeClickCount();
   }
 
   private void assertClicks(int clicks) {
-    assertThat(browser.clicks()).as("clicks").isEqualTo(clicks);
+    assertThat(browser.takeClickCount()).as("clicks").isEqualTo(clicks);
   }
 
   @Test
@@ -79,7 +79,7 @@ class ConsoleJobsIT {
     long amount = Enquiries.rareAmount();
     String order = shop.order("W-" + id, amount);
     shop.money("tx-" + id, "mistyped-" + id, amount);
-    browser.width(360);
+    browser.setWidth(360);
     startAtOverview();
     browser.screenshot("night-1-overview");
 
@@ -91,13 +91,13 @@ class ConsoleJobsIT {
     browser.type("Reason", "the customer has sent the receipt");
     browser.screenshot("night-3-payment");
     browser.press("Apply to this order");
-    browser.awaitQuestion();
+    browser.awaitConfirmation();
     browser.assertAccessible();
     browser.screenshot("night-4-question");
-    browser.awaitQuestion().click();
+    browser.awaitConfirmation().click();
     browser.awaitText("The order is paid.");
 
-    assertThat(browser.clicks() + 1).as("clicks").isEqualTo(3);
+    assertThat(browser.takeClickCount() + 1).as("clicks").isEqualTo(3);
     assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
   }
 
@@ -124,7 +124,7 @@ class ConsoleJobsIT {
         "€25.00 arrived for this order, but was not applied: it is €0.80 less than is due.");
     browser.follow(prefix + "-1");
     browser.awaitText("Payment of €25.80 received");
-    assertThat(browser.typed("Amount")).isEqualTo("25.80");
+    assertThat(browser.fieldValue("Amount")).isEqualTo("25.80");
     browser.type("Reason", "one pack was torn");
     for (String wrong : List.of("1.000", "25.81", "ten")) {
       browser.type("Amount", wrong + Keys.ENTER);
@@ -132,16 +132,16 @@ class ConsoleJobsIT {
     }
     browser.type("Amount", "12,9");
     browser.assertAccessible();
-    assertThat(browser.question("Refund"))
+    assertThat(browser.openConfirmation("Refund"))
         .isEqualTo(
             "Refund €12.90 of order " + prefix + "-1 to the customer. This cannot be undone.");
-    browser.awaitQuestion().click();
+    browser.awaitConfirmation().click();
     browser.awaitText("Refund of €12.90 requested.");
 
-    assertThat(browser.clicks() + 1).as("clicks").isEqualTo(5);
+    assertThat(browser.takeClickCount() + 1).as("clicks").isEqualTo(5);
     assertThat(site.rows().run("SELECT amount_minor FROM refund WHERE order_id = ?", paid))
         .containsExactly("1290");
-    assertThat(browser.typed("Amount")).isEqualTo("12.90");
+    assertThat(browser.fieldValue("Amount")).isEqualTo("12.90");
   }
 
   @Test
@@ -151,13 +151,13 @@ class ConsoleJobsIT {
     shop.money("tx-" + id, order, amount - 50);
     startAtOverview();
 
-    browser.keys("/", "tx-" + id, Keys.ENTER);
+    browser.pressKeys("/", "tx-" + id, Keys.ENTER);
     browser.awaitText("The order counts as paid with €0.50 less than is due.");
     browser.tabTo("Reason");
-    browser.keys("the bank has kept a fee", Keys.ENTER);
-    browser.awaitQuestion();
+    browser.pressKeys("the bank has kept a fee", Keys.ENTER);
+    browser.awaitConfirmation();
     browser.tabTo("Apply to this order");
-    browser.keys(Keys.ENTER);
+    browser.pressKeys(Keys.ENTER);
     browser.awaitText("The order is paid.");
 
     assertClicks(0);
@@ -179,7 +179,7 @@ class ConsoleJobsIT {
             "Apply the money to an order",
             "Orders placed",
             "This hour");
-    browser.followPart("unapplied payment");
+    browser.followLinkContaining("unapplied payment");
     browser.follow("tx-" + id);
     browser.awaitText("The payment names it.");
     assertThat(browser.attribute("nav [aria-current=true]", "href")).isEqualTo("payments.xhtml");
@@ -206,7 +206,7 @@ class ConsoleJobsIT {
     browser.awaitText("Its body or query was not that of the first request");
 
     assertClicks(0);
-    browser.assertServesEverybody("record-refused");
+    browser.assertAccessibleAndResponsive("record-refused");
   }
 
   @Test
@@ -222,9 +222,9 @@ class ConsoleJobsIT {
     assertThat(browser.text())
         .containsPattern("Order placed\n\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC");
     browser.tabTo("Copy " + order);
-    browser.awaitGlimpse("[data-says=Copied]", () -> browser.keys(Keys.ENTER));
+    browser.awaitAppearance("[data-says=Copied]", () -> browser.pressKeys(Keys.ENTER));
     browser.type("Search", Keys.chord(Keys.CONTROL, "v"));
-    assertThat(browser.typed("Search")).isEqualTo(order);
+    assertThat(browser.fieldValue("Search")).isEqualTo(order);
   }
 
   @Test
@@ -234,16 +234,16 @@ class ConsoleJobsIT {
 
     browser.follow("Orders");
     browser.follow("Last 24 hours");
-    await().until(() -> browser.place().endsWith("hours=24"));
+    await().until(() -> browser.url().endsWith("hours=24"));
     browser.awaitText("just now");
     assertClicks(2);
 
     browser.press("Total");
     await().until(() -> browser.has("th.by-amount[aria-sort=descending]"));
-    assertThat(browser.place()).contains("hours=24", "sort=LARGEST");
+    assertThat(browser.url()).contains("hours=24", "sort=LARGEST");
     browser.follow("Yesterday");
-    await().until(() -> browser.place().contains("from="));
-    assertThat(browser.place()).contains("sort=LARGEST").doesNotContain("hours");
+    await().until(() -> browser.url().contains("from="));
+    assertThat(browser.url()).contains("sort=LARGEST").doesNotContain("hours");
     browser.open("search.xhtml?q=sku-00");
     assertThat(browser.text()).containsSubsequence("sku-009", "sku-005");
     browser.press("Id");
@@ -257,14 +257,14 @@ class ConsoleJobsIT {
     browser.type("Provider", Settlement.PROVIDER);
     browser.type("Payment reference", id);
     browser.type("Reason", "told by telephone");
-    browser.forget();
+    browser.deleteCookies();
 
     browser.pressAndConfirm("Mark as paid");
     browser.awaitText("Your session ended. Nothing was changed.");
     logIn();
     browser.awaitText("Your entries are back.");
 
-    assertThat(browser.typed("Payment reference")).isEqualTo(id);
+    assertThat(browser.fieldValue("Payment reference")).isEqualTo(id);
     assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
     browser.pressAndConfirm("Mark as paid");
     browser.awaitText("The order is paid.");
@@ -281,7 +281,7 @@ class ConsoleJobsIT {
     browser.type("Reason for replacing", "it is old");
     browser.pressAndConfirm("Replace key");
     browser.awaitText("The old key works until ");
-    String newKey = browser.code("jo_[A-Za-z0-9_-]{43}");
+    String newKey = browser.firstMatch("jo_[A-Za-z0-9_-]{43}");
     browser.follow("Open the old key");
     browser.awaitState("Replaced");
     browser.type("Reason for revoking", "replaced " + id);
@@ -307,15 +307,15 @@ class ConsoleJobsIT {
       await("the dead letters").until(() -> queue.deadMessages().containsAll(messages));
       startAtOverview();
 
-      browser.followPart("dead letters of payment-results");
+      browser.followLinkContaining("dead letters of payment-results");
       browser.awaitText("Messages that could not be processed");
       while (!browser.text().contains(messages.get(0))) {
         browser.follow("Next page");
       }
-      browser.clicks();
+      browser.takeClickCount();
       messages.forEach(message -> browser.tick("Select " + message));
       browser.type("Reason", "they are no payments");
-      browser.assertServesEverybody("dead-letters-ticked");
+      browser.assertAccessibleAndResponsive("dead-letters-ticked");
       browser.pressAndConfirm("Discard");
       browser.awaitText("Messages discarded: 2.");
 

@@ -67,15 +67,15 @@ class ConsoleLooksIT {
             "search.xhtml", "?q=sku-00");
     try (Browser browser = new Browser(site.server().uri("/admin/"))) {
       browser.open("login.xhtml");
-      browser.assertServesEverybody("login.xhtml");
+      browser.assertAccessibleAndResponsive("login.xhtml");
       browser.type("API key", Api.OPERATOR);
       browser.press("Log in");
       browser.awaitText("Needs attention");
       for (String page : Stream.concat(pages().stream(), Stream.of("parts.xhtml")).toList()) {
         browser.open(page + queries.getOrDefault(page, ""));
-        browser.assertServesEverybody(page);
+        browser.assertAccessibleAndResponsive(page);
       }
-      assertThat(browser.complaints()).isEmpty();
+      assertThat(browser.logEntries()).isEmpty();
     }
   }
 }

@@ -77,22 +77,22 @@ class ConsoleProvidersIT {
     String dispute = stripe.ledger.dispute(intent);
 
     reloadUntilText("disputes.xhtml", dispute);
-    browser.assertServesEverybody("open-disputes");
+    browser.assertAccessibleAndResponsive("open-disputes");
     browser.open("order.xhtml?id=" + order);
     List.of("Paid", "Partially refunded", "Disputed").forEach(browser::awaitState);
-    browser.assertServesEverybody("disputed-order");
+    browser.assertAccessibleAndResponsive("disputed-order");
     reloadUntilText("", "open dispute");
     assertThat(browser.text()).contains("missed webhook");
     browser.follow("1 overrefunded order");
     browser.awaitText(order.substring(28));
     browser.awaitState("Overrefunded");
-    browser.assertServesEverybody("overdrawn-orders");
+    browser.assertAccessibleAndResponsive("overdrawn-orders");
     browser.follow("Payment providers");
     browser.follow("stripe");
     browser.press("Check now");
     browser.awaitText("will be asked within seconds");
     assertThat(browser.text()).contains("Test mode", "None yet", "payment.settled");
-    browser.assertServesEverybody("polled-provider");
+    browser.assertAccessibleAndResponsive("polled-provider");
   }
 
   @Test
@@ -111,7 +111,7 @@ class ConsoleProvidersIT {
     reloadUntilText("", "1 stuck item at stripe");
     browser.follow("1 stuck item at stripe");
     browser.awaitText("HTTP status 500");
-    browser.assertServesEverybody("stuck-items");
+    browser.assertAccessibleAndResponsive("stuck-items");
     await()
         .until(() -> Metrics.of(site).value("justonce_provider_work_stuck{provider=stripe}") == 1);
 
@@ -132,14 +132,14 @@ class ConsoleProvidersIT {
         "payment.xhtml?id="
             + await().until(() -> site.rows().run(sharedRefQuery), ids -> !ids.isEmpty()).get(0));
     browser.awaitText("has reported this reference before");
-    browser.assertServesEverybody("shared-reference");
+    browser.assertAccessibleAndResponsive("shared-reference");
     browser.type("Reason for dismissing", "a duplicate");
     browser.pressAndConfirm("Dismiss");
     browser.awaitText("The payment is resolved");
 
     browser.open("audit.xhtml?action=PAYMENT_DISMISSED");
     browser.awaitText("€0.50");
-    browser.assertServesEverybody("audited-amount");
+    browser.assertAccessibleAndResponsive("audited-amount");
   }
 
   @Test

@@ -35,7 +35,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The console finds what is pasted, and narrows, sorts and saves its lists, on each database. */
+/** Tests the console's search, and the filtering, sorting and export of its lists. */
 @ExtendWith(TestBedExtension.class)
 abstract class ConsoleSearchContract {
 
@@ -51,9 +51,11 @@ abstract class ConsoleSearchContract {
     this.operator = ConsolePages.of(site, Api.OPERATOR);
   }
 
-  private void assertLeads(String pasted, String page) {
-    Answer answer = operator.open("search.xhtml?q=" + encode(pasted));
-    assertThat(answer.header("Location").orElse("nowhere")).as(pasted).contains("/admin/" + page);
+  private void assertSearchOpens(String searchTerm, String page) {
+    Answer response = operator.open("search.xhtml?q=" + encode(searchTerm));
+    assertThat(response.header("Location").orElse("nowhere"))
+        .as(searchTerm)
+        .contains("/admin/" + page);
   }
 
   @Test
@@ -63,7 +65,7 @@ abstract class ConsoleSearchContract {
     site.acme().order(TestArchive.sku(46), 1).key("key-" + id).send();
     String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
 
-    for (String pasted :
+    for (String searchTerm :
         List.of(
             order,
             " " + order.toUpperCase(Locale.ROOT) + "\t",
@@ -71,22 +73,22 @@ abstract class ConsoleSearchContract {
             order.substring(19),
             "Bestellung e\u0301" + id,
             "LUNG É" + id.substring(0, 8))) {
-      assertLeads(pasted, "order.xhtml?id=" + order);
+      assertSearchOpens(searchTerm, "order.xhtml?id=" + order);
     }
-    // other orders of the same millisecond may begin alike
-    Answer byBeginning = operator.open("search.xhtml?q=" + encode(order.substring(0, 23) + "…"));
-    assertThat(byBeginning.header("Location").orElseGet(byBeginning::text))
+    // the ids of other orders from the same millisecond may have the same prefix
+    Answer byPrefix = operator.open("search.xhtml?q=" + encode(order.substring(0, 23) + "…"));
+    assertThat(byPrefix.header("Location").orElseGet(byPrefix::text))
         .contains("order.xhtml?id=" + order)
         .doesNotContain(event);
-    assertLeads("pi_" + id, "payment.xhtml?id=" + payment);
-    assertLeads(payment, "payment.xhtml?id=" + payment);
-    assertLeads("key-" + id, "record.xhtml?id=");
-    assertLeads(event, "outbox-event.xhtml?id=" + event);
-    assertLeads(TestArchive.sku(46), "product.xhtml?sku=" + TestArchive.sku(46));
+    assertSearchOpens("pi_" + id, "payment.xhtml?id=" + payment);
+    assertSearchOpens(payment, "payment.xhtml?id=" + payment);
+    assertSearchOpens("key-" + id, "record.xhtml?id=");
+    assertSearchOpens(event, "outbox-event.xhtml?id=" + event);
+    assertSearchOpens(TestArchive.sku(46), "product.xhtml?sku=" + TestArchive.sku(46));
   }
 
   @Test
-  void severalHitsAreListedAndNoneIsSaid() {
+  void severalHitsAreListedAndNoHitShowsAMessage() {
     String order = shop.order("W-" + id, amount);
     site.webhooks()
         .deliver("m-" + id, Settlement.of(order).withReference("tx-" + id).asCallback())
@@ -95,9 +97,9 @@ abstract class ConsoleSearchContract {
     assertThat(operator.read("search.xhtml?q=" + id))
         .containsSubsequence(
             "Orders", "W-" + id, "Other results", "Payment", "tx-" + id, "m-" + id, "Message");
-    for (String nothing :
+    for (String unmatchedTerm :
         List.of("no-" + id, "%%%%", "_".repeat(30), "!!!!", "'; --", "x".repeat(300))) {
-      assertThat(operator.read("search.xhtml?q=" + encode(nothing))).contains("No results.");
+      assertThat(operator.read("search.xhtml?q=" + encode(unmatchedTerm))).contains("No results.");
     }
     assertThat(operator.read("search.xhtml?q=a%00b"))
         .contains("The search must not contain")
@@ -105,25 +107,25 @@ abstract class ConsoleSearchContract {
   }
 
   @Test
-  void paymentsAreNarrowedByOrderAmountAndDay() {
+  void paymentsAreFilteredByOrderAmountAndDay() {
     String order = shop.order("W-" + id, amount);
     shop.money("tx-" + id, order, amount);
-    String typed = BigDecimal.valueOf(amount, 2).toPlainString();
+    String decimalAmount = BigDecimal.valueOf(amount, 2).toPlainString();
     LocalDate day =
         LocalDate.parse(
             site.rows()
                 .run("SELECT CAST(recorded_at AS DATE) FROM payment WHERE order_id = ?", order)
                 .get(0));
-    String ofOrder = "order=" + order;
+    String orderFilter = "order=" + order;
 
     for (String query :
         List.of(
-            ofOrder,
+            orderFilter,
             "order=W-" + id,
-            "amount=" + typed,
-            "amount=" + typed.replace('.', ',') + "0",
-            ofOrder + "&hours=24",
-            ofOrder + "&from=" + day + "&to=" + day)) {
+            "amount=" + decimalAmount,
+            "amount=" + decimalAmount.replace('.', ',') + "0",
+            orderFilter + "&hours=24",
+            orderFilter + "&from=" + day + "&to=" + day)) {
       assertThat(operator.read("payments.xhtml?" + query)).as(query).contains("tx-" + id);
     }
     for (String query :
@@ -133,18 +135,18 @@ abstract class ConsoleSearchContract {
             "provider=other",
             "to=" + day.minusDays(1),
             "from=" + day.plusDays(1))) {
-      assertThat(operator.read("payments.xhtml?" + ofOrder + "&" + query))
+      assertThat(operator.read("payments.xhtml?" + orderFilter + "&" + query))
           .as(query)
           .contains("No payments found.");
     }
-    assertThat(operator.read("orders.xhtml?total=" + typed + "&from=" + day.minusDays(1)))
+    assertThat(operator.read("orders.xhtml?total=" + decimalAmount + "&from=" + day.minusDays(1)))
         .contains("W-" + id);
     assertThat(operator.read("payments.xhtml?amount=1.290,00"))
         .contains("Amount must be an amount such as 12.90");
   }
 
   @Test
-  void eachSortGoesThroughAllPagesAndRowsOnce() {
+  void pagingReturnsEachRowOnceInEverySortOrder() {
     List<String> oldestFirst =
         IntStream.range(0, 27).mapToObj(i -> "tx%02d-%s".formatted(i, id)).toList();
     oldestFirst.forEach(
@@ -154,10 +156,10 @@ abstract class ConsoleSearchContract {
             .sorted(Comparator.comparing(one -> oldestFirst.indexOf(one) % 3))
             .toList();
 
-    assertThat(walk("OLDEST")).isEqualTo(oldestFirst);
-    assertThat(walk("NEWEST")).isEqualTo(reversed(oldestFirst));
-    assertThat(walk("SMALLEST")).isEqualTo(smallestFirst);
-    assertThat(walk("LARGEST")).isEqualTo(reversed(smallestFirst));
+    assertThat(readAllPages("OLDEST")).isEqualTo(oldestFirst);
+    assertThat(readAllPages("NEWEST")).isEqualTo(reversed(oldestFirst));
+    assertThat(readAllPages("SMALLEST")).isEqualTo(smallestFirst);
+    assertThat(readAllPages("LARGEST")).isEqualTo(reversed(smallestFirst));
     assertThat(operator.open("payments.xhtml?format=csv&order=" + id).text()).hasLineCount(28);
   }
 
@@ -167,8 +169,8 @@ abstract class ConsoleSearchContract {
     return copy;
   }
 
-  private List<String> walk(String sort) {
-    List<String> seen = new ArrayList<>();
+  private List<String> readAllPages(String sort) {
+    List<String> references = new ArrayList<>();
     String address = "payments.xhtml?order=" + id + "&sort=" + sort;
     String previous = null;
     while (address != null) {
@@ -178,31 +180,31 @@ abstract class ConsoleSearchContract {
           .matcher(page)
           .results()
           .map(MatchResult::group)
-          .forEach(seen::add);
+          .forEach(references::add);
       previous = address;
       address = link(page, "next");
     }
-    return seen;
+    return references;
   }
 
-  /** Null for none. */
+  /** Returns the target of the link with this {@code rel}, or null if the page has none. */
   private static String link(String page, String relation) {
     Matcher link = Pattern.compile("href=\"([^\"]*)\" rel=\"" + relation + "\"").matcher(page);
     return link.find() ? link.group(1).replace("&amp;", "&") : null;
   }
 
   @Test
-  void aFileHasDatesAndAmountsAsSuchAndFormulasAsTexts() throws IOException {
+  void anExportHasTypedDatesAndAmountsAndEscapesFormulas() throws IOException {
     String formula = "=1+" + id;
     shop.money(formula, id, 2580);
-    String back =
+    String refundEvent =
         Settlement.of(id)
             .withReference(formula)
             .withAmount(80)
             .asCallback()
             .replace("payment.settled", "payment.refunded")
             .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
-    site.webhooks().deliver("back-" + id, back).send();
+    site.webhooks().deliver("back-" + id, refundEvent).send();
     LocalDate today = LocalDate.now(ZoneOffset.UTC);
 
     Row payment = rowWith(formula, "payments.xhtml?format=xlsx&order=" + id);
@@ -236,7 +238,7 @@ abstract class ConsoleSearchContract {
   @ParameterizedTest
   @ValueSource(
       strings = {"orders", "refunds", "records", "inbox", "message-failures", "outbox", "audit"})
-  void aListIsSavedAsAFile(String list) {
+  void aListIsExportedAsCsv(String list) {
     String query = "?format=csv&tenant=nobody&hours=1&stream=none";
     Answer file = operator.open(list + ".xhtml" + query);
 

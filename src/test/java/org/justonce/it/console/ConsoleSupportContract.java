@@ -24,7 +24,10 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBedExtension;
 
-/** A support agent of one tenant finds and names orders as customers do, on each database. */
+/**
+ * Tests the console for a support agent of one tenant, who finds orders by e-mail address, amount
+ * or reference.
+ */
 @ExtendWith(TestBedExtension.class)
 abstract class ConsoleSupportContract {
 
@@ -46,8 +49,8 @@ abstract class ConsoleSupportContract {
     operator = ConsolePages.of(site, Api.OPERATOR);
   }
 
-  private Call placing(Api of, String reference, String currency, long totalMinor) {
-    return of.post(
+  private Call orderRequest(Api client, String reference, String currency, long totalMinor) {
+    return client.post(
         Api.ORDERS,
         """
         {"currency":"%s","reference":"%s","metadata":{"email":"%s"},
@@ -55,32 +58,33 @@ abstract class ConsoleSupportContract {
             .formatted(currency, reference, email, totalMinor));
   }
 
-  private Settlement paid(String reference, long totalMinor) {
-    String order = placing(shop, reference, "EUR", totalMinor).send().orderId();
+  private Settlement placeAndPay(String reference, long totalMinor) {
+    String order = orderRequest(shop, reference, "EUR", totalMinor).send().orderId();
     Settlement payment = Settlement.of(order).withAmount(totalMinor);
     assertThat(shop.pay(payment).send().status()).isEqualTo(201);
     return payment;
   }
 
-  private void report(Settlement payment, String what, String field, long amountMinor) {
+  private void sendWebhook(Settlement payment, String eventType, String field, long amountMinor) {
     String event =
         payment
             .withAmount(amountMinor)
             .asCallback()
-            .replace("settled", what)
-            .replace("\"orderId\"", "\"%s\":\"%s\",\"orderId\"".formatted(field, what + tenant));
-    assertThat(site.webhooks().deliver(what + tenant, event).send().status()).isEqualTo(200);
+            .replace("settled", eventType)
+            .replace(
+                "\"orderId\"", "\"%s\":\"%s\",\"orderId\"".formatted(field, eventType + tenant));
+    assertThat(site.webhooks().deliver(eventType + tenant, event).send().status()).isEqualTo(200);
   }
 
-  private String search(ConsolePages by, String text) {
-    return by.read("search.xhtml?q=" + ConsolePages.encode(text));
+  private String search(ConsolePages user, String text) {
+    return user.read("search.xhtml?q=" + ConsolePages.encode(text));
   }
 
   @Test
-  void anAddressFindsTheOrdersOfTheOwnTenantUntilItIsErased() {
-    String first = placing(shop, "W-1", "EUR", 100).send().orderId();
-    String second = placing(shop, "W-2", "EUR", 200).send().orderId();
-    placing(site.globex(), "G-" + tenant, "EUR", 300).send();
+  void anEmailAddressFindsTheAgentsTenantsOrdersUntilItIsErased() {
+    String first = orderRequest(shop, "W-1", "EUR", 100).send().orderId();
+    String second = orderRequest(shop, "W-2", "EUR", 200).send().orderId();
+    orderRequest(site.globex(), "G-" + tenant, "EUR", 300).send();
 
     for (String pasted :
         List.of(
@@ -108,13 +112,13 @@ abstract class ConsoleSupportContract {
   @Test
   void anAmountFindsOrdersOfAnyAgeInEachCurrencyThatHasIt() {
     long major = Enquiries.rareAmount();
-    String old = placing(shop, "W-old", "EUR", major * 100).send().orderId();
+    String old = orderRequest(shop, "W-old", "EUR", major * 100).send().orderId();
     site.rows()
         .run("UPDATE customer_order SET created_at = '2020-01-01 00:00:00' WHERE id = ?", old);
-    placing(shop, "W-yen", "JPY", major).send();
-    placing(shop, "W-cents", "EUR", major).send();
-    placing(site.globex(), "G-" + tenant, "EUR", major * 100).send();
-    placing(shop, "W-new", "EUR", major * 100).send();
+    orderRequest(shop, "W-yen", "JPY", major).send();
+    orderRequest(shop, "W-cents", "EUR", major).send();
+    orderRequest(site.globex(), "G-" + tenant, "EUR", major * 100).send();
+    orderRequest(shop, "W-new", "EUR", major * 100).send();
 
     assertThat(search(agent, String.format(Locale.GERMAN, "%,d,00 €", major)))
         .containsSubsequence("W-new", "W-yen", "W-old")
@@ -135,11 +139,11 @@ abstract class ConsoleSupportContract {
   }
 
   @Test
-  void aReferenceThatSeveralTenantsHaveFiltersNoEvents() {
-    placing(shop, tenant, "EUR", 100).send();
+  void theEventFilterRejectsAReferenceSharedBySeveralTenants() {
+    orderRequest(shop, tenant, "EUR", 100).send();
     assertThat(operator.read("outbox.xhtml?stream=" + tenant)).contains("order.placed");
 
-    placing(site.globex(), tenant, "EUR", 100).send();
+    orderRequest(site.globex(), tenant, "EUR", 100).send();
 
     assertThat(operator.read("outbox.xhtml?stream=" + tenant))
         .contains("Orders of several tenants have this reference.");
@@ -147,7 +151,7 @@ abstract class ConsoleSupportContract {
 
   @Test
   void anUnpaidOrderSaysWhatItsProviderHasReported() {
-    String order = placing(shop, "W-1", "EUR", 100).send().orderId();
+    String order = orderRequest(shop, "W-1", "EUR", 100).send().orderId();
     assertThat(agent.read("order.xhtml?id=" + order))
         .contains(
             "€1.00 is due, and no payment for it has arrived. No payment was started through Justonce.");
@@ -166,16 +170,16 @@ abstract class ConsoleSupportContract {
   }
 
   @Test
-  void eachListAndFileNamesAnOrderByItsReferenceAndIsFiltered() {
-    Settlement refunded = paid("W-refunded", 500);
-    Settlement disputed = paid("W-disputed", 700);
+  void eachListAndExportShowsOrderReferencesAndCanBeFiltered() {
+    Settlement refunded = placeAndPay("W-refunded", 500);
+    Settlement disputed = placeAndPay("W-disputed", 700);
     agent.submit(
         "order.xhtml?id=" + refunded.orderId(),
         "refund",
         "do",
         Map.of("refund:refundAmount", "1", "refund:refundReason", "late"));
-    report(refunded, "refunded", "refundRef", 50);
-    report(disputed, "disputed", "disputeRef", 700);
+    sendWebhook(refunded, "refunded", "refundRef", 50);
+    sendWebhook(disputed, "disputed", "disputeRef", 700);
     site.rows()
         .run(
             """
@@ -185,15 +189,15 @@ abstract class ConsoleSupportContract {
             refunded.orderId(),
             refunded.orderId(),
             tenant);
-    String own = "tenant=" + tenant;
+    String tenantFilter = "tenant=" + tenant;
 
     Map.of(
-            "orders.xhtml?status=REFUNDED&" + own, refunded,
-            "orders.xhtml?status=DISPUTED&" + own, disputed,
+            "orders.xhtml?status=REFUNDED&" + tenantFilter, refunded,
+            "orders.xhtml?status=DISPUTED&" + tenantFilter, disputed,
             "payments.xhtml?order=" + refunded.orderId(), refunded,
-            "refunds.xhtml?" + own, refunded,
-            "approvals.xhtml?status=ANY&" + own, refunded,
-            "disputes.xhtml?status=ANY&" + own, disputed,
+            "refunds.xhtml?" + tenantFilter, refunded,
+            "approvals.xhtml?status=ANY&" + tenantFilter, refunded,
+            "disputes.xhtml?status=ANY&" + tenantFilter, disputed,
             "audit.xhtml?target=" + refunded.orderId(), refunded)
         .forEach(
             (page, payment) -> {
@@ -220,10 +224,10 @@ abstract class ConsoleSupportContract {
   }
 
   @Test
-  void theOverviewHasTheTenantsMoneyAndNoFiguresOfOthers() {
-    awaitADayThatLasts();
-    report(paid("W-1", 120_000), "refunded", "refundRef", 2_550);
-    report(paid("W-2", 700), "disputed", "disputeRef", 700);
+  void theOverviewShowsOnlyTheTenantsOwnTotals() {
+    waitIfMidnightIsNear();
+    sendWebhook(placeAndPay("W-1", 120_000), "refunded", "refundRef", 2_550);
+    sendWebhook(placeAndPay("W-2", 700), "disputed", "disputeRef", 700);
 
     assertThat(agent.read("index.xhtml"))
         .contains("Received €1,207.00 Refunds €25.50 Disputes €7.00 Net €1,174.50")
@@ -232,46 +236,46 @@ abstract class ConsoleSupportContract {
 
   @Test
   void theOverviewCountsEachDuplicateInTheLayerThatStoppedIt() {
-    awaitADayThatLasts();
-    Call placing = placing(shop, "W-1", "EUR", 100).key("placing");
-    Settlement payment = Settlement.of(placing.send().orderId());
+    waitIfMidnightIsNear();
+    Call orderCall = orderRequest(shop, "W-1", "EUR", 100).key("placing");
+    Settlement payment = Settlement.of(orderCall.send().orderId());
     Call webhook = site.webhooks().deliver(tenant, payment.asCallback());
     webhook.send();
-    Supplier<Call> refunding =
+    Supplier<Call> refundCall =
         () ->
             shop.post(
                 Api.ORDERS + "/" + payment.orderId() + "/refunds",
                 "{\"amountMinor\":1,\"reference\":\"R\"}");
-    refunding.get().send();
-    long api = stopped("API");
-    long domain = stopped("Domain");
-    long message = stopped("Message");
+    refundCall.get().send();
+    long api = duplicateCount("API");
+    long domain = duplicateCount("Domain");
+    long message = duplicateCount("Message");
 
-    placing.send();
+    orderCall.send();
     webhook.send();
     shop.pay(payment).send();
-    placing(shop, "W-1", "EUR", 100).send();
-    refunding.get().send();
+    orderRequest(shop, "W-1", "EUR", 100).send();
+    refundCall.get().send();
 
     await()
         .until(
             () ->
-                stopped("API") > api
-                    && stopped("Domain") >= domain + 3
-                    && stopped("Message") > message);
+                duplicateCount("API") > api
+                    && duplicateCount("Domain") >= domain + 3
+                    && duplicateCount("Message") > message);
     assertThat(agent.read("order.xhtml?id=" + payment.orderId()))
         .contains(
             "Duplicate payment ignored Message layer", "Duplicate payment ignored Domain layer");
   }
 
-  private long stopped(String layer) {
+  private long duplicateCount(String layer) {
     Matcher count =
         Pattern.compile(layer + " layer ([0-9,]+)").matcher(operator.read("index.xhtml"));
     assertThat(count.find()).isTrue();
     return Long.parseLong(count.group(1).replace(",", ""));
   }
 
-  private static void awaitADayThatLasts() {
+  private static void waitIfMidnightIsNear() {
     await()
         .atMost(Duration.ofMinutes(3))
         .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(LocalTime.of(23, 58)));

@@ -81,7 +81,7 @@ class SingleSignOnIT {
     shop.pay(Settlement.of(order).withAmount(900_000)).send();
     try (Browser browser = new Browser(site.server().uri("/admin/"))) {
       browser.open("orders.xhtml");
-      browser.assertServesEverybody("sign-on");
+      browser.assertAccessibleAndResponsive("sign-on");
       assertThat(browser.text()).doesNotContain("API key");
       signIn(browser, "sam");
       browser.awaitText("sam, acme");
@@ -90,11 +90,11 @@ class SingleSignOnIT {
       browser.type("Amount", "500");
       browser.type("Reason", "never delivered");
       browser.screenshot("invoice");
-      assertThat(browser.question("Refund")).contains("€500.00", "This cannot be undone.");
+      assertThat(browser.openConfirmation("Refund")).contains("€500.00", "This cannot be undone.");
       browser.press("Cancel");
-      browser.awaitNoQuestion();
+      browser.awaitConfirmationClosed();
       browser.type("Amount", "9000");
-      assertThat(browser.question("Refund"))
+      assertThat(browser.openConfirmation("Refund"))
           .contains("€9,000.00", "only requests their approval")
           .doesNotContain("undone");
       browser.press("Request approval");
@@ -105,19 +105,19 @@ class SingleSignOnIT {
 
       await().until(() -> Metrics.of(site).value("justonce_approvals_waiting") == 1);
 
-      browser.width(360);
+      browser.setWidth(360);
       signIn(browser, "fiona");
       browser.awaitText("1 approval request");
       browser.open("order.xhtml?id=" + order);
       browser.type("Amount", "600");
       browser.type("Reason", "late");
-      browser.question("Refund");
+      browser.openConfirmation("Refund");
       browser.press("Request approval");
       browser.awaitText("waits, by sam");
       browser.follow("Another request");
       browser.awaitText("waits, by fiona");
-      browser.assertServesEverybody("waiting-approval");
-      browser.width(360);
+      browser.assertAccessibleAndResponsive("waiting-approval");
+      browser.setWidth(360);
       browser.pressAndConfirm("Approve");
       browser.awaitText("approved and carried out");
       browser.open("index.xhtml");
@@ -129,7 +129,7 @@ class SingleSignOnIT {
       browser.type("Reason", "transferred");
       browser.pressAndConfirm("Mark as succeeded");
       browser.awaitText("Approval requested: this amount needs a second person");
-      browser.assertServesEverybody("ending-a-refund");
+      browser.assertAccessibleAndResponsive("ending-a-refund");
       browser.open("order.xhtml?id=" + order);
       browser.awaitText("Refund · €9,000.00 · requested by sam · decided by fiona");
       browser.screenshot("approved-order");

@@ -21,23 +21,23 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Gzip;
 
 /**
- * Runs scripts of ordinary code once without a key and once with one, and compares status, headers,
- * body and rows.
+ * A differential test of the idempotency layer: runs each {@link Script} once without and once with
+ * an idempotency key, and compares status, headers, body and stored rows.
  *
- * @param resource which operation follows the scripts
- * @param keyRequired whether the request with the key goes to an operation that requires one
- * @param rewrite what {@link Rewriter} does to the responses
+ * @param resource the path of the resource that runs the scripts
+ * @param keyRequired whether the keyed request goes to an operation that requires a key
+ * @param rewrite the changes that {@link Rewriter} makes to the responses
  */
 record Differential(Stock stock, String resource, boolean keyRequired, String rewrite) {
 
   private static final Pattern ID = Pattern.compile("(?<=\"id\":|/items/)\\d+");
-  private static final Pattern OF_THE_OCCURRENCE =
+  private static final Pattern PER_REQUEST_VALUES =
       Pattern.compile(",\"(instance|keyAction)\":\"[^\"]*\"|nonce-[-0-9a-f]{36}");
-  private static final Set<String> OF_THE_CONNECTION =
+  private static final Set<String> TRANSPORT_HEADERS =
       Set.of("date", "content-length", "transfer-encoding", "connection");
   private static final Set<Ending> THROWN_ERRORS =
       Set.of(Ending.THROW_400, Ending.THROW_MAPPED, Ending.THROW_CHECKED);
-  private static final List<String> REPEATED =
+  private static final List<String> REPLAYED_HEADERS =
       List.of(
           "Content-Type",
           "Content-Encoding",
@@ -48,14 +48,14 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
           "Idempotent-Verbatim");
   private static final String REJECTED = "500 idempotency-unsupported";
 
-  /** What can be seen of a request; generated ids are replaced by the names of their rows. */
+  /** The observable result of a request, with generated ids replaced by item names. */
   private record Result(String summary, String response, List<String> rows) {}
 
   Differential(Stock stock, String resource) {
     this(stock, resource, false, "nothing");
   }
 
-  /** Each change at each priority, and some that are compressed afterwards. */
+  /** Returns each response rewrite at each provider priority, and a few combinations. */
   static Stream<String> rewrites() {
     return Stream.concat(
         Stream.of("Outermost", "Coder", "Usual", "Inner")
@@ -66,7 +66,7 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
             "Coder.GZIP Usual.ENVELOPE", "Coder.GZIP Usual.PREFIX", "Coder.SIGN Inner.ENVELOPE"));
   }
 
-  /** Each step with each ending, and each pair of steps. */
+  /** Returns each step with each ending, and each pair of steps. */
   static Stream<Script> shortScripts() {
     return Stream.concat(
         Stream.of(Step.values())
@@ -78,7 +78,7 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
                         .map(second -> new Script(List.of(first, second), Ending.CREATED))));
   }
 
-  /** Of three to five steps; the same ones in each run. Half of them end well. */
+  /** Returns random scripts of three to five steps from a fixed seed. About half end in 201. */
   static Stream<Script> longScripts(int count) {
     Random random = new Random(1);
     return Stream.generate(
@@ -95,31 +95,33 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
     return values[random.nextInt(values.length)];
   }
 
-  /** One text for each script that a key changes in a way that is not intended. */
+  /** Returns a description of each script whose result the key changes in an unintended way. */
   List<String> differences(Stream<Script> scripts) {
     return scripts.flatMap(script -> difference(script).stream()).toList();
   }
 
   private Optional<String> difference(Script script) {
-    Result plain = run(script, false);
+    Result unkeyed = run(script, false);
     Result keyed = run(script, true);
     Result expected =
-        endsByAThrow(script) ? new Result(plain.summary, plain.response, Stock.UNTOUCHED) : plain;
+        endsWithException(script)
+            ? new Result(unkeyed.summary, unkeyed.response, Stock.UNTOUCHED)
+            : unkeyed;
     boolean rejected = keyed.summary.equals(REJECTED) && keyed.rows.equals(Stock.UNTOUCHED);
-    if (!plain.summary.startsWith("5")
+    if (!unkeyed.summary.startsWith("5")
         && (keyed.equals(expected)
             || (rejected && mayBeRejected(script))
-            || (!endsByAThrow(script)
-                && mayCountOnTheKey(script)
-                && savesAsATransaction(script, keyed, plain)))) {
+            || (!endsWithException(script)
+                && mayRelyOnFilterTransaction(script)
+                && matchesTransactionalRun(script, keyed, unkeyed)))) {
       return Optional.empty();
     }
     return Optional.of(
-        "%n%s%n  without a key: %s%n  with a key:    %s".formatted(script, plain, keyed));
+        "%n%s%n  without a key: %s%n  with a key:    %s".formatted(script, unkeyed, keyed));
   }
 
-  /** Also if the operation turns a bean's exception into an error response. */
-  private static boolean endsByAThrow(Script script) {
+  /** Returns whether the script throws, or turns a bean's exception into an error response. */
+  private static boolean endsWithException(Script script) {
     return THROWN_ERRORS.contains(script.ending())
         || script.steps().contains(Step.CATCH_DUPLICATE)
         || script.steps().contains(Step.TRANSLATE_UNCHECKED)
@@ -127,27 +129,27 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
   }
 
   /**
-   * It goes on in a doomed transaction, or may have read the old value of a change that is to be
-   * saved.
+   * Returns whether the layer may reject the script: either it continues in a rollback-only
+   * transaction, or it may read a stale value of a change that is yet to be saved.
    */
   private boolean mayBeRejected(Script script) {
     return script.steps().contains(Step.CATCH_UNCHECKED)
         || (!keyRequired
-            && mayCountOnTheKey(script)
+            && mayRelyOnFilterTransaction(script)
             && script.toString().matches(".*HIDE_SECRET.*(HIDE_SECRET|COUNT|READ|RENAME|FIND).*"));
   }
 
   /**
-   * Whether it has stored what it would with {@code @Transactional}, where versions count less
-   * often.
+   * Returns whether the keyed run stored the same rows as a {@code @Transactional} operation.
+   * Entity versions are ignored, because a single transaction increments them less often.
    */
-  private boolean savesAsATransaction(Script script, Result keyed, Result plain) {
+  private boolean matchesTransactionalRun(Script script, Result keyed, Result unkeyed) {
     Stock.Shelf shelf = stock.shelf();
     shelf
         .post("effects", "", new Script(script.steps(), Ending.CREATED).toString())
         .key(shelf.name())
         .send();
-    return keyed.summary.equals(plain.summary)
+    return keyed.summary.equals(unkeyed.summary)
         && withoutVersions(keyed.rows).equals(withoutVersions(shelf.items()));
   }
 
@@ -155,8 +157,11 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
     return rows.stream().map(row -> row.replaceFirst(" \\d+", "")).toList();
   }
 
-  /** It changes a managed entity outside its beans, which only the key's transaction can save. */
-  private boolean mayCountOnTheKey(Script script) {
+  /**
+   * Returns whether the script changes a managed entity outside a transactional bean. Only the
+   * idempotency filter's transaction can save such a change.
+   */
+  private boolean mayRelyOnFilterTransaction(Script script) {
     String steps = script.toString();
     return steps.matches(".*AUDITED_EJB.*HIDE_SECRET.*")
         || (keyRequired && steps.matches(".*HIDE_SECRET(?! SAVE).*"))
@@ -178,20 +183,20 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
       assertThat(replay.body())
           .as("%s: %s, then %s", script, response.text(), replay.text())
           .isEqualTo(response.body());
-      for (String name : REPEATED) {
+      for (String name : REPLAYED_HEADERS) {
         assertThat(replay.headers(name))
             .as("%s: %s", script, name)
             .isEqualTo(response.headers(name));
       }
     }
     Map<String, List<String>> headers = new TreeMap<>(response.response().headers().map());
-    headers.keySet().removeIf(name -> OF_THE_CONNECTION.contains(name.toLowerCase(Locale.ROOT)));
+    headers.keySet().removeIf(name -> TRANSPORT_HEADERS.contains(name.toLowerCase(Locale.ROOT)));
     String body =
         response.header("Content-Encoding").isPresent()
             ? new String(Gzip.unpack(response.body()), StandardCharsets.UTF_8)
             : response.text();
     String text =
-        ID.matcher(OF_THE_OCCURRENCE.matcher(headers + body).replaceAll(""))
+        ID.matcher(PER_REQUEST_VALUES.matcher(headers + body).replaceAll(""))
             .replaceAll(id -> shelf.nameOf(id.group()));
     return new Result(
         response.status() < 500 ? String.valueOf(response.status()) : response.summary(),

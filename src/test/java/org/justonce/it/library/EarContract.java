@@ -19,7 +19,10 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.WildFlyHome;
 
-/** The same on a server that takes EARs, and takes other archives while it runs. */
+/**
+ * Extends {@link StockContract} with other EAR and WAR layouts, for servers that support EARs and
+ * hot deployment.
+ */
 abstract class EarContract extends StockContract {
 
   static final int BROKEN_LAYOUTS = OTHER_LAYOUTS + 1;
@@ -51,10 +54,12 @@ abstract class EarContract extends StockContract {
     return awaitServing("/" + name, name);
   }
 
-  /** What holds for a session bean that only a complete descriptor declares. */
+  /**
+   * Asserts this server's behaviour for a session bean that only a deployment descriptor declares.
+   */
   abstract void assertDeclaredBeansWork(Stock stock);
 
-  /** Deploys an archive that must not start, and waits for the reason. */
+  /** Deploys an archive that must not start, and waits until the log gives the reason. */
   final void assertDoesNotStart(Path archive, String... reason) {
     int before = server.log().length();
 
@@ -68,7 +73,7 @@ abstract class EarContract extends StockContract {
   @Test
   @Tag("proof")
   @Order(OTHER_LAYOUTS)
-  void anEarWhoseDescriptorsAreCompleteIsProtectedToo() throws IOException {
+  void aMetadataCompleteEarIsProtected() throws IOException {
     Stock stock = deploy(StockArchive.Ear.METADATA_COMPLETE);
 
     stock.assertProtected("items");
@@ -81,8 +86,8 @@ abstract class EarContract extends StockContract {
   @Test
   @Tag("proof")
   @Order(OTHER_LAYOUTS)
-  void soIsAWarWhoseDescriptorIsCompleteAndWhoseApplicationListsItsClasses() throws IOException {
-    Stock stock = deploy(StockArchive.complete(StockArchive.war("complete"), kind, ""));
+  void aMetadataCompleteWarThatListsItsClassesIsProtected() throws IOException {
+    Stock stock = deploy(StockArchive.makeMetadataComplete(StockArchive.war("complete"), kind, ""));
 
     stock.assertProtected("items");
     assertThat(stock.shelf().postForm().send().text()).isEqualTo("tea");
@@ -92,7 +97,7 @@ abstract class EarContract extends StockContract {
   @Test
   @Tag("proof")
   @Order(OTHER_LAYOUTS)
-  void inAPlainWarAKeyChangesNothingEither() throws IOException {
+  void aKeyDoesNotChangeResultsInAPlainWar() throws IOException {
     Stock stock = deploy(StockArchive.war("plain"));
 
     assertThat(new Differential(stock, "items").differences(Differential.longScripts(50)))
@@ -103,7 +108,7 @@ abstract class EarContract extends StockContract {
   @Test
   @Tag("proof")
   @Order(OTHER_LAYOUTS)
-  void whatAnObserverChangesBeforeTheCommitIsSaved() throws IOException {
+  void anObserversChangeBeforeTheCommitIsSaved() throws IOException {
     Stock.Shelf shelf = deploy(StockArchive.war("stamped").addClass(Stamp.class)).shelf();
 
     shelf.post("items", "", "ADD_AND_ANNOUNCE CREATED").key(shelf.name()).send();
@@ -119,12 +124,14 @@ abstract class EarContract extends StockContract {
     awaitServing("/second", "TWO_WARS").assertProtected("items");
   }
 
-  /** The check at the start would find this way to lose the filter, but it knows not all. */
+  /**
+   * Disables the startup check, to test the runtime guard for setups that the check cannot detect.
+   */
   @Test
   @Order(OTHER_LAYOUTS)
   void anOperationThatTheFilterHasNotAdmittedDoesNotRun() throws IOException {
     WebArchive war = StockArchive.war("deaf", "justonce.db.start.check=false");
-    Stock stock = deploy(StockArchive.servedBy(DeafApplication.class, war));
+    Stock stock = deploy(StockArchive.withApplication(DeafApplication.class, war));
     Stock.Shelf shelf = stock.shelf();
 
     stock.assertRejected(shelf.post("items", "/new", "").key("k"), UNSUPPORTED, "has not admitted");
@@ -136,7 +143,7 @@ abstract class EarContract extends StockContract {
   @Test
   @Tag("proof")
   @Order(BROKEN_LAYOUTS)
-  void anAnnotationThatNothingReadsStopsTheStartAndNamesTheGateway() throws IOException {
+  void theAnnotationOnAServletFailsStartupAndSuggestsTheGateway() throws IOException {
     assertDoesNotStart(
         StockArchive.export(StockArchive.war("servlet").addClass(OrderServlet.class)),
         "OrderServlet.doPost would protect nothing",

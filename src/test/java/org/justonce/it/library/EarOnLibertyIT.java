@@ -12,7 +12,7 @@ import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
 
-/** With EclipseLink. */
+/** Runs the library's EAR tests on Open Liberty, with EclipseLink. */
 @Tag("landing")
 class EarOnLibertyIT extends EarContract {
 
@@ -20,7 +20,10 @@ class EarOnLibertyIT extends EarContract {
     super(bed, ServerKind.LIBERTY);
   }
 
-  /** No interceptor reaches it: none of its changes is lost, and the log warns of the rest. */
+  /**
+   * Open Liberty applies no interceptor to such a bean. Its changes are saved, and the log warns
+   * that the library cannot see its calls.
+   */
   @Override
   void assertDeclaredBeansWork(Stock stock) {
     Stock.Shelf shelf = stock.shelf();
@@ -32,7 +35,10 @@ class EarOnLibertyIT extends EarContract {
         .contains("cannot see the calls of " + DeclaredWarehouse.class.getName());
   }
 
-  /** The server runs no initializer of an EAR's {@code lib}, so the servlet filter is missing. */
+  /**
+   * Open Liberty runs no servlet initializer from an EAR's {@code lib}, so the library's servlet
+   * filter is missing.
+   */
   @Test
   void aBodyThatWouldBeLostIsRejectedUntilTheListenerIsDeclared() {
     Stock.Shelf shelf = usual.shelf();
@@ -55,7 +61,7 @@ class EarOnLibertyIT extends EarContract {
   @Test
   @Tag("proof")
   @Order(OTHER_LAYOUTS)
-  void aSettingNamesOneOfSeveralUnits() throws IOException {
+  void aSettingSelectsOneOfSeveralPersistenceUnits() throws IOException {
     deploy(StockArchive.Ear.TWO_UNITS).assertProtected("items");
   }
 

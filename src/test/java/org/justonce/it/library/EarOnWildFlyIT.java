@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
 
-/** With Hibernate. */
+/** Runs the library's EAR tests on WildFly, with Hibernate. */
 @Tag("proof")
 class EarOnWildFlyIT extends EarContract {
 
@@ -31,7 +31,7 @@ class EarOnWildFlyIT extends EarContract {
 
   @Test
   @Order(OTHER_LAYOUTS)
-  void aPropertyNamesOneOfSeveralUnits() throws IOException {
+  void aPropertySelectsOneOfSeveralPersistenceUnits() throws IOException {
     deploy(StockArchive.Ear.TWO_UNITS).assertProtected("items");
   }
 

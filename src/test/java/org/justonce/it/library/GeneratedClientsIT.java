@@ -27,8 +27,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Clients that openapi-generator makes from the server's document compile, and place an order. The
- * examples of the documents use them.
+ * Generates Java and TypeScript clients with openapi-generator, and runs the manual's examples with
+ * them.
  */
 @Tag("proof")
 @Tag("not-per-server")
@@ -64,7 +64,7 @@ class GeneratedClientsIT {
   }
 
   @Test
-  void aClientInJavaPlacesAnOrderOnceAndNamesAnySku() throws Exception {
+  void aClientInJavaPlacesAnOrderOnceAndHandlesSpecialCharactersInASku() throws Exception {
     generate(
         "java",
         "--library",
@@ -114,10 +114,10 @@ class GeneratedClientsIT {
 
   static boolean hasNode() {
     return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-        .anyMatch(programs -> Files.isExecutable(Path.of(programs, "node")));
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "node")));
   }
 
-  /** Makes a client in the folder {@code client}. */
+  /** Generates a client into the subfolder {@code client}. */
   private void generate(String language, String... options) throws Exception {
     Path document = folder.resolve("openapi.json");
     Files.write(document, site.as(null).get("/openapi?format=JSON").send().body());
@@ -169,7 +169,7 @@ class GeneratedClientsIT {
     assertThat(site.acme().get(Api.ORDERS + "/" + ids[0]).send().status()).isEqualTo(200);
   }
 
-  /** Runs the program to its end and returns what it has printed. */
+  /** Runs a command that must succeed, and returns its output. */
   private String run(String... command) throws Exception {
     Process process =
         new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();

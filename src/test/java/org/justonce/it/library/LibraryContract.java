@@ -31,9 +31,9 @@ import org.justonce.it.rig.TestedApplication;
 import org.justonce.it.rig.WildFlyHome;
 
 /**
- * The library as somebody else uses it, on a server that has a data source and is not prepared
- * otherwise. The application {@code notes} has the tables of keys only, {@code mail} uses messages
- * too, and {@code empty} lacks everything.
+ * Tests the library in example applications, on a server that provides only data sources. The
+ * application {@code notes} has only the idempotency tables, {@code mail} also has the messaging
+ * tables, and {@code empty} has neither.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -49,22 +49,22 @@ abstract class LibraryContract implements FormCases {
 
   LibraryContract(TestBed bed, ServerKind kind) throws IOException {
     this.kind = kind;
-    String product = kind.name().toLowerCase(Locale.ROOT);
-    String keys = NotesArchive.ddl("keys") + NotesArchive.OWN_TABLE;
-    PostgresDatabase ofNotes = database(bed, "notes_" + product, keys);
-    this.notes = ofNotes.rows();
-    // as an earlier release has made it
+    String serverName = kind.name().toLowerCase(Locale.ROOT);
+    String keysDdl = NotesArchive.ddl("keys") + NotesArchive.OWN_TABLE;
+    PostgresDatabase notesDatabase = database(bed, "notes_" + serverName, keysDdl);
+    this.notes = notesDatabase.rows();
+    // simulate a table that an earlier release created
     notes.run("ALTER TABLE idempotency_record DROP COLUMN first_request");
-    this.mail = database(bed, "mail_" + product, NotesArchive.ddl("messages") + keys).rows();
-    database(bed, "empty_" + product, NotesArchive.OWN_TABLE);
+    this.mail = database(bed, "mail_" + serverName, NotesArchive.ddl("messages") + keysDdl).rows();
+    database(bed, "empty_" + serverName, NotesArchive.OWN_TABLE);
     TestedApplication application =
         TestedApplication.configuredBy(
-            NotesArchive.SOURCE.resolve(product),
+            NotesArchive.SOURCE.resolve(serverName),
             NotesArchive.write(kind, "notes", "persistence.xml"),
             "notes.war",
             NOTES);
     ServerSetup setup =
-        ServerSetup.postgres("notes-" + product, application.war(), ofNotes)
+        ServerSetup.postgres("notes-" + serverName, application.war(), notesDatabase)
             .running(application)
             .with("justonce.idempotency.cache-bytes", "0")
             .with("justonce.messages.purge-interval", "PT0.1S");
@@ -93,12 +93,12 @@ abstract class LibraryContract implements FormCases {
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     server.close();
   }
 
-  private static String unique(String beginning) {
-    return beginning + " " + UUID.randomUUID();
+  private static String unique(String prefix) {
+    return prefix + " " + UUID.randomUUID();
   }
 
   private static String keyOf(String text) {
@@ -124,7 +124,7 @@ abstract class LibraryContract implements FormCases {
     return call("POST", NOTES, draft(text)).key(keyOf(text));
   }
 
-  private long written(String text) {
+  private long noteCount(String text) {
     return notes.count("SELECT COUNT(*) FROM note WHERE text = ?", text);
   }
 
@@ -136,7 +136,7 @@ abstract class LibraryContract implements FormCases {
     assertThat(first.status()).as(first.text()).isEqualTo(201);
     assertThat(second.isReplay()).isTrue();
     assertThat(second.body()).isEqualTo(first.body());
-    assertThat(written(text)).isEqualTo(1);
+    assertThat(noteCount(text)).isEqualTo(1);
 
     Answer reused = call("POST", NOTES, draft("other")).key(keyOf(text)).send();
     assertThat(reused.summary()).isEqualTo("409 idempotency-key-reused");
@@ -166,22 +166,22 @@ abstract class LibraryContract implements FormCases {
     Outcome second = client.send(request, first.key().orElseThrow());
     assertThat(second.replayed()).isTrue();
     assertThat(second.text()).isEqualTo(first.text());
-    assertThat(written(text)).isEqualTo(1);
+    assertThat(noteCount(text)).isEqualTo(1);
   }
 
   @Test
-  void callersThatOnlyAFilterKnowsHaveKeysOfTheirOwn() {
+  void callersAuthenticatedByAFilterHaveSeparateKeys() {
     String text = unique("tea");
     assertThat(write(text).header("Writer", "ann").send().isReplay()).isFalse();
     assertThat(write(text).header("Writer", "bob").send().isReplay()).isFalse();
     assertThat(write(text).send().isReplay()).isFalse();
     assertThat(write(text).header("Writer", "ann").send().isReplay()).isTrue();
-    assertThat(written(text)).isEqualTo(3);
+    assertThat(noteCount(text)).isEqualTo(3);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"{\"text\":", "no JSON", "[1]"})
-  void malformedJsonIsRefused(String body) {
+  void malformedJsonIsRejected(String body) {
     Answer keyed = call("POST", NOTES, body).key(keyOf(unique("odd"))).send();
     assertThat(keyed.summary()).isEqualTo("400 malformed-request");
     assertThat(keyed.json().getString("keyAction")).isEqualTo("rotate");
@@ -197,39 +197,39 @@ abstract class LibraryContract implements FormCases {
     assertThat(keyed.text()).doesNotContain("pen");
     assertThat(write(text).send().isReplay()).isFalse();
     assertThat(call("POST", NOTES, draft(text)).send().summary()).isEqualTo("503 effect-unknown");
-    assertThat(written(text)).isZero();
+    assertThat(noteCount(text)).isZero();
   }
 
   @Test
-  void theApplicationsOwnRefusalsStandAndAreReplayed() {
+  void theApplicationsOwnErrorResponsesAreKeptAndReplayed() {
     String rude = unique("rude");
     assertThat(write(rude).send().text()).isEqualTo("Mind your words");
-    Answer again = write(rude).send();
-    assertThat(again.status()).isEqualTo(422);
-    assertThat(again.isReplay()).isTrue();
+    Answer replay = write(rude).send();
+    assertThat(replay.status()).isEqualTo(422);
+    assertThat(replay.isReplay()).isTrue();
 
     String lost = unique("lost");
-    assertIsNotOurs(write(lost).send(), 404);
+    assertNotAProblemResponse(write(lost).send(), 404);
     assertThat(write(lost).send().isReplay()).isTrue();
-    assertThat(written(rude) + written(lost)).isZero();
+    assertThat(noteCount(rude) + noteCount(lost)).isZero();
   }
 
   @Test
-  void errorsOfWhatIsNotProtectedAreLeftAlone() {
-    assertIsNotOurs(call("POST", UNPROTECTED, draft("broken")).key("k").send(), 500);
-    assertIsNotOurs(call("POST", UNPROTECTED, draft("lost")).send(), 404);
-    assertIsNotOurs(call("POST", "/notes/api/nothing", "").send(), 404);
-    assertIsNotOurs(call("DELETE", NOTES, "").send(), 405);
+  void errorsOfUnprotectedOperationsAreLeftAlone() {
+    assertNotAProblemResponse(call("POST", UNPROTECTED, draft("broken")).key("k").send(), 500);
+    assertNotAProblemResponse(call("POST", UNPROTECTED, draft("lost")).send(), 404);
+    assertNotAProblemResponse(call("POST", "/notes/api/nothing", "").send(), 404);
+    assertNotAProblemResponse(call("DELETE", NOTES, "").send(), 405);
     assertThat(call("POST", UNPROTECTED, "{").send().text()).doesNotContain("malformed-request");
   }
 
-  private static void assertIsNotOurs(Answer answer, int status) {
-    assertThat(answer.status()).isEqualTo(status);
-    assertThat(answer.header("Content-Type").orElse("")).doesNotContain("problem+json");
+  private static void assertNotAProblemResponse(Answer response, int status) {
+    assertThat(response.status()).isEqualTo(status);
+    assertThat(response.header("Content-Type").orElse("")).doesNotContain("problem+json");
   }
 
   @Test
-  void besideTheEntitiesOfMessagesTheApplicationStoresInstantsInItsOwnWay() {
+  void theApplicationsInstantConverterWorksAlongsideTheMessagingEntities() {
     String text = unique("stamp");
     assertThat(call("POST", "/mail/api/notes", draft(text)).send().status()).isEqualTo(201);
     assertThat(mail.count("SELECT COUNT(*) FROM note WHERE text = ? AND written > 0", text))
@@ -251,19 +251,20 @@ abstract class LibraryContract implements FormCases {
   }
 
   /**
-   * When the later application has purged, the earlier one has had its turns too. Runs before the
-   * broken applications are deployed: their purges may fail in the same log until they are refused.
+   * Once {@code mail} has purged, the purge job of {@code notes}, which started earlier, has run
+   * too. This test runs first, because the misconfigured applications of other tests may log purge
+   * failures.
    */
   @Test
   @Order(1)
-  void tablesOfMessagesArePurgedWhereTheyAreUsedAndNotMissedElsewhere() {
+  void messagingTablesArePurgedOnlyInApplicationsThatUseThem() {
     mail.run("INSERT INTO inbox VALUES ('old', 'old', '', now() - interval '1 year')");
     await().until(() -> mail.count("SELECT COUNT(*) FROM inbox WHERE consumer = 'old'") == 0);
     assertThat(server.log()).doesNotContain("old messages failed", "failed messages failed");
   }
 
   @Test
-  void anApplicationThatLacksTablesAndEntitiesDoesNotStartAndHearsOfAllAtOnce() throws IOException {
+  void startupFailsAndReportsAllMissingTablesAndEntities() throws IOException {
     server.deploy(NotesArchive.write(kind, "empty", "persistence.xml", MailResource.class));
     await()
         .atMost(AppServer.START)
@@ -277,27 +278,29 @@ abstract class LibraryContract implements FormCases {
             "lacks the entities org.justonce.messaging.InboxEntry",
             "<mapping-file>META-INF/justonce/messages.xml</mapping-file>",
             "used by " + MailResource.class.getName());
-    await().until(() -> server.log().contains(refusalOf("empty")));
+    await().until(() -> server.log().contains(startupFailureMessage("empty")));
     assertThat(server.status("/empty/api/notes")).isNotEqualTo(200);
   }
 
   @Test
-  void anApplicationThatLoadsNoServicesAndListsNotAllOfOursDoesNotStart() throws IOException {
-    server.deploy(NotesArchive.forgetful(kind));
-    await().atMost(AppServer.START).until(() -> server.log().contains(refusalOf("forgetful")));
+  void startupFailsIfDiscoveryIsOffAndALibraryProviderIsNotListed() throws IOException {
+    server.deploy(NotesArchive.withMissingProviders(kind));
+    await()
+        .atMost(AppServer.START)
+        .until(() -> server.log().contains(startupFailureMessage("forgetful")));
     assertThat(server.log()).contains("getClasses(): org.justonce.idempotency.IdempotencyFilter");
     assertThat(server.status("/forgetful/listed/notes")).isNotEqualTo(200);
   }
 
   @Test
   void anApplicationWithoutAPersistenceUnitIsToldSo() throws IOException {
-    server.deploy(NotesArchive.withoutUnit(kind));
-    await().atMost(AppServer.START).until(() -> server.log().contains(lackOfAUnit()));
+    server.deploy(NotesArchive.withoutPersistenceUnit(kind));
+    await().atMost(AppServer.START).until(() -> server.log().contains(missingUnitMessage()));
   }
 
-  /** What the log says of an application without a persistence unit. */
-  abstract String lackOfAUnit();
+  /** Returns the server's log message for an application without a persistence unit. */
+  abstract String missingUnitMessage();
 
-  /** What the server logs when the application has not started. */
-  abstract String refusalOf(String application);
+  /** Returns the server's log message for an application that failed to start. */
+  abstract String startupFailureMessage(String application);
 }

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.BuildOutput;
 
-/** What others get by the coordinates {@code justonce-layers} and {@code justonce-client}. */
+/**
+ * Tests the contents and poms of the artifacts {@code justonce-layers} and {@code justonce-client}.
+ */
 @Tag("landing")
 class LibraryJarsIT {
 
@@ -30,7 +32,7 @@ class LibraryJarsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"justonce-layers", "justonce-client"})
-  void aLibraryStandsByItself(String artifact) throws IOException {
+  void aLibraryIsSelfContained(String artifact) throws IOException {
     assertThat(LibraryPom.of(artifact).text())
         .contains("<artifactId>" + artifact + "</artifactId>")
         .doesNotContain("${", "<parent>");
@@ -50,7 +52,7 @@ class LibraryJarsIT {
   }
 
   @Test
-  void theLayersBringThreeJarsAndTheClientNone() {
+  void theLayersHaveThreeDependenciesAndTheClientHasNone() {
     LibraryPom layers = LibraryPom.of("justonce-layers");
     assertThat(layers.dependencies())
         .extracting(File::getName)
@@ -76,7 +78,7 @@ class LibraryJarsIT {
   }
 
   @Test
-  void theArchiveHasNothingThatOnlyTheLibrariesNeed() throws IOException {
+  void theWarContainsNoLibraryOnlyFiles() throws IOException {
     assertThat(entries(BuildOutput.archive()))
         .contains("WEB-INF/classes/org/justonce/platform/ThrowableMapper.class")
         .noneMatch(name -> name.matches(".*/(justonce/client|justonce/library|sql/library)/.*"));

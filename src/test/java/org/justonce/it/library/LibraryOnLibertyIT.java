@@ -9,7 +9,7 @@ import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The library on an Open Liberty with few features. */
+/** Runs the library tests on an Open Liberty with few features enabled. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("it starts its own kind of server")
@@ -21,12 +21,12 @@ class LibraryOnLibertyIT extends LibraryContract {
   }
 
   @Override
-  String lackOfAUnit() {
+  String missingUnitMessage() {
     return "Justonce cannot start. It has no persistence unit.";
   }
 
   @Override
-  String refusalOf(String application) {
+  String startupFailureMessage(String application) {
     return "CWWKZ0002E: An exception occurred while starting the application " + application;
   }
 }

@@ -8,7 +8,7 @@ import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The library on a WildFly as it is shipped: with Hibernate, and without metrics. */
+/** Runs the library tests on a default WildFly, which has Hibernate and no MicroProfile Metrics. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
@@ -19,14 +19,14 @@ class LibraryOnWildFlyIT extends LibraryContract {
     super(bed, ServerKind.WILDFLY);
   }
 
-  /** WildFly refuses it before the library can. */
+  /** WildFly rejects such an application before the library's startup check runs. */
   @Override
-  String lackOfAUnit() {
+  String missingUnitMessage() {
     return "find a persistence unit";
   }
 
   @Override
-  String refusalOf(String application) {
+  String startupFailureMessage(String application) {
     return "(\"deployment\" => \"" + application + ".war\")";
   }
 }

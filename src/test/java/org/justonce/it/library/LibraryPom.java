@@ -24,16 +24,19 @@ record LibraryPom(String text) {
     }
   }
 
-  /** The jars that it asks for, which the tests have in the same versions. */
+  /**
+   * Returns the jars of the pom's dependencies, taken from the test class path in the same
+   * versions.
+   */
   List<File> dependencies() {
     return DEPENDENCY
         .matcher(text)
         .results()
-        .map(found -> ofTheTests(found.group(1) + "-" + found.group(2) + ".jar"))
+        .map(match -> findOnClassPath(match.group(1) + "-" + match.group(2) + ".jar"))
         .toList();
   }
 
-  private static File ofTheTests(String name) {
+  private static File findOnClassPath(String name) {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(File::new)
         .filter(jar -> jar.getName().equals(name))

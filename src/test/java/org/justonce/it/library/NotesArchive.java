@@ -20,7 +20,10 @@ import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerKind;
 
-/** An application that has {@code justonce-layers}, what its pom asks for, and nothing else. */
+/**
+ * Builds WARs of the notes example, whose only libraries are {@code justonce-layers} and its
+ * dependencies.
+ */
 final class NotesArchive {
 
   static final Path SOURCE = Path.of("src/test/resources/notes");
@@ -34,7 +37,7 @@ final class NotesArchive {
     return BuildOutput.ofLibraries("justonce-layers.jar").toFile();
   }
 
-  /** The jar's DDL for {@code keys} or {@code messages}. */
+  /** Returns the library's PostgreSQL DDL for {@code keys} or {@code messages}. */
   static String ddl(String part) throws IOException {
     try (ZipFile jar = new ZipFile(library())) {
       String name = "META-INF/justonce/postgresql-" + part + ".sql";
@@ -44,12 +47,15 @@ final class NotesArchive {
   }
 
   /** Writes an archive that has the library and no persistence unit. */
-  static Path withoutUnit(ServerKind server) throws IOException {
+  static Path withoutPersistenceUnit(ServerKind server) throws IOException {
     return export(withLibrary().addClass(NotesApplication.class), server, "unitless");
   }
 
-  /** Writes an archive on the tables of {@code notes}, whose application lists its classes. */
-  static Path forgetful(ServerKind server) throws IOException {
+  /**
+   * Writes a WAR that uses the {@code notes} database and omits providers of the library from its
+   * list of JAX-RS classes.
+   */
+  static Path withMissingProviders(ServerKind server) throws IOException {
     WebArchive archive =
         withLibrary()
             .addPackages(
@@ -60,22 +66,22 @@ final class NotesArchive {
   }
 
   /**
-   * Writes an archive.
+   * Writes a WAR of the example.
    *
-   * @param name of the archive and of its data source
-   * @param unit the file that becomes its persistence.xml
+   * @param name the name of the WAR and of its data source
+   * @param persistenceXml the file to use as persistence.xml
    */
-  static Path write(ServerKind server, String name, String unit, Class<?>... more)
+  static Path write(ServerKind server, String name, String persistenceXml, Class<?>... extraClasses)
       throws IOException {
     String persistence =
-        Files.readString(SOURCE.resolve(unit)).replace("jdbc/notes", "jdbc/" + name);
+        Files.readString(SOURCE.resolve(persistenceXml)).replace("jdbc/notes", "jdbc/" + name);
     WebArchive archive =
         withLibrary()
             .addPackage(NotesApplication.class.getPackage())
-            .addClasses(more)
+            .addClasses(extraClasses)
             .addAsResource(new StringAsset(persistence), "META-INF/persistence.xml");
     if (server == ServerKind.PAYARA) {
-      // Jersey takes an interface with a path for a second resource
+      // Jersey mistakes an interface with @Path for a second resource
       archive.deleteClasses(Stamps.class, StampResource.class);
     }
     return export(archive, server, name);

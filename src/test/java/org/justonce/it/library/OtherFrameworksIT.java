@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.OwnServers;
 
-/** Where the annotation cannot work, an application does not start as if it did. */
+/**
+ * Tests that Spring Boot and Quarkus applications, in which {@code @Idempotent} cannot work, fail
+ * at startup or build time instead of running unprotected.
+ */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
@@ -24,7 +27,7 @@ class OtherFrameworksIT {
 
   @TempDir private Path folder;
 
-  private int maven(String framework, String... arguments) throws IOException {
+  private int runMaven(String framework, String... arguments) throws IOException {
     Maven.copyProject(folder, "src/test/resources/" + framework);
     List<String> all =
         new ArrayList<>(List.of("-f", "src/test/resources/" + framework + "/pom.xml"));
@@ -40,27 +43,27 @@ class OtherFrameworksIT {
   @ValueSource(booleans = {false, true})
   void springBootDoesNotStartAndNamesTheGateway(boolean lazy) throws IOException {
     Path jars = folder.resolve("jars.txt");
-    int resolved =
-        maven(
+    int mavenStatus =
+        runMaven(
             "spring",
             "org.apache.maven.plugins:maven-dependency-plugin:3.7.0:build-classpath",
             "-Dmdep.outputFile=" + jars);
-    assertThat(resolved).as(Files.readString(log())).isZero();
+    assertThat(mavenStatus).as(Files.readString(log())).isZero();
     Path classes = Files.createDirectory(folder.resolve("classes"));
-    String path =
+    String classPath =
         String.join(
             File.pathSeparator,
             classes.toString(),
             NotesArchive.library().toString(),
             Files.readString(jars));
     String shop = "src/test/resources/spring/Shop.java";
-    assertThat(jdk("javac", "-cp", path, "-d", classes.toString(), shop)).isZero();
+    assertThat(runJdkTool("javac", "-cp", classPath, "-d", classes.toString(), shop)).isZero();
 
     int status =
-        jdk(
+        runJdkTool(
             "java",
             "-cp",
-            path,
+            classPath,
             "shop.Shop",
             "--server.address=127.0.0.1",
             "--server.port=0",
@@ -72,13 +75,13 @@ class OtherFrameworksIT {
 
   @Test
   void quarkusDoesNotBuild() throws IOException {
-    int status = maven("quarkus", "package", "-Dlayers=" + NotesArchive.library());
+    int status = runMaven("quarkus", "package", "-Dlayers=" + NotesArchive.library());
 
     assertThat(log()).content().contains("Unsatisfied dependency for type org.justonce.");
     assertThat(status).isNotZero();
   }
 
-  private int jdk(String program, String... arguments) throws IOException {
+  private int runJdkTool(String program, String... arguments) throws IOException {
     ProcessBuilder command =
         new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", program).toString());
     command.command().addAll(List.of(arguments));

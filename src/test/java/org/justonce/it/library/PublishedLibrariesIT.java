@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.OwnServers;
 
-/** What {@code deploy} puts into a repository, from a copy of the sources. */
+/** Runs {@code mvn deploy} on a copy of the sources, and checks the published artifacts. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
 class PublishedLibrariesIT {
 
-  private static final String HOME = "https://example.org/justonce";
+  private static final String PROJECT_URL = "https://example.org/justonce";
 
   @TempDir private static Path folder;
 
@@ -44,41 +44,42 @@ class PublishedLibrariesIT {
                 log,
                 "deploy",
                 "-DskipTests",
-                "-Drelease.url=" + HOME,
+                "-Drelease.url=" + PROJECT_URL,
                 "-DaltDeploymentRepository=folder::" + folder.resolve("repository").toUri(),
-                // nothing goes into the repository of whoever runs the tests
+                // keep the developer's local Maven repository untouched
                 "-Dmaven.install.skip",
                 "-DlocalRepositoryPath=" + folder.resolve("installed")));
 
     assertThat(status).as(Files.readString(log)).isZero();
   }
 
-  private static Path published(String artifact, String ending) throws IOException {
+  private static Path published(String artifact, String suffix) throws IOException {
     try (Stream<Path> files = Files.walk(folder.resolve("repository/org/justonce/" + artifact))) {
       return files
-          .filter(file -> file.getFileName().toString().matches(artifact + "-[0-9.]+" + ending))
+          .filter(file -> file.getFileName().toString().matches(artifact + "-[0-9.]+" + suffix))
           .findFirst()
-          .orElseThrow(() -> new AssertionError(artifact + " has no " + ending));
+          .orElseThrow(() -> new AssertionError(artifact + " has no " + suffix));
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"justonce-layers", "justonce-client"})
   void aLibraryHasAllThatMavenCentralDemandsButSignatures(String artifact) throws IOException {
-    for (String ending : List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar")) {
+    for (String suffix : List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar")) {
       for (String checksum : List.of("", ".md5", ".sha1")) {
-        assertThat(published(artifact, ending + checksum)).isNotEmptyFile();
+        assertThat(published(artifact, suffix + checksum)).isNotEmptyFile();
       }
     }
     assertThat(published(artifact, ".pom"))
         .content()
-        .contains("<name>", "<description>", "<license>", "<developer>", "<url>" + HOME + "</url>")
-        .contains("<connection>scm:git:" + HOME + "</connection>")
+        .contains(
+            "<name>", "<description>", "<license>", "<developer>", "<url>" + PROJECT_URL + "</url>")
+        .contains("<connection>scm:git:" + PROJECT_URL + "</connection>")
         .doesNotContain("${");
   }
 
   @Test
-  void theJavadocLeadsWithTheSupportedTypesAndMarksAllOthers() throws IOException {
+  void theJavadocOverviewListsTheSupportedTypesAndAllOthersAreMarkedInternal() throws IOException {
     Set<String> unmarked = new TreeSet<>();
     String overview;
     try (FileSystem javadoc =

@@ -33,7 +33,10 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TicketsArchive;
 
-/** What callers of another application are told when an operation has sold and then failed. */
+/**
+ * Tests the error responses of an application that uses the SDK, when an operation fails after it
+ * has written a ticket sale.
+ */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -65,7 +68,7 @@ class SdkFailuresIT {
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     server.close();
   }
 
@@ -84,7 +87,7 @@ class SdkFailuresIT {
     return (keyed ? call.key(holder) : call).send();
   }
 
-  private long tickets(String holder) {
+  private long ticketCount(String holder) {
     return database.rows().count("SELECT COUNT(*) FROM ticket WHERE holder = ?", holder);
   }
 
@@ -93,35 +96,38 @@ class SdkFailuresIT {
         .flatMap(till -> Stream.of(Failure.values()).map(failure -> Arguments.of(till, failure)));
   }
 
-  /** Nothing undoes what such a request has done, wherever it was done. */
+  /**
+   * Without an idempotency key, the sale has committed before the failure, in every transaction
+   * mode.
+   */
   @ParameterizedTest
   @MethodSource("failedSales")
-  void withoutAKeyASaleThatFailedLateIsNotToBeSentAgain(Till till, Failure failure) {
+  void withoutAKeyAFailureAfterTheSaleIsNotRetryable(Till till, Failure failure) {
     String holder = UUID.randomUUID().toString();
-    Answer answer = sell(till, failure, holder, false);
-    assertThat(tickets(holder)).isEqualTo(1);
-    assertIsUnknown(answer);
+    Answer response = sell(till, failure, holder, false);
+    assertThat(ticketCount(holder)).isEqualTo(1);
+    assertEffectUnknown(response);
   }
 
-  private static void assertIsUnknown(Answer answer) {
-    assertThat(answer.summary()).isEqualTo("503 effect-unknown");
-    assertThat(answer.json().getBoolean("retryable")).isFalse();
-    assertThat(answer.header("Retry-After")).isEmpty();
+  private static void assertEffectUnknown(Answer response) {
+    assertThat(response.summary()).isEqualTo("503 effect-unknown");
+    assertThat(response.json().getBoolean("retryable")).isFalse();
+    assertThat(response.header("Retry-After")).isEmpty();
   }
 
-  /** With a key the layer's transaction is undone, and only what has joined it. */
+  /** With a key, the sale is rolled back only if it joined the idempotency filter's transaction. */
   @ParameterizedTest
   @MethodSource("failedSales")
-  void withAKeyASaleIsToBeSentAgainIfItWasUndone(Till till, Failure failure) {
+  void withAKeyAFailureIsRetryableOnlyIfTheSaleWasRolledBack(Till till, Failure failure) {
     String holder = UUID.randomUUID().toString();
-    Answer answer = sell(till, failure, holder, true);
+    Answer response = sell(till, failure, holder, true);
     if (till == Till.JOINED) {
-      assertThat(tickets(holder)).isZero();
-      assertThat(answer.json().getBoolean("retryable")).isTrue();
-      assertThat(answer.json().getString("keyAction")).isEqualTo("reuse");
+      assertThat(ticketCount(holder)).isZero();
+      assertThat(response.json().getBoolean("retryable")).isTrue();
+      assertThat(response.json().getString("keyAction")).isEqualTo("reuse");
     } else {
-      assertThat(tickets(holder)).isEqualTo(1);
-      assertIsUnknown(answer);
+      assertThat(ticketCount(holder)).isEqualTo(1);
+      assertEffectUnknown(response);
     }
   }
 }

@@ -25,7 +25,10 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** An application whose effects send by JMS. At {@code /justonce} its data source is not XA. */
+/**
+ * Tests an application whose effects use two transactional resources, the database and JMS. The
+ * deployment at {@code /justonce} has a data source without XA.
+ */
 @Tag("proof")
 @Tag("not-per-server")
 @OwnServers
@@ -54,7 +57,7 @@ abstract class SecondResourceContract implements FormCases {
     return NotesArchive.write(kind, name, "persistence-with-messages.xml", PostResource.class);
   }
 
-  /** On a server that is set up as for Justonce itself. */
+  /** Starts the application on a server with the configuration of Justonce itself. */
   final void launch(TestBed bed, ServerKind kind) throws IOException {
     ServerSetup setup = ServerSetup.postgres(database.name(), archive(kind, "justonce"), database);
     broker = bed.keep(BrokerProcess.startAsEmbedded(setup));
@@ -73,7 +76,7 @@ abstract class SecondResourceContract implements FormCases {
   }
 
   @AfterAll
-  void end() {
+  void close() {
     server.close();
     if (broker != null) {
       broker.close();
@@ -87,11 +90,11 @@ abstract class SecondResourceContract implements FormCases {
         .replacing("Content-Type", "text/plain");
   }
 
-  final long notes(String text) {
+  final long noteCount(String text) {
     return database.rows().count("SELECT COUNT(*) FROM note WHERE text = ?", text);
   }
 
-  final String messages(String text) {
+  final String queuedMessageCount(String text) {
     return new Api(server, null).get("/justonce/api/post/" + text).send().text();
   }
 
@@ -99,14 +102,15 @@ abstract class SecondResourceContract implements FormCases {
   @ValueSource(strings = {"/post", "/post/inbox"})
   void withoutXaNothingTakesEffectAndTheLogSaysWhatToChange(String path) {
     String text = UUID.randomUUID().toString();
-    int logged = server.log().length();
+    int logOffset = server.log().length();
 
     assertThat(post(path, text).key(text).send().status()).isEqualTo(500);
 
-    assertThat(notes(text)).isZero();
-    assertThat(messages(text)).isEqualTo("0");
+    assertThat(noteCount(text)).isZero();
+    assertThat(queuedMessageCount(text)).isEqualTo("0");
     await()
         .untilAsserted(
-            () -> assertThat(server.log().substring(logged)).contains("Make the data source XA"));
+            () ->
+                assertThat(server.log().substring(logOffset)).contains("Make the data source XA"));
   }
 }

@@ -20,14 +20,17 @@ import org.justonce.it.rig.TcpProxy;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestedApplication;
 
-/** With Open Liberty's defaults and its own broker. At {@code /notes} the data source is XA. */
+/**
+ * Tests effects that use both the database and JMS, on Open Liberty with its defaults and its own
+ * broker. An additional deployment at {@code /notes} has an XA data source.
+ */
 class SecondResourceOnLibertyIT extends SecondResourceContract {
 
-  private final TcpProxy wire;
+  private final TcpProxy databaseProxy;
 
   SecondResourceOnLibertyIT(TestBed bed) throws IOException {
     super(bed, ServerKind.LIBERTY);
-    wire = bed.keep(TcpProxy.to(database.port()));
+    databaseProxy = bed.keep(TcpProxy.to(database.port()));
     TestedApplication application =
         TestedApplication.configuredBy(
             NotesArchive.SOURCE.resolve("xa"),
@@ -36,7 +39,8 @@ class SecondResourceOnLibertyIT extends SecondResourceContract {
             "/notes/api/notes");
     server =
         bed.launch(
-            ServerSetup.postgres(database.name(), application.war(), database.through(wire.port()))
+            ServerSetup.postgres(
+                    database.name(), application.war(), database.through(databaseProxy.port()))
                 .running(application),
             ServerKind.LIBERTY);
     awaitServing("/notes");
@@ -44,7 +48,7 @@ class SecondResourceOnLibertyIT extends SecondResourceContract {
     awaitServing("/justonce");
   }
 
-  private Call withXa(String path, String text) {
+  private Call postToXaApplication(String path, String text) {
     return new Api(server, null)
         .post("/notes/api" + path, text)
         .replacing("Content-Type", "text/plain");
@@ -56,33 +60,33 @@ class SecondResourceOnLibertyIT extends SecondResourceContract {
     "/post, COMMIT PREPARED",
     "/post/inbox, COMMIT PREPARED"
   })
-  void withXaAKillDuringTheCommitLosesAndDoublesNothing(String path, String step) {
+  void withXaAKillDuringTheCommitLosesAndDoublesNothing(String path, String statement) {
     String text = UUID.randomUUID().toString();
-    wire.holdAfter(step.getBytes(UTF_8), 1);
-    CompletableFuture<Answer> first = withXa(path, text).key(text).sendAsync();
-    await().until(wire::isHeld);
+    databaseProxy.holdAfter(statement.getBytes(UTF_8), 1);
+    CompletableFuture<Answer> first = postToXaApplication(path, text).key(text).sendAsync();
+    await().until(databaseProxy::isHeld);
 
     server.kill();
     await().until(first::isCompletedExceptionally);
-    wire.release();
+    databaseProxy.release();
     server.launch();
     awaitServing("/notes");
     awaitServing("/justonce");
 
-    await().until(() -> withXa(path, text).key(text).send().status() == 204);
-    await().untilAsserted(() -> assertThat(messages(text)).isEqualTo("1"));
-    assertThat(notes(text)).isOne();
+    await().until(() -> postToXaApplication(path, text).key(text).send().status() == 204);
+    await().untilAsserted(() -> assertThat(queuedMessageCount(text)).isEqualTo("1"));
+    assertThat(noteCount(text)).isOne();
     assertThat(database.rows().count("SELECT COUNT(*) FROM pg_prepared_xacts")).isZero();
   }
 
   @Test
-  void objectMessagesAreTakenOnceByTheApplicationsOwnId() {
+  void objectMessagesAreDeduplicatedByTheApplicationsOwnId() {
     String text = UUID.randomUUID().toString();
     for (String path : List.of("/post", "/post", "/post/take", "/post/take")) {
-      assertThat(withXa(path, text).send().status()).isEqualTo(204);
+      assertThat(postToXaApplication(path, text).send().status()).isEqualTo(204);
     }
 
-    assertThat(notes("took " + text)).isOne();
+    assertThat(noteCount("took " + text)).isOne();
     assertThat(database.rows().count("SELECT COUNT(*) FROM message_failure")).isZero();
     assertThat(server.log())
         .containsPattern("to taker failed: .*The message (has no id|is not a text)");

@@ -16,40 +16,50 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Rows;
 
 /**
- * One deployment of the application {@code stock}.
+ * A test client for one deployment of the stock example.
  *
- * @param root its context root
+ * @param root the deployment's context root
  */
 record Stock(AppServer server, Rows rows, String root) {
 
-  /** The rows of one test. It begins with the items {@code first} and {@code taken}. */
+  /**
+   * The items of one test. A new shelf holds two items, named "first" and "taken".
+   *
+   * @param first the id of the item named "first"
+   */
   record Shelf(Stock stock, String name, String first) {
 
-    /** An operation, as {@code items} and {@code /new}. */
+    /**
+     * Returns a POST for this shelf, for example to resource {@code items} and operation {@code
+     * /new}.
+     */
     Call post(String resource, String operation, String body) {
       return stock.post("/%s/%s%s?first=%s".formatted(resource, name, operation, first), body);
     }
 
-    /** To a channel of {@code EffectResource}; the empty one is its protected operation. */
+    /**
+     * Returns a POST to {@code EffectResource}. An empty channel selects its idempotent operation.
+     */
     Call postEffect(String channel, String script, Mishap mishap) {
       return stock.post(
           "/effects/%s%s?first=%s&mishap=%s".formatted(name, channel, first, mishap), script);
     }
 
-    /** To an operation that reads the form from the servlet request. */
+    /** Returns a POST to the operation that reads a form from the servlet request. */
     Call postForm() {
       return post("items", "/form", "name=tea")
           .key(name)
           .replacing("Content-Type", "application/x-www-form-urlencoded");
     }
 
-    /** Each as its name, version and secret. */
+    /** Returns one line for each item, with its name, version and secret. */
     List<String> items() {
       return stock.rows.run(
           "SELECT concat_ws(' ', name, version, secret) FROM item WHERE shelf = ? ORDER BY name",
           name);
     }
 
+    /** Returns the number of items added since the shelf was created. */
     int added() {
       return items().size() - UNTOUCHED.size();
     }
@@ -82,7 +92,7 @@ record Stock(AppServer server, Rows rows, String root) {
     return call("POST", path, body).header("Content-Type", "text/plain");
   }
 
-  /** The body of the response; empty while the server does not respond. */
+  /** Returns the response body, or an empty string if the server does not respond. */
   String get(String path) {
     try {
       return call("GET", path, "").send().text();
@@ -99,18 +109,21 @@ record Stock(AppServer server, Rows rows, String root) {
         HttpRequest.BodyPublishers.ofString(body));
   }
 
-  /** Sends a request that must be rejected for good, with a line in the log. */
-  void assertRejected(Call call, String summary, String logged) {
+  /** Sends a request, and asserts a non-retryable rejection and a log message. */
+  void assertRejected(Call call, String summary, String logMessage) {
     int before = server.log().length();
 
     Answer response = call.send();
 
     assertThat(response.summary()).as(response.text()).isEqualTo(summary);
     assertThat(response.json().getBoolean("retryable")).isFalse();
-    await().untilAsserted(() -> assertThat(server.log().substring(before)).contains(logged));
+    await().untilAsserted(() -> assertThat(server.log().substring(before)).contains(logMessage));
   }
 
-  /** Sends 32 equal requests at once, and asserts that they make one row and get one response. */
+  /**
+   * Sends 32 identical requests at once, and asserts that they add one row and that a retry is
+   * replayed.
+   */
   void assertProtected(String resource) {
     Shelf shelf = shelf();
     List<CompletableFuture<Answer>> responses =
@@ -126,7 +139,7 @@ record Stock(AppServer server, Rows rows, String root) {
     assertThat(shelf.post(resource, "/new", "").key(shelf.name()).send().isReplay()).isTrue();
   }
 
-  /** Sends 32 equal messages, and asserts that they make one row and one event. */
+  /** Sends 32 identical messages, and asserts that they add one row and one event. */
   void assertDeduplicated() {
     Shelf shelf = shelf();
     int before = Integer.parseInt(get("/mail"));

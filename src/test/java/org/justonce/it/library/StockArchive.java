@@ -23,7 +23,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerKind;
 
-/** Packs the application {@code stock} and {@code justonce-layers} in several ways. */
+/** Packages the stock example and {@code justonce-layers} in different EAR and WAR layouts. */
 final class StockArchive {
 
   static final Path SOURCE = Path.of("src/test/resources/stock");
@@ -38,25 +38,28 @@ final class StockArchive {
   private static final String SETTINGS = "META-INF/microprofile-config.properties";
   private static final String TOPIC = "justonce.outbox.topic=events";
 
-  /** What is inside an EAR. */
+  /** The layout of an EAR. */
   enum Ear {
-    /** The library in {@code lib}, the persistence unit in the EJB jar. */
+    /** The library is in {@code lib}, and the persistence unit is in the EJB jar. */
     USUAL,
-    /** The same, and no module's annotations are read. */
+    /**
+     * Like {@link #USUAL}, but with metadata-complete descriptors, so that annotations are not
+     * scanned.
+     */
     METADATA_COMPLETE,
     /** The library is an EJB module. */
     LIBRARY_AS_MODULE,
-    /** As usual, with a second persistence unit. */
+    /** Like {@link #USUAL}, with a second persistence unit. */
     TWO_UNITS,
-    /** As usual, with a second WAR at {@code /second}. */
+    /** Like {@link #USUAL}, with a second WAR at {@code /second}. */
     TWO_WARS,
-    /** As usual, without the WAR. */
+    /** Like {@link #USUAL}, without the WAR. */
     LISTENERS_ONLY
   }
 
   private StockArchive() {}
 
-  /** Serves at {@code /stock}. */
+  /** Writes an EAR whose WAR has the context root {@code /stock}. */
   static Path ear(Ear layout, ServerKind server) throws IOException {
     boolean twoUnits = layout == Ear.TWO_UNITS;
     JavaArchive beans =
@@ -80,7 +83,7 @@ final class StockArchive {
     if (layout == Ear.METADATA_COMPLETE) {
       beans.addClasses(DeclaredWarehouse.class, DeclaredListener.class);
       beans.addAsManifestResource(new StringAsset(text("ejb-jar.xml")), "ejb-jar.xml");
-      complete(web, server, text("listener.xml"));
+      makeMetadataComplete(web, server, text("listener.xml"));
     }
     if (layout == Ear.LIBRARY_AS_MODULE) {
       ear.addAsModule(NotesArchive.library());
@@ -106,7 +109,7 @@ final class StockArchive {
     return export(ear.setApplicationXML(new StringAsset(application)), "stock.ear");
   }
 
-  /** All in one WAR, without listeners. */
+  /** Returns the example as a single WAR, without its JMS listeners. */
   static WebArchive war(String name, String... settings) throws IOException {
     return ShrinkWrap.create(WebArchive.class, name + ".war")
         .merge(NotesArchive.withLibrary())
@@ -116,13 +119,16 @@ final class StockArchive {
         .addAsResource(settings(name, settings), SETTINGS);
   }
 
-  /** With another application in place of the one that lists nothing. */
-  static WebArchive servedBy(Class<?> application, WebArchive war) {
+  /** Replaces {@link StockApplication} with another JAX-RS application class. */
+  static WebArchive withApplication(Class<?> application, WebArchive war) {
     return war.deleteClass(StockApplication.class).addClass(application);
   }
 
-  /** With a descriptor that says all, and so with a list of classes. */
-  static WebArchive complete(WebArchive war, ServerKind server, String more) {
+  /**
+   * Adds a metadata-complete web.xml, and the application with an explicit class list that it
+   * requires.
+   */
+  static WebArchive makeMetadataComplete(WebArchive war, ServerKind server, String extras) {
     String dispatcher =
         server == ServerKind.WILDFLY
             ? "<servlet-class>org.jboss.resteasy.plugins.server.servlet.HttpServlet30Dispatcher</servlet-class>"
@@ -135,7 +141,7 @@ final class StockArchive {
         </servlet>
         <servlet-mapping><servlet-name>%1$s</servlet-name><url-pattern>/api/*</url-pattern></servlet-mapping>"""
             .formatted(ListingApplication.class.getName(), dispatcher);
-    return servedBy(ListingApplication.class, war).setWebXML(webXml(true, servlet + more));
+    return withApplication(ListingApplication.class, war).setWebXML(webXml(true, servlet + extras));
   }
 
   static StringAsset webXml(boolean complete, String elements) {
@@ -146,8 +152,8 @@ final class StockArchive {
             .formatted(complete, elements));
   }
 
-  private static StringAsset settings(String layout, String... more) {
-    return new StringAsset("stock.layout=" + layout + "\n" + String.join("\n", more));
+  private static StringAsset settings(String layout, String... extras) {
+    return new StringAsset("stock.layout=" + layout + "\n" + String.join("\n", extras));
   }
 
   static String text(String file) throws IOException {

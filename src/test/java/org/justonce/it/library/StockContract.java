@@ -36,8 +36,8 @@ import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TestedApplication;
 
 /**
- * The library in an application of ordinary code, on one server. The tests of {@link #usual} come
- * first, since another EAR takes its place.
+ * Tests on one server that the library protects the stock example without changing its behaviour.
+ * The tests of the default deployment run first, because other layouts replace that deployment.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -54,7 +54,7 @@ abstract class StockContract {
   final PostgresDatabase database;
   AppServer server;
 
-  /** The archive as most would pack it for this server. */
+  /** The deployment in the most common layout for this server. */
   Stock usual;
 
   StockContract(TestBed bed, String name) throws IOException {
@@ -63,7 +63,7 @@ abstract class StockContract {
     database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + ddl);
   }
 
-  /** With the files of that folder of the application's resources. */
+  /** Returns a server setup with the configuration in this subfolder of the example's resources. */
   final ServerSetup setup(String folder, Path archive) {
     String fileName = archive.getFileName().toString();
     return ServerSetup.postgres("stock-" + folder, archive, database)
@@ -86,7 +86,7 @@ abstract class StockContract {
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     server.close();
   }
 
@@ -102,21 +102,24 @@ abstract class StockContract {
   }
 
   @Test
-  void aKeyChangesNothingButTheRepetition() {
+  void aKeyDoesNotChangeTheResultOfShortOperations() {
     assertThat(new Differential(usual, "items").differences(Differential.shortScripts())).isEmpty();
     assertThat(server.log()).doesNotContain("cannot see the calls");
   }
 
   @Test
   @Tag("proof")
-  void aKeyChangesNothingInLongerOperations() {
+  void aKeyDoesNotChangeTheResultOfLongerOperations() {
     int count = Integer.getInteger("differential.scripts", 400);
 
     assertThat(new Differential(usual, "items").differences(Differential.longScripts(count)))
         .isEmpty();
   }
 
-  /** Before its first bean such an operation may count on the transaction of the key. */
+  /**
+   * Each script starts with a bean call, because before its first bean call such an operation may
+   * rely on the idempotency filter's transaction.
+   */
   @Test
   @Tag("proof")
   void aKeyChangesNothingInAnOperationThatRequiresIt() {
@@ -136,14 +139,14 @@ abstract class StockContract {
     "items, /late-insert, '', 204, before \\d changed",
     "manual, /joined-transaction, '', 204, joined \\d changed"
   })
-  void anOperationThatCountsOnTheTransactionOfTheKeyLosesNoChange(
-      String resource, String operation, String script, int status, String saved) {
+  void anOperationThatReliesOnTheFiltersTransactionLosesNoChange(
+      String resource, String operation, String script, int status, String expectedRow) {
     Stock.Shelf shelf = usual.shelf();
 
     Answer response = shelf.post(resource, operation, script).key(shelf.name()).send();
 
     assertThat(response.status()).as(response.text()).isEqualTo(status);
-    assertThat(shelf.items()).anyMatch(item -> item.matches(saved));
+    assertThat(shelf.items()).anyMatch(item -> item.matches(expectedRow));
   }
 
   @ParameterizedTest
@@ -155,7 +158,7 @@ abstract class StockContract {
     "detached title merge, new story",
     "detached title merge bean, new story"
   })
-  void lazyAndConvertedAttributesDoNotKeepAChangeFromBeingSaved(String steps, String saved) {
+  void lazyAndConvertedAttributesDoNotKeepAChangeFromBeingSaved(String steps, String expectedRow) {
     Stock.Shelf shelf = usual.shelf();
     usual.rows().run("INSERT INTO sign VALUES (?, 'title', 'story', 'red')", shelf.name());
     usual.rows().run("INSERT INTO sign_text VALUES (?, 'en', 'tea')", shelf.name());
@@ -169,7 +172,7 @@ abstract class StockContract {
                 .run(
                     "SELECT concat_ws(' ', title, story, colour, text) FROM sign JOIN sign_text USING (shelf) WHERE shelf = ?",
                     shelf.name()))
-        .containsExactly(saved + " red tea");
+        .containsExactly(expectedRow + " red tea");
     assertThat(server.log()).doesNotContain("changed Sign.");
   }
 
@@ -184,7 +187,7 @@ abstract class StockContract {
 
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-  void aDoomedOperationIsNoSuccessThoughAnInterceptorSendsEarly(Mishap mishap) {
+  void aRolledBackOperationReportsFailureEvenIfAnInterceptorWritesEarly(Mishap mishap) {
     Stock.Shelf shelf = usual.shelf();
 
     Answer response =
@@ -237,16 +240,17 @@ abstract class StockContract {
   }
 
   @Test
-  void aRetryGetsTheCodingThatItAcceptsAndNoSecret() {
+  void aReplayUsesTheRetrysContentEncodingAndOmitsSecrets() {
     Stock.Shelf shelf = usual.shelf();
     Call call = shelf.post("effects", "/secret", "").key(shelf.name());
 
     byte[] first = Gzip.unpack(call.replacing("Rewrite", "Coder.GZIP Usual.PREFIX").send().body());
     Answer retry = call.replacing("Rewrite", "Usual.PREFIX").send();
 
-    String shown = new String(first, StandardCharsets.UTF_8);
-    assertThat(shown).startsWith("nonce-").contains("hush");
-    assertThat(retry.text()).isEqualTo(shown.replace("\"hush\"", "null").replace("false", "true"));
+    String firstBody = new String(first, StandardCharsets.UTF_8);
+    assertThat(firstBody).startsWith("nonce-").contains("hush");
+    assertThat(retry.text())
+        .isEqualTo(firstBody.replace("\"hush\"", "null").replace("false", "true"));
     assertThat(retry.header("Content-Encoding")).isEmpty();
   }
 
@@ -268,19 +272,19 @@ abstract class StockContract {
     "manual, /own-transaction, '', it uses a UserTransaction",
     "items, /no-transaction, '', forbids a transaction"
   })
-  void whatAKeyWouldChangeIsRejectedAndTheLogSaysWhatToChange(
-      String resource, String operation, String script, String logged) {
+  void anOperationThatAKeyWouldAlterIsRejectedAndTheLogExplainsTheFix(
+      String resource, String operation, String script, String logMessage) {
     Stock.Shelf shelf = usual.shelf();
 
     usual.assertRejected(
-        shelf.post(resource, operation, script).key(shelf.name()), UNSUPPORTED, logged);
+        shelf.post(resource, operation, script).key(shelf.name()), UNSUPPORTED, logMessage);
 
     assertThat(shelf.items()).isEqualTo(Stock.UNTOUCHED);
     assertThat(shelf.post(resource, operation, script).send().status()).isBetween(200, 204);
   }
 
   @Test
-  void anOperationThatCommitsTheTransactionOfTheKeyIsNotToBeSentAgain() {
+  void anOperationThatCommitsTheFiltersTransactionIsNotRetryable() {
     Stock.Shelf shelf = usual.shelf();
     Call call = shelf.post("manual", "/any-transaction", "").key(shelf.name());
 
@@ -291,7 +295,7 @@ abstract class StockContract {
   }
 
   @Test
-  void anOperationMayCountOnTheTransactionOfTheKey() {
+  void anOperationMayRelyOnTheFiltersTransaction() {
     Stock.Shelf shelf = usual.shelf();
 
     for (String operation : List.of("/direct-insert", "/direct-update")) {
@@ -311,16 +315,16 @@ abstract class StockContract {
     Function<String, Answer> send =
         user -> shelf.post("items", "/new", "").key(shelf.name()).header(header, user).send();
 
-    String ofAnn = send.apply("ann").text();
+    String annsResponse = send.apply("ann").text();
 
-    assertThat(send.apply("bob").text()).isNotEqualTo(ofAnn);
+    assertThat(send.apply("bob").text()).isNotEqualTo(annsResponse);
     assertThat(send.apply("nobody").status()).isEqualTo(403);
-    assertThat(send.apply("ann").text()).isEqualTo(ofAnn);
+    assertThat(send.apply("ann").text()).isEqualTo(annsResponse);
     assertThat(shelf.added()).isEqualTo(2);
   }
 
   @Test
-  void aLoginBehindTheLayerIsRejected() {
+  void aLoginFilterThatRunsAfterTheIdempotencyFilterIsRejected() {
     Stock.Shelf shelf = usual.shelf();
 
     usual.assertRejected(

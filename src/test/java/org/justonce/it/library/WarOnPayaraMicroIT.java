@@ -13,7 +13,10 @@ import org.justonce.it.rig.PayaraMicroHome;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 
-/** On Jakarta EE 11, with Jersey, which is told to scan the application's package alone. */
+/**
+ * Runs the stock example's tests on Payara Micro (Jakarta EE 11), with Jersey configured to scan
+ * only the application's package.
+ */
 @Tag("proof")
 class WarOnPayaraMicroIT extends StockContract {
 
@@ -36,7 +39,7 @@ class WarOnPayaraMicroIT extends StockContract {
   }
 
   @AfterAll
-  void endBroker() {
+  void stopServerAndBroker() {
     server.close();
     broker.close();
   }

@@ -1,2 +1,2 @@
-/** The libraries in other applications, and clients of the API. */
+/** Tests of the libraries inside other applications, and of API clients. */
 package org.justonce.it.library;

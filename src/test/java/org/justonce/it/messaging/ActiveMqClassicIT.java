@@ -39,7 +39,10 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.messaging.PausedRedrive;
 
-/** The product on ActiveMQ Classic, both configured by the documented files. */
+/**
+ * Tests Justonce with ActiveMQ Classic as its broker. Both use the configuration files from the
+ * manual.
+ */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -54,7 +57,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
   private final BrokerProcess broker;
   private final ConnectionFactory client;
   private final Site site;
-  private final Set<String> seen = new HashSet<>();
+  private final Set<String> seenEventIds = new HashSet<>();
 
   ActiveMqClassicIT(TestBed bed) throws IOException, ReflectiveOperationException {
     broker = bed.keep(BrokerProcess.startClassic());
@@ -74,23 +77,23 @@ class ActiveMqClassicIT implements RequestReplyContract {
   }
 
   @AfterAll
-  void end() {
+  void close() {
     site.server().close();
     broker.close();
   }
 
   @Test
   void aMessageSentTwicePaysOnceAndTheEventsArriveInOrder() {
-    try (JMSContext jms = as("subscriber")) {
+    try (JMSContext jms = connectAs("subscriber")) {
       JMSConsumer events = jms.createConsumer(jms.createTopic("justonce.order-events"));
       String order = site.acme().newOrder();
       String payment = Settlement.of(order).asEvent();
       Metrics before = Metrics.of(site);
-      send(order, payment);
-      send(order, payment);
+      sendPayment(order, payment);
+      sendPayment(order, payment);
 
-      assertThat(next(events, order)).contains("\"order.placed\"");
-      assertThat(next(events, order)).contains("\"order.paid\"");
+      assertThat(nextEvent(events, order)).contains("\"order.placed\"");
+      assertThat(nextEvent(events, order)).contains("\"order.paid\"");
       await()
           .until(
               () ->
@@ -112,21 +115,21 @@ class ActiveMqClassicIT implements RequestReplyContract {
   }
 
   @Test
-  void theLimitOfATextHolds() throws JMSException {
-    assertThatTheLimitOfATextHolds();
+  void oversizedMessagesAreRejected() throws JMSException {
+    assertOversizedMessagesAreRejected();
   }
 
   @Test
-  void anOrderByMessageIsAnsweredOnALastingAndOnATemporaryQueue() throws JMSException {
-    try (JMSContext jms = as("partner")) {
-      for (Queue answers :
+  void anOrderMessageGetsItsReplyOnAPermanentOrATemporaryQueue() throws JMSException {
+    try (JMSContext jms = connectAs("partner")) {
+      for (Queue replyQueue :
           List.of(jms.createQueue("answers.partner"), jms.createTemporaryQueue())) {
-        JMSConsumer consumer = jms.createConsumer(answers);
-        String id = order(jms, answers);
+        JMSConsumer consumer = jms.createConsumer(replyQueue);
+        String id = sendOrder(jms, replyQueue);
 
-        Message answer = consumer.receive(PATIENCE_MS);
-        assertThat(answer.getIntProperty("status")).isEqualTo(201);
-        assertThat(answer.getJMSCorrelationID()).isEqualTo(id);
+        Message reply = consumer.receive(PATIENCE_MS);
+        assertThat(reply.getIntProperty("status")).isEqualTo(201);
+        assertThat(reply.getJMSCorrelationID()).isEqualTo(id);
       }
     }
   }
@@ -139,28 +142,28 @@ class ActiveMqClassicIT implements RequestReplyContract {
         "DLQ.mine",
         "*.orders"
       })
-  void anAnswerGoesToNoQueueOfTheApplication(String name) {
-    try (JMSContext jms = as("partner")) {
-      String id = order(jms, jms.createQueue(name));
+  void aReplyIsNeverSentToOneOfTheApplicationsQueues(String name) {
+    try (JMSContext jms = connectAs("partner")) {
+      String id = sendOrder(jms, jms.createQueue(name));
 
-      await().until(() -> dead(id, ORDERS).size() == 1);
-      assertThat(dead(id, ORDERS).toString()).contains("JMSReplyTo must name one queue");
+      await().until(() -> deadLetters(id, ORDERS).size() == 1);
+      assertThat(deadLetters(id, ORDERS).toString()).contains("JMSReplyTo must name one queue");
     }
   }
 
   @Test
-  void messagesThatFailAreKeptBesideGoodOnesAndPayWhenTheyAreSentAgain() {
+  void failingMessagesDoNotBlockOthersAndTakeEffectAfterARedrive() {
     site.rows().run("ALTER TABLE payment ADD CONSTRAINT broken CHECK (provider <> 'broken')");
-    List<String> failing = orders(6);
-    List<String> good = orders(6);
+    List<String> failing = placeOrders(6);
+    List<String> good = placeOrders(6);
     for (int i = 0; i < failing.size(); i++) {
-      send(failing.get(i), Settlement.of(failing.get(i)).withProvider("broken").asEvent());
-      send(good.get(i), Settlement.of(good.get(i)).asEvent());
+      sendPayment(failing.get(i), Settlement.of(failing.get(i)).withProvider("broken").asEvent());
+      sendPayment(good.get(i), Settlement.of(good.get(i)).asEvent());
     }
     awaitPaidOnce(good);
     for (String id : failing) {
-      await("dead " + id).until(() -> dead(id, PaymentQueue.RESULTS).size() == 1);
-      assertThat(dead(id, ORDERS)).isEmpty();
+      await("dead " + id).until(() -> deadLetters(id, PaymentQueue.RESULTS).size() == 1);
+      assertThat(deadLetters(id, ORDERS)).isEmpty();
       assertThat(
               site.rows()
                   .run("SELECT delivery_count FROM message_failure WHERE message_id = ?", id))
@@ -170,15 +173,15 @@ class ActiveMqClassicIT implements RequestReplyContract {
     site.rows().run("ALTER TABLE payment DROP CONSTRAINT broken");
     for (String id : failing) {
       assertThat(redrive(id).status()).isEqualTo(200);
-      assertThat(dead(id, PaymentQueue.RESULTS)).isEmpty();
+      assertThat(deadLetters(id, PaymentQueue.RESULTS)).isEmpty();
     }
     awaitPaidOnce(failing);
   }
 
   @Test
-  void aDeadLetterStaysHoweverOftenSendingItAgainFails() {
+  void aDeadLetterSurvivesRepeatedFailedRedrives() {
     String id = UUID.randomUUID().toString();
-    try (JMSContext jms = as("gateway")) {
+    try (JMSContext jms = connectAs("gateway")) {
       jms.createProducer()
           .setProperty("messageId", id)
           .setProperty(PausedRedrive.FAILURE, id)
@@ -186,21 +189,21 @@ class ActiveMqClassicIT implements RequestReplyContract {
     }
 
     for (int i = 0; i < 9; i++) {
-      await().until(() -> dead(id, PaymentQueue.RESULTS).size() == 1);
-      String before = dead(id, PaymentQueue.RESULTS).get(0).getString("id");
+      await().until(() -> deadLetters(id, PaymentQueue.RESULTS).size() == 1);
+      String before = deadLetters(id, PaymentQueue.RESULTS).get(0).getString("id");
       assertThat(redrive(id).summary()).isEqualTo("503 broker-unavailable");
       await()
           .untilAsserted(
               () ->
-                  assertThat(dead(id, PaymentQueue.RESULTS))
+                  assertThat(deadLetters(id, PaymentQueue.RESULTS))
                       .extracting(letter -> letter.getString("id"))
                       .containsExactly(before));
     }
   }
 
   @Test
-  void afterAKilledBrokerEventsAreSentAndMessagesAreTakenAgain() {
-    try (JMSContext jms = as("subscriber")) {
+  void sendingAndConsumingResumeAfterABrokerCrash() {
+    try (JMSContext jms = connectAs("subscriber")) {
       subscription(jms).close();
     }
     broker.kill();
@@ -211,26 +214,26 @@ class ActiveMqClassicIT implements RequestReplyContract {
     } finally {
       broker.restart();
     }
-    send(order, Settlement.of(order).asEvent());
+    sendPayment(order, Settlement.of(order).asEvent());
 
-    try (JMSContext jms = as("subscriber")) {
+    try (JMSContext jms = connectAs("subscriber")) {
       JMSConsumer events = subscription(jms);
-      assertThat(next(events, order)).contains("\"order.placed\"");
-      assertThat(next(events, order)).contains("\"order.paid\"");
+      assertThat(nextEvent(events, order)).contains("\"order.placed\"");
+      assertThat(nextEvent(events, order)).contains("\"order.paid\"");
     }
     assertThat(site.server().log()).contains("Reading justonce.payment-results works again");
   }
 
   @Test
-  void aMessageInTheHandsOfAKilledServerPaysAfterItsRestart() {
-    List<String> orders = orders(10);
+  void aMessageInProgressDuringAServerCrashTakesEffectAfterTheRestart() {
+    List<String> orders = placeOrders(10);
     site.rows()
         .run(
             "CREATE FUNCTION slowly() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(3); RETURN NEW; END'");
     site.rows()
         .run(
             "CREATE TRIGGER slowly AFTER INSERT ON payment FOR EACH ROW EXECUTE FUNCTION slowly()");
-    orders.forEach(order -> send(order, Settlement.of(order).asEvent()));
+    orders.forEach(order -> sendPayment(order, Settlement.of(order).asEvent()));
     await()
         .until(
             () ->
@@ -246,23 +249,23 @@ class ActiveMqClassicIT implements RequestReplyContract {
     awaitPaidOnce(orders);
   }
 
-  private JMSContext as(String user) {
+  private JMSContext connectAs(String user) {
     return client.createContext(user, ServerSetup.BROKER_PASSWORD);
   }
 
-  private void send(String messageId, String text) {
-    try (JMSContext jms = as("gateway")) {
+  private void sendPayment(String messageId, String text) {
+    try (JMSContext jms = connectAs("gateway")) {
       jms.createProducer()
           .setProperty("messageId", messageId)
           .send(jms.createQueue(PaymentQueue.RESULTS), text);
     }
   }
 
-  private static String order(JMSContext jms, Queue answers) {
+  private static String sendOrder(JMSContext jms, Queue replyQueue) {
     String id = UUID.randomUUID().toString();
     jms.createProducer()
         .setProperty("messageId", id)
-        .setJMSReplyTo(answers)
+        .setJMSReplyTo(replyQueue)
         .send(jms.createQueue(ORDERS), ORDER.formatted(id));
     return id;
   }
@@ -272,14 +275,16 @@ class ActiveMqClassicIT implements RequestReplyContract {
     return jms.createDurableConsumer(jms.createTopic("justonce.order-events"), "events");
   }
 
-  /** Classic does not drop an event that is sent again: its subscribers do. */
-  private String next(JMSConsumer events, String order) {
+  /**
+   * Returns the order's next event. Skips duplicates, because ActiveMQ Classic does not drop them.
+   */
+  private String nextEvent(JMSConsumer events, String order) {
     while (true) {
       Message event = events.receive(PATIENCE_MS);
       assertThat(event).as("an event of " + order).isNotNull();
       try {
         String text = event.getBody(String.class);
-        if (text.contains(order) && seen.add(event.getStringProperty("id"))) {
+        if (text.contains(order) && seenEventIds.add(event.getStringProperty("id"))) {
           return text;
         }
       } catch (JMSException e) {
@@ -288,7 +293,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
     }
   }
 
-  private List<String> orders(int count) {
+  private List<String> placeOrders(int count) {
     return Stream.generate(site.acme()::newOrder).limit(count).toList();
   }
 
@@ -299,18 +304,18 @@ class ActiveMqClassicIT implements RequestReplyContract {
     }
   }
 
-  private List<JsonObject> dead(String messageId, String queue) {
-    Answer answer =
+  private List<JsonObject> deadLetters(String messageId, String queue) {
+    Answer reply =
         site.as(Api.OPERATOR)
             .get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&queue=" + queue)
             .send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    assertThat(reply.status()).as(reply.text()).isEqualTo(200);
+    return reply.json().getJsonArray("items").getValuesAs(JsonObject.class);
   }
 
   private Answer redrive(String messageId) {
     return site.as(Api.OPERATOR)
-        .redrive(dead(messageId, PaymentQueue.RESULTS).get(0).getString("id"))
+        .redrive(deadLetters(messageId, PaymentQueue.RESULTS).get(0).getString("id"))
         .key(UUID.randomUUID().toString())
         .send();
   }

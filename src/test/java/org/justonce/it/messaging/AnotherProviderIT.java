@@ -30,8 +30,9 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * The product on another JMS provider than Artemis: Open Liberty's own, configured by the
- * documented file. The test archive's resources are its clients, since none outside can reach it.
+ * Tests Justonce on Open Liberty's built-in JMS provider, configured by the file from the manual.
+ * The tests use JMS through REST resources of the test archive, because no external client can
+ * connect.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -40,7 +41,7 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("not-per-server")
 class AnotherProviderIT {
 
-  private static final String FIXED = "replies=answers.partner&by=";
+  private static final String FIXED_REPLY_QUEUE_QUERY = "replies=answers.partner&by=";
 
   private final Site site;
 
@@ -56,7 +57,7 @@ class AnotherProviderIT {
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     site.server().close();
   }
 
@@ -73,33 +74,33 @@ class AnotherProviderIT {
         .replaceFirst("\\{", "{\"tenant\":\"acme\",\"reference\":\"" + reference + "\",");
   }
 
-  private JsonObject ask(String queue, String convention, String messageId, String text) {
-    Answer answer =
+  private JsonObject request(String queue, String replyOptions, String messageId, String text) {
+    Answer response =
         operator()
             .post(
-                "/api/v1/test/requests/justonce." + queue + "?" + convention,
+                "/api/v1/test/requests/justonce." + queue + "?" + replyOptions,
                 message(messageId, text))
             .send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    return response.json();
   }
 
   private void send(String messageId, String text) {
-    Answer answer =
+    Answer response =
         operator()
             .post("/api/v1/test/queues/justonce.payment-results", message(messageId, text))
             .send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(204);
+    assertThat(response.status()).as(response.text()).isEqualTo(204);
   }
 
   private Api operator() {
     return site.as(Api.OPERATOR);
   }
 
-  private List<JsonObject> look(String queue) {
-    Answer answer = operator().get("/api/v1/test/queues/" + queue).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.jsonArray().getValuesAs(JsonObject.class);
+  private List<JsonObject> browse(String queue) {
+    Answer response = operator().get("/api/v1/test/queues/" + queue).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    return response.jsonArray().getValuesAs(JsonObject.class);
   }
 
   @Test
@@ -114,21 +115,21 @@ class AnotherProviderIT {
         .until(
             () ->
                 site.acme().statusOf(order).equals("PAID")
-                    && look("justonce.payment-results").isEmpty());
+                    && browse("justonce.payment-results").isEmpty());
     assertThat(site.rows().payments(order)).isEqualTo(1);
     assertThat(site.rows().events(order, "order.paid")).isEqualTo(1);
 
-    List<String> arrived = new ArrayList<>();
+    List<String> events = new ArrayList<>();
     await("both events have arrived")
         .until(
             () -> {
               operator().get(subscription).send().jsonArray().getValuesAs(JsonString.class).stream()
                   .map(JsonString::getString)
                   .filter(event -> event.contains(order))
-                  .forEach(arrived::add);
-              return arrived.size() >= 2;
+                  .forEach(events::add);
+              return events.size() >= 2;
             });
-    assertThat(arrived)
+    assertThat(events)
         .satisfiesExactly(
             placed -> assertThat(placed).contains("\"order.placed\""),
             paid -> assertThat(paid).contains("\"order.paid\""));
@@ -141,9 +142,9 @@ class AnotherProviderIT {
     await("the dead letter")
         .until(
             () ->
-                look("DLQ").stream()
+                browse("DLQ").stream()
                     .anyMatch(message -> message.getString("messageId", "").equals(id)));
-    assertThat(look("DLQ"))
+    assertThat(browse("DLQ"))
         .filteredOn(message -> message.getString("messageId").equals(id))
         .singleElement()
         .satisfies(
@@ -153,18 +154,22 @@ class AnotherProviderIT {
     assertThat(
             site.rows().run("SELECT delivery_count FROM message_failure WHERE message_id = ?", id))
         .containsExactly("10");
-    assertThat(listed(id, "justonce.payment-results")).isOne();
-    assertThat(listed(id, "justonce.orders")).isZero();
+    assertThat(deadLetterCount(id, "justonce.payment-results")).isOne();
+    assertThat(deadLetterCount(id, "justonce.orders")).isZero();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"JMSMessageID", "messageId", "text", "bytes"})
-  void anOrderThatIsResentGetsTheSameReplyOnATemporaryAndOnAFixedQueue(String by) {
+  void anOrderThatIsResentGetsTheSameReplyOnATemporaryAndOnAFixedQueue(String correlation) {
     String id = UUID.randomUUID().toString();
-    JsonObject first = ask("orders", "by=" + by, id, order(id, 1));
+    JsonObject first = request("orders", "by=" + correlation, id, order(id, 1));
     assertThat(first.getInt("status")).isEqualTo(201);
-    assertThat(ask("orders", FIXED + by, id, order(id, 1))).isEqualTo(first);
-    assertThat(ask("orders", FIXED + by, id, order(id, 2)).getInt("status")).isEqualTo(409);
+    assertThat(request("orders", FIXED_REPLY_QUEUE_QUERY + correlation, id, order(id, 1)))
+        .isEqualTo(first);
+    assertThat(
+            request("orders", FIXED_REPLY_QUEUE_QUERY + correlation, id, order(id, 2))
+                .getInt("status"))
+        .isEqualTo(409);
     assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
         .isOne();
   }
@@ -174,7 +179,7 @@ class AnotherProviderIT {
     String id = UUID.randomUUID().toString();
     String order = order(id, 1).replace(TestArchive.sku(5), id);
     operator().post("/api/v1/test/queues/justonce.orders", message(id, order)).send();
-    await("the dead letter").until(() -> listed(id, "justonce.orders") == 1);
+    await("the dead letter").until(() -> deadLetterCount(id, "justonce.orders") == 1);
     operator()
         .call(
             "PUT",
@@ -184,11 +189,11 @@ class AnotherProviderIT {
         .header("Content-Type", "application/json")
         .send();
     String movement = "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"1\"}".formatted(id);
-    assertThat(ask("stock-movements", "by=text", id, movement).getInt("status")).isEqualTo(201);
-    String letter = letters(id, "justonce.orders").getJsonObject(0).getString("id");
+    assertThat(request("stock-movements", "by=text", id, movement).getInt("status")).isEqualTo(201);
+    String deadLetterId = deadLetters(id, "justonce.orders").getJsonObject(0).getString("id");
     assertThat(
             operator()
-                .post(Api.DEAD_LETTERS + "/" + letter + "/redrive?queue=justonce.orders")
+                .post(Api.DEAD_LETTERS + "/" + deadLetterId + "/redrive?queue=justonce.orders")
                 .send()
                 .text())
         .contains("REDRIVEN");
@@ -197,7 +202,7 @@ class AnotherProviderIT {
             () ->
                 site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id)
                     == 1);
-    assertThat(listed(id, "justonce.orders")).isZero();
+    assertThat(deadLetterCount(id, "justonce.orders")).isZero();
   }
 
   @Test
@@ -212,17 +217,17 @@ class AnotherProviderIT {
     for (int i = 0; i < orders.size(); i++) {
       String order = orders.get(i);
       await("paid " + order).until(() -> site.acme().statusOf(order).equals("PAID"));
-      assertThat(ask("payment-results", "by=text", order, payments.get(i)).getString("text"))
+      assertThat(request("payment-results", "by=text", order, payments.get(i)).getString("text"))
           .contains("DUPLICATE_DELIVERY");
       assertThat(site.rows().payments(order)).isOne();
     }
   }
 
-  private int listed(String messageId, String queue) {
-    return letters(messageId, queue).size();
+  private int deadLetterCount(String messageId, String queue) {
+    return deadLetters(messageId, queue).size();
   }
 
-  private JsonArray letters(String messageId, String queue) {
+  private JsonArray deadLetters(String messageId, String queue) {
     return operator()
         .get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&queue=" + queue)
         .send()

@@ -43,7 +43,7 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.order.value.EventAudience;
 
-/** The AsyncAPI document is valid, and describes the messages that really travel. */
+/** Tests that the AsyncAPI document is valid, and that real messages match its schemas. */
 @ExtendWith(TestBedExtension.class)
 class AsyncApiIT {
   private static final String LOCATION = "file:///asyncapi.yaml";
@@ -63,14 +63,14 @@ class AsyncApiIT {
             SpecificationVersion.DRAFT_7, builder -> builder.schemas(Map.of(LOCATION, document)));
   }
 
-  private List<?> faults(String message, String json) {
+  private List<?> validationErrors(String message, String json) {
     return schemas
         .getSchema(SchemaLocation.of(LOCATION + "#/components/messages/" + message + "/payload"))
         .validate(json, InputFormat.JSON);
   }
 
-  private String valid(String message, Object json) {
-    assertThat(faults(message, json.toString())).as("%s %s", message, json).isEmpty();
+  private String assertValid(String message, Object json) {
+    assertThat(validationErrors(message, json.toString())).as("%s %s", message, json).isEmpty();
     return json.toString();
   }
 
@@ -83,30 +83,34 @@ class AsyncApiIT {
             .formatted(id, TestArchive.sku(0));
     String movement =
         "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"%s\"}".formatted(TestArchive.sku(0), id);
-    String wrong = order.replace("\"quantity\":1", "\"quantity\":0");
+    String invalidOrder = order.replace("\"quantity\":1", "\"quantity\":0");
 
     try (MessagePartner partner = MessagePartner.of(site)) {
-      valid("OrderReply", partner.ask("justonce.orders", id, valid("PlaceOrder", order)).body());
-      valid(
+      assertValid(
+          "OrderReply",
+          partner.ask("justonce.orders", id, assertValid("PlaceOrder", order)).body());
+      assertValid(
           "MovementReply",
-          partner.ask("justonce.stock-movements", id, valid("MoveStock", movement)).body());
+          partner.ask("justonce.stock-movements", id, assertValid("MoveStock", movement)).body());
       String payment = Settlement.of(site.acme().newOrder()).asEvent();
-      valid("PaymentReply", partner.ask(PaymentQueue.RESULTS, id, payment).body());
-      valid("Problem", partner.ask("justonce.orders", id + "-2", wrong).body());
+      assertValid("PaymentReply", partner.ask(PaymentQueue.RESULTS, id, payment).body());
+      assertValid("Problem", partner.ask("justonce.orders", id + "-2", invalidOrder).body());
     }
-    assertThat(faults("PlaceOrder", wrong)).hasSize(1);
+    assertThat(validationErrors("PlaceOrder", invalidOrder)).hasSize(1);
   }
 
-  /** Each shared node has its own broker, and either may relay an event. */
+  /**
+   * Subscribes on both shared nodes, because each has its own broker and either may relay an event.
+   */
   @Test
   void eachTypeOfEventFitsItsSchemaAndCanBeSelectedByTenant()
       throws JMSException, InterruptedException {
     BlockingQueue<Message> events = new LinkedBlockingQueue<>();
     try (ActiveMQConnectionFactory first = brokerOf(site);
         ActiveMQConnectionFactory second = brokerOf(bed.secondNode());
-        JMSContext one = first.createContext();
-        JMSContext other = second.createContext()) {
-      for (JMSContext jms : List.of(one, other)) {
+        JMSContext firstJms = first.createContext();
+        JMSContext secondJms = second.createContext()) {
+      for (JMSContext jms : List.of(firstJms, secondJms)) {
         jms.createConsumer(jms.createTopic("justonce.order-events"), "tenant = 'globex'")
             .setMessageListener(events::add);
       }
@@ -122,7 +126,8 @@ class AsyncApiIT {
             Pattern.compile("(?:^|[.-])(.)")
                 .matcher(type)
                 .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
-        assertThat(valid(name, event.getBody(String.class))).contains("\"tenant\":\"globex\"");
+        assertThat(assertValid(name, event.getBody(String.class)))
+            .contains("\"tenant\":\"globex\"");
         missing.remove(type);
       }
     }
@@ -141,20 +146,22 @@ class AsyncApiIT {
     bed.provider();
     Billed billed = new Billed(site, shop);
     billed.overdue();
-    String held = billed.held();
-    String command = "{\"type\":\"%s\",\"tenant\":\"globex\",\"orderId\":\"" + held + "\"%s}";
+    String authorizedOrder = billed.held();
+    String command =
+        "{\"type\":\"%s\",\"tenant\":\"globex\",\"orderId\":\"" + authorizedOrder + "\"%s}";
     try (MessagePartner partner = MessagePartner.of(site)) {
-      String capture = valid("CaptureOrder", command.formatted("capture", ",\"amountMinor\":1"));
-      valid("OrderReply", partner.ask("justonce.orders", id + "-capture", capture).body());
-      billed.awaitAuthorization(held, "HELD");
+      String capture =
+          assertValid("CaptureOrder", command.formatted("capture", ",\"amountMinor\":1"));
+      assertValid("OrderReply", partner.ask("justonce.orders", id + "-capture", capture).body());
+      billed.awaitAuthorization(authorizedOrder, "HELD");
       partner.ask(
           "justonce.orders",
           id + "-cancel",
-          valid("CancelOrder", command.formatted("cancellation", "")));
+          assertValid("CancelOrder", command.formatted("cancellation", "")));
     }
     Settlement payment = Settlement.of(shop.newOrder());
     try (PaymentQueue queue = PaymentQueue.at(site.server().setup().brokerUrl())) {
-      queue.send(id, valid("PaymentSettled", payment.asEvent()));
+      queue.send(id, assertValid("PaymentSettled", payment.asEvent()));
       await().until(() -> shop.statusOf(payment.orderId()), "PAID"::equals);
       for (String type :
           List.of("refunded", "refund-failed", "disputed", "dispute-won", "dispute-lost")) {
@@ -168,14 +175,14 @@ class AsyncApiIT {
                     "\"currency\"",
                     "\"%sRef\":\"%s\",\"currency\""
                         .formatted(isRefund ? "refund" : "dispute", id + type));
-        queue.send(id + type, valid(isRefund ? "RefundChanged" : "DisputeChanged", event));
+        queue.send(id + type, assertValid(isRefund ? "RefundChanged" : "DisputeChanged", event));
       }
     }
   }
 
   @Test
   @Tag("proof")
-  void theParserOfTheAsyncApiInitiativeAcceptsIt(@TempDir Path folder)
+  void theOfficialAsyncApiParserAcceptsTheDocument(@TempDir Path folder)
       throws IOException, InterruptedException {
     Files.writeString(folder.resolve("asyncapi.yaml"), document);
     Files.writeString(
@@ -206,8 +213,9 @@ class AsyncApiIT {
         "{\"tenant\":\"acme\",\"reference\":\"%s\",\"currency\":\"EUR\",\"lines\":[%s]}"
             .formatted(id, line);
     try (MessagePartner partner = MessagePartner.of(site)) {
-      JsonObject reply = partner.ask("justonce.orders", id, valid("PlaceOrder", invoice)).body();
-      assertThat(valid("OrderReply", reply)).contains(line);
+      JsonObject reply =
+          partner.ask("justonce.orders", id, assertValid("PlaceOrder", invoice)).body();
+      assertThat(assertValid("OrderReply", reply)).contains(line);
       assertThat(site.acme().get(Api.ORDERS + "/" + reply.getString("id")).send().json())
           .isEqualTo(reply);
       assertThat(

@@ -32,8 +32,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Two nodes take payments while their primary broker is killed again and again. Nobody restarts
- * them.
+ * A chaos test in which two nodes process payments while their primary broker is killed repeatedly.
+ * The nodes must recover without a restart.
  */
 @OwnServers
 @Tag("proof")
@@ -61,8 +61,8 @@ class BrokerChaosIT {
               bed.start(
                   setup.named("pair-2").with("justonce.http.port", String.valueOf(Ports.free())))) {
         site = new Site(first, database.rows());
-        for (int kill = 0; kill < KILLS; kill++) {
-          round(kill, new Site(second, database.rows()));
+        for (int round = 0; round < KILLS; round++) {
+          runRound(round, new Site(second, database.rows()));
         }
         awaitAllDone();
         for (AppServer node : List.of(first, second)) {
@@ -90,9 +90,9 @@ class BrokerChaosIT {
         KILLS, orders.size(), events.values().stream().mapToInt(all -> all.size() - 2).sum());
   }
 
-  private void round(int kill, Site second) throws IOException {
+  private void runRound(int round, Site second) throws IOException {
     AtomicBoolean isOver = new AtomicBoolean();
-    long before = paid();
+    long before = paidOrderCount();
     CompletableFuture<Void> traffic =
         CompletableFuture.runAsync(
             () -> {
@@ -101,8 +101,8 @@ class BrokerChaosIT {
               }
             });
     try {
-      await("payments through the primary").until(() -> paid() > before + 5);
-      if (kill % 2 == 0) {
+      await("payments through the primary").until(() -> paidOrderCount() > before + 5);
+      if (round % 2 == 0) {
         pair.killPrimary();
       } else {
         killWhileStalled(second);
@@ -113,7 +113,7 @@ class BrokerChaosIT {
     traffic.join();
     awaitAllDone();
     pair.failBack();
-    if (kill % 4 == 2) {
+    if (round % 4 == 2) {
       BrokerConsole console = new BrokerConsole(pair.url());
       await("consumers").until(() -> !console.consumers().isEmpty());
       console.delete(PaymentQueue.RESULTS);
@@ -122,7 +122,8 @@ class BrokerChaosIT {
   }
 
   /**
-   * The second node stands still with events in hand, beyond its claim, and goes on at the backup.
+   * Freezes the second node during a send until its outbox claim has expired, then kills the
+   * primary. The node resumes against the backup.
    */
   private void killWhileStalled(Site second) throws IOException {
     String order;
@@ -130,7 +131,9 @@ class BrokerChaosIT {
       order = second.acme().newOrder();
       stalled.awaitSends(1);
       second.server().pause();
-      await("the event stays unsent").during(Duration.ofSeconds(3)).until(() -> unsent() > 0);
+      await("the event stays unsent")
+          .during(Duration.ofSeconds(3))
+          .until(() -> unsentEventCount() > 0);
       pair.killPrimary();
     } finally {
       second.server().resume();
@@ -138,11 +141,14 @@ class BrokerChaosIT {
     pay(List.of(order));
   }
 
-  /** As a gateway does: until the broker has confirmed, and never again. */
-  private void pay(List<String> some) {
-    orders.addAll(some);
+  /**
+   * Sends payment messages as a payment gateway would: retries until the broker confirms, then
+   * stops.
+   */
+  private void pay(List<String> orderIds) {
+    orders.addAll(orderIds);
     Map<String, String> messages =
-        some.stream()
+        orderIds.stream()
             .collect(Collectors.toMap(order -> order, order -> Settlement.of(order).asEvent()));
     await("a broker takes the payments")
         .dontCatchUncaughtExceptions()
@@ -156,15 +162,15 @@ class BrokerChaosIT {
   }
 
   private void awaitAllDone() {
-    await("all payments").until(this::paid, paid -> paid == orders.size());
-    await("all events").until(this::unsent, unsent -> unsent == 0);
+    await("all payments").until(this::paidOrderCount, paid -> paid == orders.size());
+    await("all events").until(this::unsentEventCount, unsent -> unsent == 0);
   }
 
-  private long paid() {
+  private long paidOrderCount() {
     return site.rows().count("SELECT COUNT(*) FROM customer_order WHERE status = 'PAID'");
   }
 
-  private long unsent() {
+  private long unsentEventCount() {
     return site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL");
   }
 }

@@ -16,18 +16,21 @@ import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.TestBed;
 
-/** What goes wrong at the broker heals, or shows in health, metrics, log and console. */
+/**
+ * Tests that Justonce recovers from broker faults, or reports them in health, metrics, log and
+ * console.
+ */
 abstract class BrokerFaultsContract extends RealClientsContract {
 
   BrokerFaultsContract(TestBed bed, String name, BrokerProcess broker) {
     super(bed, name, broker);
   }
 
-  private String awaitOn(String page, String text) {
+  private String awaitPageText(String page, String text) {
     ConsolePages operator = ConsolePages.of(site, Api.OPERATOR);
     return await(text)
         .pollInterval(Duration.ofSeconds(1))
-        .until(() -> operator.read(page), shown -> shown.contains(text));
+        .until(() -> operator.read(page), content -> content.contains(text));
   }
 
   private void awaitDegraded(boolean isDegraded) {
@@ -35,7 +38,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
         .until(site.server()::readiness, health -> health.contains("\"degraded\":" + isDegraded));
   }
 
-  private void assertOrdersAreTaken() throws ClientException {
+  private void assertOrdersAreConsumed() throws ClientException {
     assertThat(
             partner
                 .askByAmqp(ORDERS, Message.create(order("acme")).messageId(id))
@@ -56,21 +59,21 @@ abstract class BrokerFaultsContract extends RealClientsContract {
     } finally {
       console.call("queue." + ORDERS, "resume");
     }
-    awaitOn("queues.xhtml", ORDERS + " Consuming 0 ");
+    awaitPageText("queues.xhtml", ORDERS + " Consuming 0 ");
   }
 
   @Test
   void aDeletedQueueIsReportedAndConsumedAgainWhenItIsBack() throws ClientException {
     console.delete(ORDERS);
     try {
-      awaitOn("index.xhtml", "Queue justonce.orders is not consumed");
+      awaitPageText("index.xhtml", "Queue justonce.orders is not consumed");
       awaitDegraded(true);
       assertThat(site.as(null).get("/metrics").send().text())
           .containsPattern("justonce_queue_consumers\\{.*\"justonce.orders\".*} 0");
     } finally {
       console.create(ORDERS);
     }
-    assertOrdersAreTaken();
+    assertOrdersAreConsumed();
   }
 
   @Test
@@ -81,7 +84,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
         "justonce.order-events",
         "{\"addressFullMessagePolicy\":\"DROP\"}");
     try {
-      awaitOn("queues.xhtml", "drops messages to justonce.order-events");
+      awaitPageText("queues.xhtml", "drops messages to justonce.order-events");
       awaitDegraded(true);
     } finally {
       console.giveUpAsConfigured("justonce.order-events");
@@ -91,41 +94,41 @@ abstract class BrokerFaultsContract extends RealClientsContract {
   }
 
   @Test
-  void aReplyWithoutItsQueueIsReportedAndGivenUpAndCanBeAskedForAgain() throws ClientException {
+  void anUndeliverableReplyIsReportedThenAbandonedAndCanBeRequestedAgain() throws ClientException {
     partner.sendByAmqp(
         ORDERS, Message.create(order("acme")).messageId(id).replyTo("missing." + id));
 
-    awaitOn("queues.xhtml", "missing." + id);
+    awaitPageText("queues.xhtml", "missing." + id);
     assertThat(Metrics.of(site).value("justonce_replies_undeliverable")).isEqualTo(1);
     site.rows()
         .run("UPDATE reply SET asked_at = asked_at - INTERVAL '1 day' WHERE message_id = ?", id);
     await().until(() -> site.server().log().contains("Gave up the reply to message " + id));
     assertThat(site.rows().count("SELECT COUNT(*) FROM reply WHERE due_at IS NOT NULL")).isZero();
-    assertOrdersAreTaken();
+    assertOrdersAreConsumed();
   }
 
   @Test
-  void aMessageThatTheBrokerCannotConvertIsNamedAndHoldsUpNeitherOrdersNorDeadLetters()
+  void anUnconvertibleMessageIsReportedAndBlocksNeitherOrdersNorDeadLetters()
       throws ClientException {
     for (int i = 0; i < 3; i++) {
       partner.sendByAmqp(ORDERS, Message.create(Map.of("order", Map.of("tenant", "acme"))));
     }
-    assertOrdersAreTaken();
+    assertOrdersAreConsumed();
     partner.sendByAmqp(ORDERS, Message.create("no JSON").messageId(id + "-behind"));
 
-    String numbers =
-        awaitOn("queues.xhtml", "3 unreadable dead letters")
+    String messageIds =
+        awaitPageText("queues.xhtml", "3 unreadable dead letters")
             .replaceFirst(".*messageID ([0-9, ]+) in DLQ.*", "$1");
 
     assertThat(deadLetter(id + "-behind").toString()).contains("no JSON");
-    for (String number : numbers.split(", ", -1)) {
-      assertThat(console.call("queue.DLQ", "removeMessage", Long.parseLong(number)))
+    for (String messageId : messageIds.split(", ", -1)) {
+      assertThat(console.call("queue.DLQ", "removeMessage", Long.parseLong(messageId)))
           .isEqualTo("true");
     }
   }
 
   @Test
-  void anOrderThatFindsNoQueueIsADeadLetterOfThatQueueAlone() {
+  void anOrderForADeletedQueueIsListedOnlyAmongThatQueuesDeadLetters() {
     try (MessagePartner acme = MessagePartner.at(broker.url(), "acme", "answers.acme." + id)) {
       console.delete(ORDERS);
       try {
@@ -134,11 +137,11 @@ abstract class BrokerFaultsContract extends RealClientsContract {
         console.create(ORDERS);
       }
 
-      String letter = deadLetter("acme/" + id).getString("id");
+      String deadLetterId = deadLetter("acme/" + id).getString("id");
       assertThat(site.as(Api.OPERATOR).get(Api.DEAD_LETTERS).send().text()).doesNotContain(id);
       assertThat(
               site.as(Api.OPERATOR)
-                  .post(Api.DEAD_LETTERS + "/" + letter + "/redrive?queue=" + ORDERS)
+                  .post(Api.DEAD_LETTERS + "/" + deadLetterId + "/redrive?queue=" + ORDERS)
                   .send()
                   .status())
           .isEqualTo(200);

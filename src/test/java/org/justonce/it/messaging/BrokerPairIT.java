@@ -23,7 +23,10 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Each server follows a pair with TLS, under destination names of its own. */
+/**
+ * Tests failover between a primary and a backup broker on each application server, with TLS and
+ * custom destination names.
+ */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
@@ -33,11 +36,11 @@ class BrokerPairIT {
 
   @ParameterizedTest
   @EnumSource
-  void itStartsOnTheBackupAndFollowsFailbackFailoverAndARecreatedQueue(ServerKind kind, TestBed bed)
-      throws IOException {
+  void theServerStartsOnTheBackupAndSurvivesFailbackFailoverAndARecreatedQueue(
+      ServerKind kind, TestBed bed) throws IOException {
     String name = "pair_" + kind.name().toLowerCase(Locale.ROOT);
     PostgresDatabase database = bed.postgres().create(name);
-    try (BrokerPair pair = new BrokerPair(BrokerPairIT::renamed)) {
+    try (BrokerPair pair = new BrokerPair(BrokerPairIT::withCustomNames)) {
       pair.killPrimary();
       ServerSetup setup =
           pair.brokerOf(ServerSetup.postgres(name, TestArchive.product(), database))
@@ -48,12 +51,13 @@ class BrokerPairIT {
         database.rows().run(TestArchive.products());
         Site site = new Site(server, database.rows());
         BrokerConsole console = new BrokerConsole(pair.url());
-        assertWorks(site, pair);
+        assertMessagingWorks(site, pair);
         pair.failBack();
-        assertWorks(site, pair);
+        assertMessagingWorks(site, pair);
         pair.killPrimary();
-        assertWorks(site, pair);
-        // WildFly's own adapter may try what brokers announce, until its consumers are replaced
+        assertMessagingWorks(site, pair);
+        // WildFly's own adapter may try the addresses that the brokers announce, until its
+        // consumers are replaced
         if (kind != ServerKind.WILDFLY) {
           assertThat(server.log().lines().filter(line -> line.contains("PKIX path"))).isEmpty();
         }
@@ -63,7 +67,7 @@ class BrokerPairIT {
                 server::readiness,
                 health -> health.replace("\"", "").contains("payment-results-consumers:0"));
         console.create(RESULTS);
-        assertWorks(site, pair);
+        assertMessagingWorks(site, pair);
 
         console.giveUpSoon(RESULTS);
         try (PaymentQueue queue = PaymentQueue.at(pair.url(), RESULTS)) {
@@ -79,13 +83,13 @@ class BrokerPairIT {
     }
   }
 
-  private static String renamed(String configuration) {
+  private static String withCustomNames(String configuration) {
     return configuration
         .replace("justonce.payment-results", RESULTS)
         .replaceAll("DLQ|justonce\\.(order|stock)", "test.$0");
   }
 
-  private static void assertWorks(Site site, BrokerPair pair) {
+  private static void assertMessagingWorks(Site site, BrokerPair pair) {
     String order = site.acme().newOrder();
     try (PaymentQueue queue = PaymentQueue.at(pair.url(), RESULTS)) {
       queue.send(order, Settlement.of(order).asEvent());

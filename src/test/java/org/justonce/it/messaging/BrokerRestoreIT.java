@@ -26,15 +26,18 @@ import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.ZooKeeper;
 
-/** Runs the manual's commands for a replicated pair, on Artemis' own distribution. */
+/**
+ * Runs the manual's backup and restore commands on a replicated pair of stand-alone Artemis
+ * brokers.
+ */
 @Tag("proof")
 @Tag("not-per-server")
 @ExtendWith(TestBedExtension.class)
 class BrokerRestoreIT {
 
-  private final int first = Ports.free();
-  private final int second = Ports.free();
-  private final Map<String, Path> hosts = new HashMap<>();
+  private final int primaryPort = Ports.free();
+  private final int backupPort = Ports.free();
+  private final Map<String, Path> brokerFolders = new HashMap<>();
 
   @TempDir private Path backups;
 
@@ -42,8 +45,8 @@ class BrokerRestoreIT {
   void bothBrokersHaveTheRestoredMessagesAndNoLaterOnes() throws Exception {
     List<String> scripts = scriptsOfTheManual();
     try (ZooKeeper quorum = new ZooKeeper()) {
-      create("mq1", quorum.policy("primary"), first, second);
-      create("mq2", quorum.policy("backup"), second, first);
+      createBroker("mq1", quorum.policy("primary"), primaryPort, backupPort);
+      createBroker("mq2", quorum.policy("backup"), backupPort, primaryPort);
       runUntilInSync(
           """
           # on mq1
@@ -54,15 +57,15 @@ class BrokerRestoreIT {
       send("before the backup", 1);
       runUntilInSync(scripts.get(0));
       send("after the backup", 2);
-      assertThat(messagesAt(first)).isEqualTo(3);
+      assertThat(messagesAt(primaryPort)).isEqualTo(3);
 
       runUntilInSync(scripts.get(1));
 
-      assertThat(messagesAt(first)).isOne();
+      assertThat(messagesAt(primaryPort)).isOne();
       process("mq1").orElseThrow().destroyForcibly();
-      assertThat(messagesAt(second)).isOne();
+      assertThat(messagesAt(backupPort)).isOne();
     } finally {
-      for (String host : hosts.keySet()) {
+      for (String host : brokerFolders.keySet()) {
         process(host).ifPresent(ProcessHandle::destroyForcibly);
       }
     }
@@ -77,42 +80,45 @@ class BrokerRestoreIT {
         .toList();
   }
 
-  private void create(String host, String policy, int port, int other) throws IOException {
-    List<String> options = new ArrayList<>(BrokerPair.options(port, other, ""));
+  private void createBroker(String host, String policy, int port, int peerPort) throws IOException {
+    List<String> options = new ArrayList<>(BrokerPair.options(port, peerPort, ""));
     options.add("-Djustonce.broker.port=" + port);
-    hosts.put(host, BrokerProcess.createDistribution(BrokerPair.configuration(policy), options));
+    brokerFolders.put(
+        host, BrokerProcess.createDistribution(BrokerPair.configuration(policy), options));
   }
 
   private void runUntilInSync(String script) throws IOException, InterruptedException {
-    long before = announcements();
+    long before = backupAnnouncementCount();
     ProcessBuilder shell =
         new ProcessBuilder("bash", "-ec", script.replaceAll("# on (mq.)", "BROKER=\\$$1"))
             .directory(backups.toFile())
             .redirectErrorStream(true);
-    hosts.forEach((host, folder) -> shell.environment().put(host, folder.toString()));
+    brokerFolders.forEach((host, folder) -> shell.environment().put(host, folder.toString()));
     shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = shell.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
-    await("a replica").atMost(Duration.ofMinutes(3)).until(() -> announcements() > before);
+    await("a replica")
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> backupAnnouncementCount() > before);
   }
 
-  private long announcements() throws IOException {
-    Path log = hosts.get("mq2").resolve("log/artemis.log");
+  private long backupAnnouncementCount() throws IOException {
+    Path log = brokerFolders.get("mq2").resolve("log/artemis.log");
     return Files.exists(log)
         ? Files.readString(log).lines().filter(line -> line.contains(BrokerPair.ANNOUNCED)).count()
         : 0;
   }
 
   private Optional<ProcessHandle> process(String host) throws IOException {
-    Path id = hosts.get(host).resolve("data/artemis.pid");
-    return Files.exists(id)
-        ? ProcessHandle.of(Long.parseLong(Files.readString(id).strip()))
+    Path pidFile = brokerFolders.get(host).resolve("data/artemis.pid");
+    return Files.exists(pidFile)
+        ? ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
         : Optional.empty();
   }
 
   private void send(String text, int times) {
-    try (PaymentQueue queue = PaymentQueue.at(awaitActive(first))) {
+    try (PaymentQueue queue = PaymentQueue.at(awaitActive(primaryPort))) {
       for (int i = 0; i < times; i++) {
         queue.send(text + i, text);
       }

@@ -33,13 +33,16 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The primary of a replicated pair without a quorum freezes, and wakes up beside its backup. */
+/**
+ * Tests a split brain: the primary of a replicated broker pair without a quorum freezes, and
+ * resumes after the backup has taken over.
+ */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
 @ExtendWith(TestBedExtension.class)
 class BrokerSplitIT {
-  private static final Duration PROMISED = Duration.ofSeconds(30);
+  private static final Duration MAX_RECOVERY_TIME = Duration.ofSeconds(30);
 
   private BrokerPair pair;
   private Site site;
@@ -56,25 +59,25 @@ class BrokerSplitIT {
                 brokers.brokerOf(ServerSetup.postgres(name, TestArchive.product(), database)),
                 kind)) {
       pair = brokers;
-      EventSubscription atPrimary = EventSubscription.open(pair.primary.url(), "shop");
+      EventSubscription primarySubscription = EventSubscription.open(pair.primary.url(), "shop");
       server.awaitReady();
       database.rows().run(TestArchive.products());
       site = new Site(server, database.rows());
 
-      aPausedQueueIsNoticed();
-      theBackupTakesOverFromTheFrozenPrimary(kind);
-      theSplitIsNoticedAndBothBrokersAreConsumed();
+      assertPausedQueueIsDetected();
+      assertBackupTakesOver(kind);
+      assertSplitIsDetectedAndBothBrokersAreConsumed();
 
-      // the worse choice: the backup has all events since the freeze
+      // stop the broker that has all events since the freeze, which is the worse choice
       pair.backup.kill();
-      Set<String> arrived = new HashSet<>();
+      Set<String> eventIds = new HashSet<>();
       await("all events")
           .atMost(Duration.ofMinutes(3))
           .pollInterval(Duration.ofSeconds(2))
           .until(
               () -> {
-                atPrimary.take().forEach(event -> arrived.add(event.getString("id")));
-                return arrived.size() == site.rows().count("SELECT COUNT(*) FROM outbox");
+                primarySubscription.take().forEach(event -> eventIds.add(event.getString("id")));
+                return eventIds.size() == site.rows().count("SELECT COUNT(*) FROM outbox");
               });
       awaitHealth("degraded:false");
       assertThat(Metrics.of(site).value("justonce_broker_split")).isZero();
@@ -83,7 +86,7 @@ class BrokerSplitIT {
     }
   }
 
-  private void aPausedQueueIsNoticed() {
+  private void assertPausedQueueIsDetected() {
     awaitHealth("degraded:false");
     BrokerConsole console = new BrokerConsole(pair.primary.url());
     console.call("queue." + PaymentQueue.RESULTS, "pause");
@@ -94,26 +97,28 @@ class BrokerSplitIT {
     awaitHealth("degraded:false");
   }
 
-  private void theBackupTakesOverFromTheFrozenPrimary(ServerKind kind) {
+  private void assertBackupTakesOver(ServerKind kind) {
     orderAt(pair.primary, "P-1");
     await("the reply").until(this::hasSentReplies);
     pair.primary.pause();
-    // as a reply that has waited for long, and so would get a long backoff
+    // make the reply look old, so that it would get a long backoff
     site.rows().run("UPDATE reply SET due_at = now(), asked_at = asked_at - interval '10 minutes'");
     site.acme().newOrder();
     pair.freezePrimary();
-    long takeover = System.nanoTime();
+    long takeoverNs = System.nanoTime();
     String order = payAt(pair.backup);
 
-    measure(kind + ": payment", takeover, () -> isPaid(order));
-    measure(kind + ": events", takeover, this::hasSentEvents);
-    measure(kind + ": reply", takeover, this::hasSentReplies);
-    measure(kind + ": order by message", takeover, () -> orderAt(pair.backup, "P-2") == 201);
+    assertRecoversInTime(kind + ": payment", takeoverNs, () -> isPaid(order));
+    assertRecoversInTime(kind + ": events", takeoverNs, this::hasSentEvents);
+    assertRecoversInTime(kind + ": reply", takeoverNs, this::hasSentReplies);
+    assertRecoversInTime(
+        kind + ": order by message", takeoverNs, () -> orderAt(pair.backup, "P-2") == 201);
     awaitHealth("degraded:false");
   }
 
-  private void theSplitIsNoticedAndBothBrokersAreConsumed() {
-    // a look at the frozen primary takes long; if it wakes up before that ends, it has never left
+  private void assertSplitIsDetectedAndBothBrokersAreConsumed() {
+    // probing the frozen primary is slow; if it resumed during the probe, the server would
+    // miss the takeover
     await("the takeover is noted")
         .until(
             () ->
@@ -133,14 +138,16 @@ class BrokerSplitIT {
     await("their events").until(this::hasSentEvents);
   }
 
-  private static void measure(String what, long takeover, Callable<Boolean> isDone) {
-    await(what).until(isDone);
-    Duration took = Duration.ofNanos(System.nanoTime() - takeover);
-    System.out.printf("%s within %.1f s of the takeover%n", what, took.toMillis() / 1000.0);
-    assertThat(took).as(what).isLessThan(PROMISED);
+  private static void assertRecoversInTime(
+      String description, long takeoverNs, Callable<Boolean> isDone) {
+    await(description).until(isDone);
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - takeoverNs);
+    System.out.printf(
+        "%s within %.1f s of the takeover%n", description, elapsed.toMillis() / 1000.0);
+    assertThat(elapsed).as(description).isLessThan(MAX_RECOVERY_TIME);
   }
 
-  /** Returns the status of the reply. */
+  /** Sends an order to this broker, and returns the status of the reply. */
   private static int orderAt(BrokerProcess broker, String id) {
     String order =
         """

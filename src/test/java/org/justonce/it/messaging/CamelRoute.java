@@ -29,43 +29,46 @@ import org.apache.camel.component.jms.JmsComponent;
 import org.apache.camel.component.jms.JmsConfiguration;
 import org.apache.camel.impl.DefaultCamelContext;
 
-/** The Camel route of the manual, compiled as it is printed, on a connection that loses a reply. */
+/**
+ * Compiles and runs the Camel route from the manual, on a JMS connection that loses the first
+ * reply.
+ */
 final class CamelRoute implements AutoCloseable {
   private static final Pattern BLOCK = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
   private final CamelContext camel = new DefaultCamelContext();
-  private final AtomicReference<Destination> astray = new AtomicReference<>();
-  private final Runnable afterLoss;
+  private final AtomicReference<Destination> pendingDiversion = new AtomicReference<>();
+  private final Runnable afterFirstRequest;
 
   /**
-   * Starts it.
+   * Starts the route.
    *
-   * @param options of the JMS component, which choose the convention
-   * @param lost where the reply to the first request goes instead
-   * @param afterLoss runs when that request has been sent
+   * @param options configures the JMS component's reply queue and correlation
+   * @param diversion the destination to which the first reply is diverted
+   * @param afterFirstRequest runs after the first request has been sent
    */
   CamelRoute(
       Path folder,
       ConnectionFactory broker,
       Consumer<JmsConfiguration> options,
-      Destination lost,
-      Runnable afterLoss)
+      Destination diversion,
+      Runnable afterFirstRequest)
       throws Exception {
-    this.afterLoss = afterLoss;
-    astray.set(lost);
+    this.afterFirstRequest = afterFirstRequest;
+    pendingDiversion.set(diversion);
     JmsComponent jms =
-        JmsComponent.jmsComponentAutoAcknowledge(losing(ConnectionFactory.class, broker));
+        JmsComponent.jmsComponentAutoAcknowledge(divertingProxy(ConnectionFactory.class, broker));
     jms.getConfiguration().setRequestTimeoutCheckerInterval(100);
     jms.getConfiguration().setReceiveTimeout(100);
     options.accept(jms.getConfiguration());
     camel.addComponent("jms", jms);
     camel.getPropertiesComponent().addInitialProperty("timeout", "1500");
     camel.getPropertiesComponent().addInitialProperty("resends", "40");
-    camel.addRoutes(compiled(folder));
+    camel.addRoutes(compileRoute(folder));
     camel.start();
   }
 
-  private static RouteBuilder compiled(Path folder)
+  private static RouteBuilder compileRoute(Path folder)
       throws IOException, ReflectiveOperationException {
     String route =
         BLOCK
@@ -93,31 +96,32 @@ final class CamelRoute implements AutoCloseable {
         .newInstance();
   }
 
-  private <T> T losing(Class<T> type, Object real) {
-    InvocationHandler calls =
+  private <T> T divertingProxy(Class<T> type, Object delegate) {
+    InvocationHandler handler =
         (proxy, method, args) -> {
-          Destination lost = method.getName().equals("send") ? astray.getAndSet(null) : null;
-          if (lost != null) {
-            ((Message) args[0]).setJMSReplyTo(lost);
+          Destination diversion =
+              method.getName().equals("send") ? pendingDiversion.getAndSet(null) : null;
+          if (diversion != null) {
+            ((Message) args[0]).setJMSReplyTo(diversion);
           }
           try {
-            Object result = method.invoke(real, args);
-            if (lost != null) {
-              afterLoss.run();
+            Object result = method.invoke(delegate, args);
+            if (diversion != null) {
+              afterFirstRequest.run();
             }
-            Class<?> returned = method.getReturnType();
+            Class<?> returnType = method.getReturnType();
             return List.of(Connection.class, Session.class, MessageProducer.class)
-                    .contains(returned)
-                ? losing(returned, result)
+                    .contains(returnType)
+                ? divertingProxy(returnType, result)
                 : result;
           } catch (InvocationTargetException e) {
             throw e.getCause();
           }
         };
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  /** The exchange when the route has ended. */
+  /** Sends an order through the route, and returns the completed exchange. */
   Exchange order(String json) throws IOException {
     try (ProducerTemplate template = camel.createProducerTemplate()) {
       return template.request("direct:order", exchange -> exchange.getMessage().setBody(json));

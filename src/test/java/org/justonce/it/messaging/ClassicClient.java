@@ -12,7 +12,10 @@ import java.util.List;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.BuildOutput;
 
-/** The client of ActiveMQ Classic, whose libraries stay off the class path of the tests. */
+/**
+ * Loads the ActiveMQ Classic client in its own class loader, to keep its jars off the test class
+ * path.
+ */
 final class ClassicClient {
   private ClassicClient() {}
 

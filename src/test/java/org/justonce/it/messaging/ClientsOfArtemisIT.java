@@ -21,7 +21,10 @@ import org.justonce.it.rig.StalledBroker;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** At a broker of the embedded one's version. */
+/**
+ * Runs the client and broker fault tests on a separate Artemis process of the embedded broker's
+ * version.
+ */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
@@ -42,7 +45,10 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
     return OtherClients.loggedIn(new ActiveMQConnectionFactory(broker.url()), user);
   }
 
-  /** The released examples of the broker let the server only send to a reply queue. */
+  /**
+   * The example broker configurations of earlier releases give the server only the right to send to
+   * a reply queue.
+   */
   @Test
   void aReplyStaysInAQueueThatTheServerMayNotReadAndTheLogNamesTheSetting() throws JMSException {
     Requester sender = partner();
@@ -76,8 +82,8 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
   }
 
   @Test
-  void theLimitOfATextHolds() throws JMSException {
-    assertThatTheLimitOfATextHolds();
+  void oversizedMessagesAreRejected() throws JMSException {
+    assertOversizedMessagesAreRejected();
   }
 
   @Test

@@ -7,7 +7,10 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** At Artemis' own distribution, which is older than the embedded one. */
+/**
+ * Runs the client and broker fault tests on the Artemis distribution, which is older than the
+ * embedded broker.
+ */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")

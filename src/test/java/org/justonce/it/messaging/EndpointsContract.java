@@ -23,12 +23,14 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 
-/** A shop without a broker hears of its orders. */
+/**
+ * Tests outbound webhooks: managing endpoints, and delivering, retrying and resending order events.
+ */
 abstract class EndpointsContract {
 
   private static final String RESENDS = Api.ADMIN + "/event-resends";
 
-  private final Instant begin = Instant.now().minusSeconds(1);
+  private final Instant testStart = Instant.now().minusSeconds(1);
   private final Receiver receiver = new Receiver();
   private final Site site;
   private final Subscriber shop;
@@ -41,7 +43,7 @@ abstract class EndpointsContract {
   }
 
   @AfterEach
-  void end() {
+  void close() {
     shop.close();
     receiver.close();
   }
@@ -61,11 +63,11 @@ abstract class EndpointsContract {
   }
 
   @Test
-  void theEventsOfItsOwnOrdersArriveSignedAndAsTheOutboxHasThem() {
+  void aTenantReceivesOnlyItsOwnEventsSignedAndUnchanged() {
     Call create = shop.create(receiver.url()).key("endpoint-1");
-    Answer made = create.send();
-    String id = made.json().getString("id");
-    assertThat(made.header("Location").orElseThrow()).endsWith(ENDPOINTS + "/" + id);
+    Answer creation = create.send();
+    String id = creation.json().getString("id");
+    assertThat(creation.header("Location").orElseThrow()).endsWith(ENDPOINTS + "/" + id);
     assertThat(create.send().json().isNull("secret")).isTrue();
     assertThat(shop.list("")).singleElement().asString().doesNotContain("whsec_");
 
@@ -81,7 +83,7 @@ abstract class EndpointsContract {
         .allSatisfy(
             request -> {
               assertThat(request.header("webhook-signature"))
-                  .isEqualTo(signature(made.json().getString("secret"), request));
+                  .isEqualTo(signature(creation.json().getString("secret"), request));
               assertThat(site.rows().run("SELECT payload FROM outbox WHERE id = ?", request.id()))
                   .containsExactly(request.body());
             });
@@ -97,7 +99,7 @@ abstract class EndpointsContract {
   }
 
   @Test
-  void whatFailsIsSeenAndRetriedWithItsIdWhileOtherEndpointsAndOrdersGoOn() {
+  void aFailedDeliveryIsListedAndRetriedWithoutBlockingOtherEndpointsOrOrders() {
     String id = shop.subscribe(receiver);
     try (Receiver silent = new Receiver()) {
       silent.behave(Receiver.silent());
@@ -136,20 +138,21 @@ abstract class EndpointsContract {
   }
 
   @Test
-  void anEndpointThatIsGoneIsSeenByOperatorsWhoEnableItAgain() {
+  void anEndpointDisabledByA410CanBeFoundAndEnabledByAnOperator() {
     String id = shop.subscribe(receiver);
     receiver.behave(Receiver.answering(410, ""));
     String order = paidOrder();
     await().until(() -> shop.read(id).getString("state").equals("GONE"));
     assertThat(shop.api.post(ENDPOINTS + "/" + id + "/test").send().summary())
         .isEqualTo("409 endpoint-off");
-    String all = Api.ADMIN + "/webhook-endpoints";
-    assertThat(operator.get(all + "/" + id).send().json().getString("state")).isEqualTo("GONE");
-    assertThat(operator.get(all + "?troubled=true&tenant=" + shop.tenant).send().text())
+    String adminEndpoints = Api.ADMIN + "/webhook-endpoints";
+    assertThat(operator.get(adminEndpoints + "/" + id).send().json().getString("state"))
+        .isEqualTo("GONE");
+    assertThat(operator.get(adminEndpoints + "?troubled=true&tenant=" + shop.tenant).send().text())
         .contains(id);
     assertThat(
             operator
-                .get(all + "/" + id + "/deliveries?state=WAITING")
+                .get(adminEndpoints + "/" + id + "/deliveries?state=WAITING")
                 .send()
                 .json()
                 .getJsonArray("items"))
@@ -158,7 +161,9 @@ abstract class EndpointsContract {
     receiver.behave(Receiver.answering(204, ""));
     assertThat(
             Subscriber.patch(
-                    operator, all + "/" + id, "{\"enabled\":true,\"reason\":\"it is back\"}")
+                    operator,
+                    adminEndpoints + "/" + id,
+                    "{\"enabled\":true,\"reason\":\"it is back\"}")
                 .send()
                 .status())
         .isEqualTo(200);
@@ -171,15 +176,16 @@ abstract class EndpointsContract {
 
   @Test
   void aTestEventCarriesBothSignaturesWhileSecretsOverlap() {
-    JsonObject made = shop.create(receiver.url()).send().json();
-    String path = ENDPOINTS + "/" + made.getString("id");
-    String fresh = shop.api.post(path + "/rotation").send().json().getString("secret");
+    JsonObject creation = shop.create(receiver.url()).send().json();
+    String path = ENDPOINTS + "/" + creation.getString("id");
+    String newSecret = shop.api.post(path + "/rotation").send().json().getString("secret");
     assertThat(shop.api.post(path + "/test").send().status()).isEqualTo(202);
-    shop.awaitNothingWaits(made.getString("id"));
+    shop.awaitNothingWaits(creation.getString("id"));
     Receiver.Request request = receiver.requests().get(0);
     assertThat(request.step()).isEqualTo("1 endpoint.test");
     assertThat(request.header("webhook-signature"))
-        .isEqualTo(signature(fresh, request) + " " + signature(made.getString("secret"), request));
+        .isEqualTo(
+            signature(newSecret, request) + " " + signature(creation.getString("secret"), request));
 
     assertThat(Stream.generate(() -> shop.api.post(path + "/rotation").send().status()).limit(4))
         .containsExactly(200, 200, 200, 409);
@@ -190,29 +196,30 @@ abstract class EndpointsContract {
   }
 
   @Test
-  void eventsFromBeforeTheEndpointWasMadeAreSentOnRequestAndOneOfThemAgain() {
+  void earlierEventsCanBeResentByTimeOrById() {
     String order = paidOrder();
     site.globex().newOrder();
     String id = shop.subscribe(receiver);
     String resends = "/" + id + "/resends";
-    assertThat(shop.api.post(ENDPOINTS + resends, "{\"from\":\"" + begin + "\"}").send().status())
+    assertThat(
+            shop.api.post(ENDPOINTS + resends, "{\"from\":\"" + testStart + "\"}").send().status())
         .isEqualTo(202);
     await().until(() -> !shop.list(resends).get(0).isNull("endedAt"));
     shop.awaitNothingWaits(id);
     assertThat(receiver.requests()).hasSize(2);
 
     String paid = receiver.requests().get(1).id();
-    Call again = shop.api.post(ENDPOINTS + resends, "{\"eventId\":\"" + paid + "\"}").key("again");
-    assertThat(again.send().status()).isEqualTo(202);
+    Call resend = shop.api.post(ENDPOINTS + resends, "{\"eventId\":\"" + paid + "\"}").key("again");
+    assertThat(resend.send().status()).isEqualTo(202);
     shop.awaitNothingWaits(id);
-    assertThat(again.send().isReplay()).isTrue();
+    assertThat(resend.send().isReplay()).isTrue();
     assertThat(shop.list(resends)).extracting(one -> one.getInt("events")).containsExactly(1, 2);
     assertThat(receiver.steps(order))
         .containsExactly("1 order.placed", "2 order.paid", "2 order.paid");
   }
 
   @Test
-  void nobodyElseSeesOrTouchesAnEndpointAndADeletedOneIsGone() {
+  void anotherTenantsEndpointAndADeletedEndpointAreNotFound() {
     String id = shop.subscribe(receiver);
     assertIsNotFound(site.globex(), id);
     assertThat(site.globex().get(ENDPOINTS).send().text()).doesNotContain(id);
@@ -236,7 +243,7 @@ abstract class EndpointsContract {
                     caller.get(path + "/resends"),
                     caller.post(path + "/test"),
                     caller.post(path + "/rotation"),
-                    caller.post(path + "/resends", "{\"from\":\"" + begin + "\"}"),
+                    caller.post(path + "/resends", "{\"from\":\"" + testStart + "\"}"),
                     Subscriber.patch(caller, path, "{\"enabled\":false}"),
                     caller.call("DELETE", path, null))
                 .map(call -> call.send().summary()))
@@ -257,8 +264,8 @@ abstract class EndpointsContract {
       {"url":"URL","events":[null]}       | events[0]
       {"url":"URL","secret":"mine"}       | secret
       """)
-  void aWrongEndpointIsRefusedByItsMember(String body, String member) {
-    assertNames(shop.api.post(ENDPOINTS, body.replace("URL", receiver.url())), member);
+  void anInvalidEndpointIsRejectedWithTheFieldName(String body, String field) {
+    assertInvalidField(shop.api.post(ENDPOINTS, body.replace("URL", receiver.url())), field);
     assertThat(shop.list("")).isEmpty();
   }
 
@@ -275,16 +282,16 @@ abstract class EndpointsContract {
       "topic":true,"from":"2020-01-02T00:00:00Z","to":"2020-01-01T00:00:00Z" | to
       "topic":true,"eventId":"a"                                             | eventId
       """)
-  void aWrongResendIsRefusedByItsMember(String members, String member) {
-    assertNames(operator.post(RESENDS, "{\"reason\":\"lost\"," + members + "}"), member);
+  void anInvalidResendIsRejectedWithTheFieldName(String fields, String field) {
+    assertInvalidField(operator.post(RESENDS, "{\"reason\":\"lost\"," + fields + "}"), field);
   }
 
-  private static void assertNames(Call call, String member) {
-    Answer answer = call.send();
-    assertThat(answer.summary()).isEqualTo("422 validation-failed");
-    assertThat(answer.json().getJsonArray("errors").getValuesAs(JsonObject.class))
+  private static void assertInvalidField(Call call, String field) {
+    Answer response = call.send();
+    assertThat(response.summary()).isEqualTo("422 validation-failed");
+    assertThat(response.json().getJsonArray("errors").getValuesAs(JsonObject.class))
         .extracting(error -> error.getString("field"))
-        .containsExactly(member);
+        .containsExactly(field);
   }
 
   @Test

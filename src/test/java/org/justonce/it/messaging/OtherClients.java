@@ -26,10 +26,11 @@ import org.springframework.jms.connection.UserCredentialsConnectionFactoryAdapte
 import org.springframework.jms.core.JmsTemplate;
 
 /**
- * A user of a broker with Spring's JmsTemplate, Qpid's AMQP client or the STOMP client of Vert.x.
+ * Sends messages as one broker user through third-party clients: Spring's JmsTemplate, Qpid's AMQP
+ * client and the Vert.x STOMP client.
  */
 record OtherClients(BrokerProcess broker, String user) {
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
 
   static ConnectionFactory loggedIn(ConnectionFactory client, String user) {
     UserCredentialsConnectionFactoryAdapter factory = new UserCredentialsConnectionFactoryAdapter();
@@ -43,7 +44,7 @@ record OtherClients(BrokerProcess broker, String user) {
     try (ActiveMQConnectionFactory factory =
         new ActiveMQConnectionFactory(broker.url(), user, ServerSetup.BROKER_PASSWORD)) {
       JmsTemplate template = new JmsTemplate(factory);
-      template.setReceiveTimeout(PATIENCE_SECONDS * 1000L);
+      template.setReceiveTimeout(TIMEOUT_SECONDS * 1000L);
       return work.apply(template);
     }
   }
@@ -62,22 +63,22 @@ record OtherClients(BrokerProcess broker, String user) {
     }
   }
 
-  /** Returns the reply, which comes on a dynamic address. */
+  /** Sends a request with a dynamic reply address, and returns the reply. */
   Message<String> askByAmqp(String address, Message<?> request) throws ClientException {
     try (Client client = Client.create();
         Connection connection = connect(client)) {
       Receiver replies = connection.openDynamicReceiver();
       connection.openSender(address).send(request.replyTo(replies.address())).awaitAccepted();
-      return replies.receive(PATIENCE_SECONDS, TimeUnit.SECONDS).message();
+      return replies.receive(TIMEOUT_SECONDS, TimeUnit.SECONDS).message();
     }
   }
 
-  /** Returns the next frame of the queue {@code replies}. */
+  /** Sends a request, and returns the next frame from the reply queue. */
   Frame askByStomp(String address, Map<String, String> headers, String body, String replies) {
     Vertx vertx = Vertx.vertx();
     try {
       StompClientConnection connection =
-          result(
+          awaitResult(
               StompClient.create(
                       vertx,
                       new StompClientOptions()
@@ -88,19 +89,19 @@ record OtherClients(BrokerProcess broker, String user) {
                   .connect());
       CompletableFuture<Frame> reply = new CompletableFuture<>();
       connection.errorHandler(error -> reply.completeExceptionally(new AssertionError(error)));
-      result(connection.subscribe(replies, reply::complete));
+      awaitResult(connection.subscribe(replies, reply::complete));
       connection.send(address, new HashMap<>(headers), Buffer.buffer(body));
-      return reply.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+      return reply.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     } finally {
-      result(vertx.close());
+      awaitResult(vertx.close());
     }
   }
 
-  private static <T> T result(Future<T> future) {
+  private static <T> T awaitResult(Future<T> future) {
     return future
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .join();
   }
 }

@@ -32,7 +32,10 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/** Partners with clients that we did not write, at the documented broker. */
+/**
+ * Tests orders sent by third-party JMS, AMQP and STOMP clients, with the broker configuration from
+ * the manual.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class RealClientsContract {
   static final String ORDERS = "justonce.orders";
@@ -64,7 +67,7 @@ abstract class RealClientsContract {
   }
 
   @AfterAll
-  void end() {
+  void close() {
     site.server().close();
     broker.close();
   }
@@ -98,7 +101,7 @@ abstract class RealClientsContract {
   }
 
   @Test
-  void aMapGetsAReplyThatSaysWhy() throws JMSException {
+  void aMapMessageIsRejectedWithAnExplanation() throws JMSException {
     var reply =
         partner.spring(
             jms ->
@@ -115,7 +118,9 @@ abstract class RealClientsContract {
     return List.of("4001", "ID:host:1", UUID.randomUUID(), UnsignedLong.valueOf(4001));
   }
 
-  /** A second inbox row would get 200, by the reference. */
+  /**
+   * A second 201 proves that the inbox deduplicated: deduplication by order reference replies 200.
+   */
   @ParameterizedTest
   @MethodSource("amqpIds")
   void theIdOfAnAmqpMessageDeduplicatesAndCorrelates(Object messageId) throws ClientException {
@@ -129,7 +134,7 @@ abstract class RealClientsContract {
   }
 
   @Test
-  void anAmqpMessageHasBytesForItsCorrelationIdAndDeclaresItsEncoding() throws ClientException {
+  void anAmqpMessageMayHaveABinaryCorrelationIdAndACharset() throws ClientException {
     Binary correlationId = new Binary(new byte[] {0, -1, 7});
     Message<byte[]> request =
         Message.create(order("acme").getBytes(StandardCharsets.UTF_16LE))
@@ -144,24 +149,24 @@ abstract class RealClientsContract {
   @Test
   void aDeadAmqpMessageHasItsReasonAndKeepsItsIdWhenItIsSentAgain() throws ClientException {
     partner.sendByAmqp(ORDERS, Message.create(order("nobody")).messageId(id));
-    JsonObject dead = deadLetter(id);
-    assertThat(dead.toString()).contains("no tenant with an API key");
+    JsonObject deadLetter = deadLetter(id);
+    assertThat(deadLetter.toString()).contains("no tenant with an API key");
 
     assertThat(
             site.as(Api.OPERATOR)
                 .post(
                     "/api/v1/admin/dead-letters/"
-                        + dead.getString("id")
+                        + deadLetter.getString("id")
                         + "/redrive?queue=justonce.orders",
                     "{}")
                 .send()
                 .text())
         .contains("REDRIVEN");
 
-    assertThat(deadLetter(id).getString("id")).isNotEqualTo(dead.getString("id"));
+    assertThat(deadLetter(id).getString("id")).isNotEqualTo(deadLetter.getString("id"));
   }
 
-  /** The last is what the broker makes of a colon that a client has not escaped. */
+  /** The broker produces the last prefix when a client does not escape the colon. */
   @ParameterizedTest
   @ValueSource(strings = {"", "queue://", "/queue/", "queue//"})
   void stompNamesItsReplyQueueInAnyUsualWay(String prefix) {
@@ -178,7 +183,7 @@ abstract class RealClientsContract {
   }
 
   @Test
-  void aPartnerOrdersOnlyForItsTenantsWhateverItSaysAboutItself() throws ClientException {
+  void aPartnerCannotOrderForAnotherTenantByForgingAProperty() throws ClientException {
     OtherClients acme = new OtherClients(broker, "acme");
     String replies = "answers.acme." + id;
 
@@ -206,8 +211,9 @@ abstract class RealClientsContract {
   @Test
   void partnersHaveTheirOwnIdsAndReplies() {
     for (String name : List.of("acme", "globex", "acme")) {
-      try (MessagePartner own = MessagePartner.at(broker.url(), name, "answers." + name)) {
-        assertThat(own.ask("orders." + name, id, order(name)).status()).isEqualTo(201);
+      try (MessagePartner tenantPartner =
+          MessagePartner.at(broker.url(), name, "answers." + name)) {
+        assertThat(tenantPartner.ask("orders." + name, id, order(name)).status()).isEqualTo(201);
       }
     }
 
@@ -219,12 +225,12 @@ abstract class RealClientsContract {
   }
 
   @Test
-  void anIdFromBeforeThePartnersWereApartStillDeduplicatesForItsOwner() {
-    try (MessagePartner before =
+  void aMessageIdFirstSentToTheSharedQueueStillDeduplicatesForItsTenant() {
+    try (MessagePartner sharedQueuePartner =
             MessagePartner.at(broker.url(), BrokerUsers.PARTNER, "answers." + id);
         MessagePartner acme = MessagePartner.at(broker.url(), "acme", "answers.acme");
         MessagePartner globex = MessagePartner.at(broker.url(), "globex", "answers.globex")) {
-      MessagePartner.Reply first = before.ask(ORDERS, id, order("acme"));
+      MessagePartner.Reply first = sharedQueuePartner.ask(ORDERS, id, order("acme"));
 
       assertThat(acme.ask("orders.acme", id, order("acme"))).isEqualTo(first);
       globex.send("orders.globex", id, order("acme"));

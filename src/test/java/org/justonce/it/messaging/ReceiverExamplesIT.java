@@ -28,7 +28,10 @@ import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The receivers of the documents take what a server sends, and nothing else. */
+/**
+ * Tests that the manual's example webhook receivers accept the server's events and reject forged or
+ * stale requests.
+ */
 @Tag("proof")
 @Tag("not-per-server")
 @ExtendWith(TestBedExtension.class)
@@ -48,37 +51,37 @@ class ReceiverExamplesIT {
     "node, receive-webhooks.mjs",
     "python3, receive_webhooks.py"
   })
-  void takesSignedEventsAndRefusesForgedAndOldOnes(
+  void acceptsSignedEventsAndRejectsForgedAndStaleOnes(
       String program, String example, @TempDir Path folder) throws Exception {
-    Path printed = folder.resolve("printed");
+    Path output = folder.resolve("printed");
     try (Subscriber shop = new Subscriber(site)) {
-      JsonObject made = shop.create(url).send().json();
-      String secret = made.getString("secret");
-      shop.api.post(Subscriber.ENDPOINTS + "/" + made.getString("id") + "/rotation").send();
-      Process receiver = start(program, example, secret, printed);
+      JsonObject endpoint = shop.create(url).send().json();
+      String secret = endpoint.getString("secret");
+      shop.api.post(Subscriber.ENDPOINTS + "/" + endpoint.getString("id") + "/rotation").send();
+      Process receiver = start(program, example, secret, output);
       try {
         await().ignoreExceptions().until(() -> post(Map.of()) == 401);
         long now = Instant.now().getEpochSecond();
-        assertThat(post(signed(secret, now, "another body"))).isEqualTo(401);
-        assertThat(post(signed(secret, now - 3600, "forged"))).isEqualTo(401);
+        assertThat(post(signedHeaders(secret, now, "another body"))).isEqualTo(401);
+        assertThat(post(signedHeaders(secret, now - 3600, "forged"))).isEqualTo(401);
         String order = shop.api.newOrder();
-        shop.awaitNothingWaits(made.getString("id"));
-        assertThat(printed).content().contains(order, "order.placed").doesNotContain("forged");
-        assertThat(post(signed(secret, now, "forged"))).isEqualTo(204);
+        shop.awaitNothingWaits(endpoint.getString("id"));
+        assertThat(output).content().contains(order, "order.placed").doesNotContain("forged");
+        assertThat(post(signedHeaders(secret, now, "forged"))).isEqualTo(204);
       } finally {
         ProcessEnd.kill(receiver);
       }
     }
   }
 
-  private Process start(String program, String example, String secret, Path printed) {
+  private Process start(String program, String example, String secret, Path output) {
     String command =
         program.equals("java")
             ? Path.of(System.getProperty("java.home"), "bin", "java").toString()
             : program;
     ProcessBuilder builder =
         new ProcessBuilder(command, "src/docs/examples/" + example, String.valueOf(port))
-            .redirectOutput(printed.toFile())
+            .redirectOutput(output.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     builder.environment().put("WEBHOOK_SECRET", secret);
     try {
@@ -88,16 +91,16 @@ class ReceiverExamplesIT {
     }
   }
 
-  private static Map<String, String> signed(String secret, long time, String body) {
+  private static Map<String, String> signedHeaders(String secret, long epochSeconds, String body) {
     byte[] key = Base64.getDecoder().decode(secret.substring("whsec_".length()));
-    String sent = String.valueOf(time);
+    String timestamp = String.valueOf(epochSeconds);
     return Map.of(
         "webhook-id",
         "a",
         "webhook-timestamp",
-        sent,
+        timestamp,
         "webhook-signature",
-        WebhookSignature.of(key, "a", sent, body.getBytes(UTF_8)));
+        WebhookSignature.of(key, "a", timestamp, body.getBytes(UTF_8)));
   }
 
   private int post(Map<String, String> headers) throws IOException, InterruptedException {

@@ -34,14 +34,19 @@ import org.justonce.it.rig.Site;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.core.MessageCreator;
 
-/** Request and reply by the usual conventions, with Apache Camel and Spring JMS, on any broker. */
+/**
+ * Tests JMS request and reply with the usual correlation conventions, using Apache Camel and Spring
+ * JMS. Each broker's test class implements this interface.
+ */
 interface RequestReplyContract {
   String QUEUE = "justonce.orders";
   long PATIENCE_MS = 60_000;
 
   Site site();
 
-  /** Logged in as this user of the documented broker. */
+  /**
+   * Returns a connection factory that logs in as this user of the manual's broker configuration.
+   */
   ConnectionFactory broker(String user);
 
   private Requester requester(String user, String queue) {
@@ -64,13 +69,16 @@ interface RequestReplyContract {
     return JSON.createReader(new StringReader(reply.getBody(String.class))).readObject();
   }
 
-  private long orders(Requester partner) {
+  private long orderCount(Requester partner) {
     return site()
         .rows()
         .count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", partner.id());
   }
 
-  /** Returns the id of the first. */
+  /**
+   * Waits until the sender's message id has this many dead letters, and returns the id of the
+   * first.
+   */
   private String awaitDeadLetters(Requester sender, int count) {
     return await("the dead letters")
         .until(
@@ -99,7 +107,7 @@ interface RequestReplyContract {
   default void theCamelRouteOfTheManualLosesItsReplyAndGetsTheSameOrder(
       ReplyToType type, boolean byMessageId, @TempDir Path folder) throws Exception {
     Requester partner = partner();
-    AtomicReference<Message> lost = new AtomicReference<>();
+    AtomicReference<Message> lostReply = new AtomicReference<>();
     try (CamelRoute route =
         new CamelRoute(
             folder,
@@ -111,13 +119,13 @@ interface RequestReplyContract {
                   type == ReplyToType.Temporary ? null : "answers.camel." + partner.id());
             },
             partner.jms().execute(partner::replies),
-            () -> lost.set(partner.next()))) {
-      Exchange placed = route.order(partner.order(1));
-      assertThat(placed.getException()).isNull();
-      assertThat(placed.getMessage().getHeader("status")).isEqualTo(201);
-      assertThat(placed.getMessage().getBody(String.class))
-          .isEqualTo(lost.get().getBody(String.class));
-      assertThat(orders(partner)).isOne();
+            () -> lostReply.set(partner.next()))) {
+      Exchange exchange = route.order(partner.order(1));
+      assertThat(exchange.getException()).isNull();
+      assertThat(exchange.getMessage().getHeader("status")).isEqualTo(201);
+      assertThat(exchange.getMessage().getBody(String.class))
+          .isEqualTo(lostReply.get().getBody(String.class));
+      assertThat(orderCount(partner)).isOne();
       assertThat(route.order(partner.order(2)).getException())
           .hasMessageContaining("order-reference-used");
     }
@@ -125,7 +133,7 @@ interface RequestReplyContract {
   }
 
   @Test
-  default void springWaitsForItsJmsMessageIdAndResends() throws JMSException {
+  default void springCorrelatesByJmsMessageIdAndGetsTheSameReplyToAResend() throws JMSException {
     Requester partner = partner();
     MessageCreator request =
         session -> {
@@ -151,7 +159,8 @@ interface RequestReplyContract {
   }
 
   @Test
-  default void whoCorrelatesByThePropertyGetsItsReplyFirstAndTheOtherExpires() throws JMSException {
+  default void theReplyCorrelatedByThePropertyComesFirstAndTheSecondReplyExpires()
+      throws JMSException {
     Requester partner = partner();
     Message request = partner.send(partner.order(1), any -> {});
     Message reply = partner.next();
@@ -165,17 +174,17 @@ interface RequestReplyContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"messageId", "JMSMessageID"})
-  default void aRequestThatNamesItsConventionGetsOneReply(String by) throws JMSException {
+  default void aRequestThatNamesItsConventionGetsOneReply(String convention) throws JMSException {
     Requester partner = partner();
     Message request =
         partner.send(
             partner.order(1),
-            one -> {
-              one.setStringProperty("correlateBy", by);
-              one.setJMSCorrelationID("of an earlier hop");
+            outgoing -> {
+              outgoing.setStringProperty("correlateBy", convention);
+              outgoing.setJMSCorrelationID("of an earlier hop");
             });
     assertThat(partner.next().getJMSCorrelationID())
-        .isEqualTo(by.equals("messageId") ? partner.id() : request.getJMSMessageID());
+        .isEqualTo(convention.equals("messageId") ? partner.id() : request.getJMSMessageID());
     partner.assertThatNothingMoreCame();
   }
 
@@ -183,16 +192,17 @@ interface RequestReplyContract {
   default void aCorrelationIdOfBytesOrOfAnyLengthComesBack() throws JMSException {
     Requester partner = partner();
     for (byte[] id : List.of(new byte[] {0, 1, 2, 0}, new byte[] {-1, -128, 7})) {
-      Message request = partner.send(partner.order(1), one -> one.setJMSCorrelationIDAsBytes(id));
+      Message request =
+          partner.send(partner.order(1), outgoing -> outgoing.setJMSCorrelationIDAsBytes(id));
       Message reply = partner.next();
       assertThat(summary(reply)).isEqualTo("201");
       assertThat(reply.getJMSCorrelationIDAsBytes())
           .isNotEmpty()
           .isEqualTo(request.getJMSCorrelationIDAsBytes());
     }
-    partner.send(partner.order(1), one -> one.setJMSCorrelationID("x".repeat(1_000)));
+    partner.send(partner.order(1), outgoing -> outgoing.setJMSCorrelationID("x".repeat(1_000)));
     assertThat(partner.next().getJMSCorrelationID()).isEqualTo("x".repeat(1_000));
-    assertThat(orders(partner)).isOne();
+    assertThat(orderCount(partner)).isOne();
   }
 
   @Test
@@ -222,10 +232,10 @@ interface RequestReplyContract {
   @Test
   default void aSecondOrderUnderOneIdGetsOneRejectionAndIsADeadLetter() throws JMSException {
     Requester partner = partner();
-    partner.send(partner.order(1), one -> one.setJMSCorrelationID("first"));
+    partner.send(partner.order(1), outgoing -> outgoing.setJMSCorrelationID("first"));
     assertThat(summary(partner.next("first"))).isEqualTo("201");
     for (int sent = 1; sent <= 2; sent++) {
-      partner.send(partner.order(2), one -> one.setJMSCorrelationID("second"));
+      partner.send(partner.order(2), outgoing -> outgoing.setJMSCorrelationID("second"));
       assertThat(summary(partner.next("second"))).isEqualTo("409 message-id-reused");
       awaitDeadLetters(partner, sent);
     }
@@ -242,49 +252,54 @@ interface RequestReplyContract {
     Message request =
         partner.send(
             latin,
-            one -> one.setStringProperty("contentType", "application/json;charset=ISO-8859-1"));
+            outgoing ->
+                outgoing.setStringProperty("contentType", "application/json;charset=ISO-8859-1"));
     assertThat(partner.next(request.getJMSMessageID()).getBody(String.class)).contains("Müller");
   }
 
   @Test
   default void anIdThatIsTooLongIsRejectedUnderThatId() throws JMSException {
     Requester partner = partner();
-    partner.send(partner.order(1), one -> one.setStringProperty("messageId", "x".repeat(300)));
+    partner.send(
+        partner.order(1), outgoing -> outgoing.setStringProperty("messageId", "x".repeat(300)));
     assertThat(summary(partner.next("x".repeat(300)))).isEqualTo("400 malformed-request");
   }
 
   @Test
-  default void aPaymentResultGetsItsOutcomeAlsoIfOnlyItsCopyAsks() throws JMSException {
+  default void aPaymentResultGetsAReplyEvenIfOnlyItsDuplicateHasAValidReplyQueue()
+      throws JMSException {
     String order = site().acme().newOrder();
     String payment = Settlement.of(order).asEvent();
     Requester gateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     for (String copy : List.of("first", "second")) {
-      gateway.send(payment, one -> one.setJMSCorrelationID(copy));
+      gateway.send(payment, outgoing -> outgoing.setJMSCorrelationID(copy));
       Message reply = gateway.next(copy);
       assertThat(summary(reply)).isEqualTo("200");
       assertThat(reply.getBody(String.class)).contains("\"APPLIED\"");
     }
-    Requester late = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
+    Requester secondGateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     String other = site().acme().newOrder();
     String otherPayment = Settlement.of(other).asEvent();
-    Queue forbidden = late.jms().execute(session -> session.createQueue(QUEUE));
-    late.send(otherPayment, one -> one.setJMSReplyTo(forbidden));
+    Queue forbiddenQueue = secondGateway.jms().execute(session -> session.createQueue(QUEUE));
+    secondGateway.send(otherPayment, outgoing -> outgoing.setJMSReplyTo(forbiddenQueue));
     await("paid, whatever its reply address")
         .until(() -> site().acme().statusOf(other).equals("PAID"));
-    late.send(otherPayment, any -> {});
-    assertThat(late.next().getBody(String.class)).contains("\"DUPLICATE_DELIVERY\"");
+    secondGateway.send(otherPayment, any -> {});
+    assertThat(secondGateway.next().getBody(String.class)).contains("\"DUPLICATE_DELIVERY\"");
     assertThat(List.of(site().rows().payments(order), site().rows().payments(other)))
         .allSatisfy(payments -> assertThat(payments).isOne());
   }
 
   @Test
-  default void aRejectedPaymentResultIsToldAndKeepsItsIdsAndEncodingInARedrive()
+  default void aRejectedPaymentResultGetsAReplyAndKeepsItsIdsAndEncodingInARedrive()
       throws JMSException {
     Requester gateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     Message request =
         gateway.send(
             "é".getBytes(StandardCharsets.ISO_8859_1),
-            one -> one.setStringProperty("JMS_AMQP_ContentType", "text/plain;charset=ISO-8859-1"));
+            outgoing ->
+                outgoing.setStringProperty(
+                    "JMS_AMQP_ContentType", "text/plain;charset=ISO-8859-1"));
     Message reply = gateway.next(request.getJMSMessageID());
     assertThat(summary(reply)).isEqualTo("400 malformed-request");
     assertThat(site().as(Api.OPERATOR).redrive(awaitDeadLetters(gateway, 1)).send().status())
@@ -295,13 +310,17 @@ interface RequestReplyContract {
     awaitDeadLetters(gateway, 1);
   }
 
-  /** For brokers that take such a message. */
-  default void assertThatTheLimitOfATextHolds() throws JMSException {
+  /**
+   * Asserts that oversized messages are rejected. Called only for brokers that accept such
+   * messages.
+   */
+  default void assertOversizedMessagesAreRejected() throws JMSException {
     Requester partner = partner();
     String longest = partner.order(1) + " ".repeat((1 << 20) - partner.order(1).length());
-    partner.send(longest + " ", one -> one.setStringProperty("messageId", "long-" + partner.id()));
+    partner.send(
+        longest + " ", outgoing -> outgoing.setStringProperty("messageId", "long-" + partner.id()));
     assertThat(summary(partner.next("long-" + partner.id()))).isEqualTo("413 payload-too-large");
-    assertThat(orders(partner)).isZero();
+    assertThat(orderCount(partner)).isZero();
     partner.send(longest, any -> {});
     assertThat(summary(partner.next(partner.id()))).isEqualTo("201");
     String order = site().acme().newOrder();

@@ -10,9 +10,14 @@ import java.util.Objects;
 import org.justonce.it.rig.TestArchive;
 import org.springframework.jms.core.JmsTemplate;
 
-/** A user of Spring JMS with a reply queue and an order number of its own. */
+/**
+ * A Spring JMS client that sends requests and reads the replies from its own queue.
+ *
+ * @param queue the queue to which requests are sent
+ * @param id the order reference, the {@code messageId} property and the suffix of the reply queue
+ */
 record Requester(JmsTemplate jms, String queue, String id) {
-  /** What a request has besides its body. */
+  /** Sets the headers and properties of a request. */
   interface Headers {
     void set(Message request) throws JMSException;
   }
@@ -23,7 +28,7 @@ record Requester(JmsTemplate jms, String queue, String id) {
         .formatted(id, TestArchive.sku(43), quantity);
   }
 
-  /** Sends a string or bytes under the order number, and returns the message as it was sent. */
+  /** Sends a string or a byte array, and returns the message as it was sent. */
   Message send(Object body, Headers headers) {
     return jms.execute(
         session -> {
@@ -36,7 +41,10 @@ record Requester(JmsTemplate jms, String queue, String id) {
         });
   }
 
-  /** ActiveMQ Classic creates a queue for its first consumer. */
+  /**
+   * Returns the reply queue. Opens a consumer briefly, which makes ActiveMQ Classic create the
+   * queue.
+   */
   Queue replies(Session session) throws JMSException {
     Queue replies = session.createQueue("answers." + id);
     session.createConsumer(replies, "FALSE").close();
@@ -53,7 +61,10 @@ record Requester(JmsTemplate jms, String queue, String id) {
         "no reply for " + correlationId);
   }
 
-  /** Replies to one queue are sent in order, so a further one would come before this one. */
+  /**
+   * Sends a marker request and expects its reply next. Replies to one queue are sent in order, so
+   * any surplus reply would arrive first.
+   */
   void assertThatNothingMoreCame() throws JMSException {
     send(
         "{}",

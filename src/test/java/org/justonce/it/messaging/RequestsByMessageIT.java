@@ -26,7 +26,7 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Orders and stock movements of partners that have no HTTP. */
+/** Tests orders and stock movements that partners send by JMS. */
 @ExtendWith(TestBedExtension.class)
 class RequestsByMessageIT implements UnreadRepliesContract {
 
@@ -69,8 +69,8 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   }
 
   @Test
-  void anOrderIsPlacedOnceAndAnsweredAsOftenAsItIsSent() {
-    long pieces = site.rows().pieces(sku);
+  void aRepeatedOrderIsPlacedOnceAndGetsAReplyEachTime() {
+    long units = site.rows().pieces(sku);
     MessagePartner.Reply first = partner.ask(ORDERS, "1-" + id, order(1));
     assertThat(first.status()).isEqualTo(201);
     assertThat(first.body())
@@ -84,7 +84,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
         .isEqualTo("409 order-reference-used");
     assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
         .isOne();
-    assertThat(site.rows().pieces(sku)).isEqualTo(pieces);
+    assertThat(site.rows().pieces(sku)).isEqualTo(units);
     await("no reply is to be sent again")
         .until(
             () ->
@@ -96,13 +96,13 @@ class RequestsByMessageIT implements UnreadRepliesContract {
     partner.assertThatNothingMoreCame();
   }
 
-  /** Reads and health checks need a connection at any time. */
+  /** Consumers must leave database connections free for reads and health checks. */
   @Test
-  void theQueuesShareTheConnectionsOfOne() throws SQLException {
+  void allQueuesShareOneLimitOfDatabaseConnections() throws SQLException {
     long messages = 8;
-    try (Connection rival = database.getConnection();
-        Statement statement = rival.createStatement()) {
-      rival.setAutoCommit(false);
+    try (Connection lockHolder = database.getConnection();
+        Statement statement = lockHolder.createStatement()) {
+      lockHolder.setAutoCommit(false);
       statement.execute("SELECT 1 FROM product WHERE sku = '%s' FOR UPDATE".formatted(sku));
       for (int i = 0; i < messages; i++) {
         partner.send(ORDERS, "order-" + i + id, order(1).replace(id, i + id));
@@ -112,23 +112,24 @@ class RequestsByMessageIT implements UnreadRepliesContract {
       await("as many as one queue may")
           .during(Duration.ofSeconds(2))
           .until(() -> site.waitingForLocks() == 5);
-      rival.rollback();
+      lockHolder.rollback();
     }
     await("all are taken")
         .until(
             () ->
                 site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id LIKE ?", "%-_" + id)
                     == 2 * messages);
-    // or they would find their queue gone, and be logged during another test
+    // drain the replies; otherwise they would fail on the deleted queue and be logged during
+    // another test
     for (int i = 0; i < 2 * messages; i++) {
       partner.receive();
     }
   }
 
-  /** The answer of a message is what it was, though the order could be placed now. */
+  /** A repeated message gets the stored rejection, even though there is enough stock by then. */
   @Test
-  void aRefusalStaysTheAnswerOfItsMessage() {
-    String many = order(1_000_000).replace(sku, "rare-" + id);
+  void aRejectionIsReplayedForTheSameMessage() {
+    String largeOrder = order(1_000_000).replace(sku, "rare-" + id);
     String product = "/api/v1/products/rare-" + id;
     String movement =
         "{\"sku\":\"rare-%s\",\"quantity\":1000000,\"reference\":\"1\"}".formatted(id);
@@ -139,39 +140,41 @@ class RequestsByMessageIT implements UnreadRepliesContract {
             "{\"name\":\"R\",\"currency\":\"EUR\",\"priceMinor\":1}".getBytes(UTF_8))
         .header("Content-Type", "application/json")
         .send();
-    assertThat(partner.ask(ORDERS, "1-" + id, many).summary())
+    assertThat(partner.ask(ORDERS, "1-" + id, largeOrder).summary())
         .isEqualTo("409 insufficient-inventory");
     assertThat(partner.ask(MOVEMENTS, "m-" + id, movement).status()).isEqualTo(201);
-    assertThat(partner.ask(ORDERS, "1-" + id, many).summary())
+    assertThat(partner.ask(ORDERS, "1-" + id, largeOrder).summary())
         .isEqualTo("409 insufficient-inventory");
-    assertThat(partner.ask(ORDERS, "2-" + id, many).status()).isEqualTo(201);
+    assertThat(partner.ask(ORDERS, "2-" + id, largeOrder).status()).isEqualTo(201);
     assertThat(partner.ask(MOVEMENTS, "n-" + id, movement).status()).isEqualTo(200);
     JsonObject stock = site.acme().get(product).send().json();
     assertThat(List.of(stock.getInt("available"), stock.getInt("reserved")))
         .containsExactly(0, 1_000_000);
   }
 
-  /** The number is free in a moment, so that the answer is not to wait. */
+  /**
+   * The overdue order is about to expire and free its reference, so the conflict is only transient.
+   */
   @Test
-  void whatMayPassIsTriedAgainAndIsNoAnswer() {
-    String before = partner.ask(ORDERS, "1-" + id, order(1)).body().getString("id");
+  void aTransientFailureIsRetriedInsteadOfSentAsAReply() {
+    String firstOrderId = partner.ask(ORDERS, "1-" + id, order(1)).body().getString("id");
     site.rows()
         .run(
             "UPDATE customer_order SET expires_at = created_at - INTERVAL '1 hour' WHERE id = '"
-                + before
+                + firstOrderId
                 + "'");
-    MessagePartner.Reply again = partner.ask(ORDERS, "2-" + id, order(1));
-    assertThat(again.summary()).isEqualTo("201");
-    assertThat(again.body().getString("id")).isNotEqualTo(before);
+    MessagePartner.Reply reply = partner.ask(ORDERS, "2-" + id, order(1));
+    assertThat(reply.summary()).isEqualTo("201");
+    assertThat(reply.body().getString("id")).isNotEqualTo(firstOrderId);
   }
 
   @Test
-  void whatIsWrongIsToldMemberByMember() {
-    MessagePartner.Reply refused =
+  void validationErrorsAreReportedPerField() {
+    MessagePartner.Reply rejected =
         partner.ask(
             ORDERS, id, "{\"tenant\":\"user:x\",\"currency\":\"EUR\",\"lines\":[],\"a\":1}");
-    assertThat(refused.summary()).isEqualTo("422 validation-failed");
-    assertThat(refused.body().getJsonArray("errors").getValuesAs(JsonObject.class))
+    assertThat(rejected.summary()).isEqualTo("422 validation-failed");
+    assertThat(rejected.body().getJsonArray("errors").getValuesAs(JsonObject.class))
         .extracting(error -> error.getString("field") + " " + error.getString("code"))
         .containsExactly("tenant form", "lines size", "a unknown-member", "reference required");
     assertThat(partner.ask(ORDERS, "y-" + id, order(1).replace("acme", "acmee")).body().toString())
@@ -180,26 +183,26 @@ class RequestsByMessageIT implements UnreadRepliesContract {
         .isEqualTo("400 malformed-request");
   }
 
-  /** Operators find it, and send it again when there is enough. */
+  /** An operator finds the dead letter, and redrives it after creating the missing product. */
   @Test
-  void aRefusalThatNobodyWaitsForIsADeadLetterOfItsQueue() {
-    String gone = "{\"sku\":\"gone-%s\",\"quantity\":1,\"reference\":\"1\"}".formatted(id);
+  void aRejectedMessageWithoutAReplyQueueBecomesADeadLetter() {
+    String movement = "{\"sku\":\"gone-%s\",\"quantity\":1,\"reference\":\"1\"}".formatted(id);
     try (PaymentQueue queue = PaymentQueue.at(site.server().setup().brokerUrl(), MOVEMENTS)) {
-      queue.send(id, gone);
+      queue.send(id, movement);
       await("the dead letter").until(() -> queue.deadMessages().contains(id));
     }
     Api operator = site.as(Api.OPERATOR);
     assertThat(operator.get(Api.DEAD_LETTERS + "?messageId=" + id).send().json().toString())
         .as("of the payment results")
         .contains("\"items\":[]");
-    JsonObject letter =
+    JsonObject deadLetter =
         operator
             .get(Api.DEAD_LETTERS + "?queue=" + MOVEMENTS + "&messageId=" + id)
             .send()
             .json()
             .getJsonArray("items")
             .getJsonObject(0);
-    assertThat(letter.getJsonObject("failure").getString("reason")).contains("gone-" + id);
+    assertThat(deadLetter.getJsonObject("failure").getString("reason")).contains("gone-" + id);
 
     site.as(Api.OPERATOR)
         .call(
@@ -208,7 +211,8 @@ class RequestsByMessageIT implements UnreadRepliesContract {
             "{\"name\":\"G\",\"currency\":\"EUR\",\"priceMinor\":1}".getBytes(UTF_8))
         .header("Content-Type", "application/json")
         .send();
-    String path = Api.DEAD_LETTERS + "/" + letter.getString("id") + "/redrive?queue=" + MOVEMENTS;
+    String path =
+        Api.DEAD_LETTERS + "/" + deadLetter.getString("id") + "/redrive?queue=" + MOVEMENTS;
     assertThat(operator.post(path).send().json().getString("outcome")).isEqualTo("REDRIVEN");
     await("the stock")
         .until(
@@ -218,9 +222,9 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   }
 
   @Test
-  void anAnswerThatNobodyTakesHoldsUpNoOther() {
-    try (MessagePartner gone = MessagePartner.of(site)) {
-      gone.send(ORDERS, "0-" + id, order(1));
+  void anUndeliverableReplyDoesNotBlockOtherReplies() {
+    try (MessagePartner disconnectedPartner = MessagePartner.of(site)) {
+      disconnectedPartner.send(ORDERS, "0-" + id, order(1));
     }
     await("its message is the first")
         .until(
@@ -232,7 +236,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   }
 
   @Test
-  void noAnswerIsSentToAQueueThatThisApplicationReads() {
+  void noReplyIsSentToAQueueThatThisApplicationReads() {
     partner.sendForAnother("justonce.payment-results", ORDERS, id, order(1));
     try (PaymentQueue queue = site.queue()) {
       await("the dead letter").until(() -> queue.deadMessages().contains(id));

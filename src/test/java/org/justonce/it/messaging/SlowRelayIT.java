@@ -26,8 +26,8 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.Pace;
 
 /**
- * A node that sends one event at a time, and looks for events only when something on it tells it
- * to.
+ * Tests an outbox relay that sends one event at a time. Its poll interval is an hour, so it runs
+ * only when the node wakes it.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -35,10 +35,13 @@ import org.justonce.platform.Pace;
 @Tag("proof")
 class SlowRelayIT {
 
-  private static final int MANY = 50_000;
+  private static final int BACKLOG_SIZE = 50_000;
 
-  /** What is found without being asked for is looked for each ten seconds at most. */
-  private static final int IN_A_ROW = 3;
+  /**
+   * The relay also scans for old events by itself, at most every ten seconds. Repeating the retry
+   * keeps the test from passing by such a scan.
+   */
+  private static final int REPETITIONS = 3;
 
   private final Site site;
 
@@ -54,27 +57,27 @@ class SlowRelayIT {
   }
 
   @AfterEach
-  void leaveNothingThatWaits() {
+  void deleteUnsentEvents() {
     site.rows().run("DELETE FROM outbox WHERE sent_at IS NULL");
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     site.server().close();
   }
 
   @Test
-  void ordersWaitAWhileWhenEventsComeFasterThanTheyAreSent() {
+  void ordersAreThrottledWhileTheRelayIsBehind() {
     site.rows()
         .run(
             """
             INSERT INTO outbox (id, stream, sequence, type, payload, created_at)
             SELECT id, id, 1, 'test', '{}', now()
             FROM (SELECT ? || lpad(to_hex(i), 12, '0') AS id FROM generate_series(1, %d) i) ids"""
-                .formatted(MANY),
+                .formatted(BACKLOG_SIZE),
             Identifiers.next().substring(0, 24));
     try (CallerCrowd crowd = new CallerCrowd(UUID.randomUUID().toString(), site)) {
-      CompletableFuture<List<String>> orders = crowd.placeAndPay(MANY);
+      CompletableFuture<List<String>> orders = crowd.placeAndPay(BACKLOG_SIZE);
       await("events are behind")
           .until(() -> Metrics.of(site).value("justonce_outbox_behind_seconds") > 0);
       await("an order waits").until(() -> site.server().threadsIn(Pace.class.getName()) > 0);
@@ -83,8 +86,8 @@ class SlowRelayIT {
   }
 
   @Test
-  void anOldEventThatIsRetriedIsSentThoughLooksBeginAtYoungOnes() {
-    for (int i = 1; i <= IN_A_ROW; i++) {
+  void aRetriedOldEventIsSentAlthoughScansStartAtRecentEvents() {
+    for (int i = 1; i <= REPETITIONS; i++) {
       String event = "00000000-0000-7000-8000-00000000000" + i;
       site.rows()
           .run(
@@ -93,11 +96,11 @@ class SlowRelayIT {
               VALUES (?, ?, 1, 'test', '{}', now() - interval '1 day', now())""",
               event,
               event);
-      Answer retried =
+      Answer response =
           site.as(Api.OPERATOR)
               .post(Api.ADMIN + "/outbox-events/" + event + "/retry", "{\"reason\":\"a test\"}")
               .send();
-      assertThat(retried.json().getString("outcome")).isEqualTo("RETRIED");
+      assertThat(response.json().getString("outcome")).isEqualTo("RETRIED");
       await("event " + i)
           .until(
               () ->

@@ -17,7 +17,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * A subscriber of the topic has lost events. This server's broker is the only one of its database.
+ * Tests resending events to the JMS topic. It uses the Derby server, whose events all go to one
+ * broker.
  */
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
@@ -33,10 +34,10 @@ class TopicResendIT {
     this.operator = site.as(Api.OPERATOR);
   }
 
-  private void resend(String members) {
-    Answer asked =
-        operator.post(RESENDS, "{\"topic\":true,\"reason\":\"lost\"," + members + "}").send();
-    assertThat(asked.status()).as(asked.text()).isEqualTo(202);
+  private void resend(String fields) {
+    Answer response =
+        operator.post(RESENDS, "{\"topic\":true,\"reason\":\"lost\"," + fields + "}").send();
+    assertThat(response.status()).as(response.text()).isEqualTo(202);
     await()
         .until(
             () ->
@@ -48,13 +49,16 @@ class TopicResendIT {
                     .getJsonObject(0)
                     .isNull("endedAt"));
     assertThat(
-            operator.get(Api.ADMIN + "/audit?target=" + asked.json().getString("id")).send().text())
+            operator
+                .get(Api.ADMIN + "/audit?target=" + response.json().getString("id"))
+                .send()
+                .text())
         .contains("EVENTS_RESENT");
   }
 
   @Test
-  void theBrokerLetsEachResendPassAndTheEventsKeepTheirIds() {
-    Instant begin = Instant.now().minusSeconds(1);
+  void resentEventsPassTheBrokersDuplicateDetectionAndKeepTheirIds() {
+    Instant start = Instant.now().minusSeconds(1);
     String order = site.acme().newOrder();
     site.acme().pay(Settlement.of(order)).send();
     await()
@@ -67,15 +71,15 @@ class TopicResendIT {
                     == 2);
     List<String> ids =
         site.rows().run("SELECT id FROM outbox WHERE stream = ? ORDER BY sequence", order);
-    EventSubscription late =
+    EventSubscription lateSubscriber =
         EventSubscription.openEmbedded(site.server().setup().brokerUrl(), "late-" + order);
 
-    resend("\"from\":\"" + begin + "\"");
+    resend("\"from\":\"" + start + "\"");
     resend("\"eventId\":\"" + ids.get(0) + "\"");
     assertThat(
-            late.takeArrived().stream()
-                .filter(one -> one.orderId().equals(order))
-                .map(one -> one.body().getString("id")))
+            lateSubscriber.takeArrived().stream()
+                .filter(event -> event.orderId().equals(order))
+                .map(event -> event.body().getString("id")))
         .containsExactly(ids.get(0), ids.get(1), ids.get(0));
   }
 }

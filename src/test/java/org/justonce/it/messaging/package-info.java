@@ -1,2 +1,2 @@
-/** JMS, dead letters, the outbox and outbound webhooks. */
+/** Tests of JMS, dead letters, the outbox and outbound webhooks. */
 package org.justonce.it.messaging;

@@ -22,7 +22,10 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.security.Roles;
 
-/** Each page and form of the console is open to the roles of the {@link RoleTable} alone. */
+/**
+ * Tests that each console page and form is open only to the roles that {@link RoleTable} lists for
+ * it.
+ */
 @ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class ConsoleRolesIT {
@@ -34,22 +37,23 @@ class ConsoleRolesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE})
-  void aRoleOpensAndSendsWhatTheTableSays(String role, TestBed bed) throws IOException {
+  void aRoleMayUseExactlyThePagesAndFormsInTheTable(String role, TestBed bed) throws IOException {
     String key = UUID.randomUUID().toString();
     ApiKeys.add(bed.onPostgres().rows(), key, "acme", role);
     ConsolePages operator = ConsolePages.of(bed.onPostgres(), key);
     for (String page : pages()) {
       boolean mayOpen = RoleTable.of(page).contains(role);
       assertThat(operator.open(page).status()).as(page).isEqualTo(mayOpen ? 200 : 403);
-      for (MatchResult form : FORM.matcher(source("admin/" + page)).results().toList()) {
-        // the page shows no such form, and nothing is named that it could change
-        Answer sent =
+      for (MatchResult form :
+          FORM.matcher(sourceWithIncludes("admin/" + page)).results().toList()) {
+        // the request names no record, so even a permitted form changes nothing
+        Answer response =
             mayOpen
                 ? operator.submit(
                     page, form.group(1), form.group(2).replace("#{place}", "0"), Map.of())
                 : operator.sending(page, form.group(1), null, Map.of()).send();
         String operation = page + " " + form.group(1);
-        assertThat(sent.status())
+        assertThat(response.status())
             .as(operation)
             .isEqualTo(RoleTable.of(operation).contains(role) ? 200 : 403);
       }
@@ -65,10 +69,10 @@ class ConsoleRolesIT {
     }
   }
 
-  private static String source(String file) throws IOException {
+  private static String sourceWithIncludes(String file) throws IOException {
     StringBuilder text = new StringBuilder(Files.readString(WEB.resolve(file)));
     for (MatchResult included : INCLUDE.matcher(text.toString()).results().toList()) {
-      text.append(source(included.group(1)));
+      text.append(sourceWithIncludes(included.group(1)));
     }
     return text.toString();
   }

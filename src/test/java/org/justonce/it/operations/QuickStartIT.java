@@ -25,7 +25,7 @@ import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.ProductSources;
 import org.justonce.it.rig.RunOrder;
 
-/** The README's first two commands, in a copy of the sources where nothing was built. */
+/** Runs the README's first two commands in a clean copy of the sources. */
 @OwnServers
 @Order(RunOrder.LONG)
 @Tag("landing")
@@ -35,7 +35,7 @@ class QuickStartIT {
   @TempDir private Path copy;
 
   @Test
-  void libertyRunStartsAndConsumesItsQueuesAndTheDemosBooksAgree() throws IOException {
+  void libertyRunStartsTheServerAndTheDemoSucceeds() throws IOException {
     Maven.copyProject(copy, "liberty", "sql", "src");
     // a full build leaves these packages in target/classes
     for (String name : ProductSources.OUTSIDE_WAR) {
@@ -63,7 +63,8 @@ class QuickStartIT {
           .pollInterval(Duration.ofSeconds(1))
           .until(
               () -> Files.readString(log),
-              said -> !maven.isAlive() || said.contains("[ERROR") || said.contains("CWWKZ0001I"));
+              output ->
+                  !maven.isAlive() || output.contains("[ERROR") || output.contains("CWWKZ0001I"));
 
       assertThat(log).content().contains("Application justonce started").doesNotContain("[ERROR");
       assertDeploysOnlyThePackagesOfTheWar();

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The table of operations by role. */
+/** Reads {@code roles.txt}, which lists the roles that may use each operation. */
 final class RoleTable {
   private static final Path FILE = Path.of("src/test/resources/roles.txt");
 
   private RoleTable() {}
 
-  /** Fails for an operation that it lacks. */
+  /** Returns the roles that may use the operation, and fails if the operation is not listed. */
   static Set<String> of(String operation) {
     try (Stream<String> lines = Files.lines(FILE)) {
       return lines

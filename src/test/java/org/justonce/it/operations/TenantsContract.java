@@ -22,7 +22,10 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Operators who are bound to a tenant, what they erase, and what the audit log says of them. */
+/**
+ * Tests operators who are restricted to one tenant: data isolation, metadata erasure and audit
+ * entries.
+ */
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TenantsContract {
@@ -37,14 +40,14 @@ abstract class TenantsContract {
 
   TenantsContract(Site site) {
     this.site = site;
-    own = shop();
-    other = shop();
-    String key = key(own.tenant(), "finance").getString("key");
+    own = createShop();
+    other = createShop();
+    String key = createApiKey(own.tenant(), "finance").getString("key");
     finance = site.as(key);
     console = ConsolePages.of(site, key);
   }
 
-  private JsonObject key(String tenant, String... roles) {
+  private JsonObject createApiKey(String tenant, String... roles) {
     return site.as(Api.OPERATOR)
         .post(
             Api.ADMIN + "/api-keys",
@@ -64,9 +67,9 @@ abstract class TenantsContract {
         .json();
   }
 
-  private Shop shop() {
+  private Shop createShop() {
     String tenant = UUID.randomUUID().toString();
-    Api api = site.as(key(tenant, "orders", "payments").getString("key"));
+    Api api = site.as(createApiKey(tenant, "orders", "payments").getString("key"));
     Settlement paid =
         Settlement.of(api.newOrder()).withProvider("bank").withReference("of-" + tenant);
     api.pay(paid).send();
@@ -99,7 +102,7 @@ abstract class TenantsContract {
   }
 
   @Test
-  void listsAndExportsHaveTheOwnTenantAlone() {
+  void listsAndExportsContainOnlyTheOperatorsTenant() {
     String day =
         site.rows()
             .run("SELECT CAST(recorded_at AS DATE) FROM payment WHERE order_id = ?", own.order())
@@ -137,7 +140,7 @@ abstract class TenantsContract {
   }
 
   @Test
-  void whatBelongsToAnotherTenantIsNeitherFoundNorChanged() {
+  void anotherTenantsDataCanBeNeitherReadNorChanged() {
     Map.<String, Function<Shop, String>>of(
             "order", Shop::order, "payment", Shop::unapplied, "refund", Shop::refund)
         .forEach(
@@ -145,24 +148,32 @@ abstract class TenantsContract {
               assertThat(console.open(page + ".xhtml?id=" + id.apply(own)).status()).isEqualTo(200);
               assertThat(console.open(page + ".xhtml?id=" + id.apply(other)).status())
                   .isEqualTo(404);
-              for (UnaryOperator<String> typed :
+              for (UnaryOperator<String> toSearchTerm :
                   List.<UnaryOperator<String>>of(
-                      all -> all, all -> all.substring(0, 34), all -> all.substring(20))) {
-                assertThat(console.open("search.xhtml?q=" + typed.apply(id.apply(own))).status())
+                      fullId -> fullId,
+                      fullId -> fullId.substring(0, 34),
+                      fullId -> fullId.substring(20))) {
+                assertThat(
+                        console
+                            .open("search.xhtml?q=" + toSearchTerm.apply(id.apply(own)))
+                            .status())
                     .as("one hit")
                     .isEqualTo(302);
-                assertThat(console.open("search.xhtml?q=" + typed.apply(id.apply(other))).status())
+                assertThat(
+                        console
+                            .open("search.xhtml?q=" + toSearchTerm.apply(id.apply(other)))
+                            .status())
                     .isEqualTo(200);
               }
             });
-    String waiting = other.api().newOrder();
+    String unpaidOrder = other.api().newOrder();
     assertThat(
             List.of(
                 finance.get(Api.ADMIN_ORDERS + "/" + other.order() + "/history"),
                 finance.get(Api.ADMIN_ORDERS + "/" + other.order() + "/refunds"),
-                finance.markPaid(Settlement.of(waiting)),
+                finance.markPaid(Settlement.of(unpaidOrder)),
                 finance.resolve(other.unapplied(), Api.refund()),
-                finance.resolve(own.unapplied(), Api.applyTo(waiting)),
+                finance.resolve(own.unapplied(), Api.applyTo(unpaidOrder)),
                 finance.post(
                     Api.ADMIN + "/refunds/" + other.refund() + "/resolution",
                     "{\"outcome\":\"failed\",\"note\":\"x\"}")))
@@ -171,8 +182,8 @@ abstract class TenantsContract {
   }
 
   @Test
-  void opsWithATenantSaysThatItSeesAll() {
-    JsonObject key = key(own.tenant(), "ops");
+  void anOpsKeyWithATenantReportsThatItSeesAllTenants() {
+    JsonObject key = createApiKey(own.tenant(), "ops");
 
     assertThat(key.getBoolean("seesAllTenants")).isTrue();
     assertThat(
@@ -184,8 +195,8 @@ abstract class TenantsContract {
   }
 
   @Test
-  void loginsAndRefundsAreInTheAuditLogWithTheMakerOfTheKey() {
-    ConsolePages.login(site, key(own.tenant(), "orders").getString("key"));
+  void loginsAndRefundsAreAuditedWithTheCreatorOfTheApiKey() {
+    ConsolePages.login(site, createApiKey(own.tenant(), "orders").getString("key"));
 
     assertThat(
             site.rows()
@@ -201,10 +212,10 @@ abstract class TenantsContract {
         """
         {"currency":"EUR","reference":"private","metadata":{"email":"ann@example.org"},"lines":[{"name":"Tea","quantity":1,"unitPriceMinor":100}]}""";
     String message = "{\"tenant\":\"" + own.tenant() + "\"," + body.substring(1);
-    Call placing = own.api().post(Api.ORDERS, body).key("placing");
-    String order = placing.send().orderId();
-    Call paying = own.api().pay(Settlement.of(order)).key("paying");
-    assertThat(paying.send().text()).contains("ann@");
+    Call orderCall = own.api().post(Api.ORDERS, body).key("placing");
+    String order = orderCall.send().orderId();
+    Call paymentCall = own.api().pay(Settlement.of(order)).key("paying");
+    assertThat(paymentCall.send().text()).contains("ann@");
     try (MessagePartner partner = MessagePartner.of(site)) {
       partner.send("justonce.orders", order, message);
       await()
@@ -225,7 +236,7 @@ abstract class TenantsContract {
                 .text())
         .contains("\"metadata\":{}");
 
-    for (Call retry : List.of(placing, paying)) {
+    for (Call retry : List.of(orderCall, paymentCall)) {
       assertThat(
               await("gone from memory too")
                   .until(retry::send, replay -> replay.text().contains("\"metadata\":{}"))

@@ -1,2 +1,2 @@
-/** The admin API, security, health, metrics, logs and traces. */
+/** Tests of the admin API, security, health, metrics, logs and traces. */
 package org.justonce.it.operations;

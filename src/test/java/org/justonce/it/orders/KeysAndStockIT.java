@@ -22,29 +22,31 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Claiming a key neither waits for a product nor changes its stock. */
+/**
+ * Tests that claiming an idempotency key neither waits for a product lock nor changes the stock.
+ */
 @ExtendWith(TestBedExtension.class)
 class KeysAndStockIT {
 
-  private static final long PIECES = 10;
+  private static final long STOCK = 10;
 
   private final String id = UUID.randomUUID().toString();
-  private final String first = "a-" + id;
-  private final String second = "b-" + id;
+  private final String firstSku = "a-" + id;
+  private final String secondSku = "b-" + id;
   private final TestBed bed;
   private final Site site;
 
   KeysAndStockIT(TestBed bed) {
     this.bed = bed;
     this.site = bed.onPostgres();
-    // with their opening stock: a node would count them otherwise, and lock their rows to do so
-    for (String sku : List.of(first, second)) {
+    // set the opening stock; otherwise a node would lock these rows to compute it
+    for (String sku : List.of(firstSku, secondSku)) {
       site.rows()
           .run(
               """
               INSERT INTO product (sku, currency, price_minor, available, opening)
               VALUES (?, 'EUR', 100, %1$d, %1$d)"""
-                  .formatted(PIECES),
+                  .formatted(STOCK),
               sku);
     }
   }
@@ -52,137 +54,140 @@ class KeysAndStockIT {
   @Test
   void noProductIsLockedBeforeTheOperationRuns() {
     try (Gate gate = bed.gate()) {
-      CompletableFuture<Answer> placed =
+      CompletableFuture<Answer> response =
           orderOfBoth(2, 3).key(id).pausing("after-claim", gate.file()).sendAsync();
       await().until(() -> site.inside("after-claim", id) == 1);
-      assertThat(unlocked()).containsExactlyInAnyOrder(first, second);
+      assertThat(unlockedSkus()).containsExactlyInAnyOrder(firstSku, secondSku);
 
       gate.open();
-      assertThat(placed.join().status()).isEqualTo(201);
+      assertThat(response.join().status()).isEqualTo(201);
     }
-    assertThat(left()).containsExactly(PIECES - 2, PIECES - 3);
+    assertThat(availableStock()).containsExactly(STOCK - 2, STOCK - 3);
   }
 
   @Test
   void theClaimDoesNotWaitForALockedProductSoTheKeyIsKnownToBeTaken() throws SQLException {
-    CompletableFuture<Answer> placed;
+    CompletableFuture<Answer> response;
     try (Connection holder = bed.sharedDatabase().dataSource().getConnection();
         Statement lock = holder.createStatement()) {
       holder.setAutoCommit(false);
-      lock.execute("UPDATE product SET available = available - 1 WHERE sku = '" + first + "'");
-      placed = site.acme().order(first, 2).key(id).sendAsync();
-      await().until(() -> operationsThatWait() == 1);
+      lock.execute("UPDATE product SET available = available - 1 WHERE sku = '" + firstSku + "'");
+      response = site.acme().order(firstSku, 2).key(id).sendAsync();
+      await().until(() -> productLockWaiters() == 1);
 
-      assertThat(site.acme().order(first, 3).key(id).send().summary())
+      assertThat(site.acme().order(firstSku, 3).key(id).send().summary())
           .isEqualTo("409 idempotency-key-reused");
       holder.commit();
     }
-    assertThat(placed.join().status()).isEqualTo(201);
-    assertThat(left()).containsExactly(PIECES - 1 - 2, PIECES);
+    assertThat(response.join().status()).isEqualTo(201);
+    assertThat(availableStock()).containsExactly(STOCK - 1 - 2, STOCK);
   }
 
   @Test
-  void anAnswerThatIsStoredWithoutTheOperationKeepsNoPieces() {
-    Call refused = site.acme().order(first, 2).key(id).header("X-Test-Refuse", "true");
+  void aResponseStoredWithoutRunningTheOperationReservesNoStock() {
+    Call rejectedOrder = site.acme().order(firstSku, 2).key(id).header("X-Test-Refuse", "true");
 
-    assertThat(refused.send().status()).isEqualTo(409);
-    assertThat(refused.send().isReplay()).as("it was committed").isTrue();
-    assertThat(left()).containsExactly(PIECES, PIECES);
+    assertThat(rejectedOrder.send().status()).isEqualTo(409);
+    assertThat(rejectedOrder.send().isReplay()).as("it was committed").isTrue();
+    assertThat(availableStock()).containsExactly(STOCK, STOCK);
   }
 
   @Test
-  void anOrderThatIsRefusedForEitherProductKeepsNoPieces() {
-    assertThat(orderOfBoth(1, PIECES + 1).key(id + "-second").send().summary())
+  void anOrderRejectedForEitherProductReservesNoStock() {
+    assertThat(orderOfBoth(1, STOCK + 1).key(id + "-second").send().summary())
         .isEqualTo("409 insufficient-inventory");
-    assertThat(orderOfBoth(PIECES + 1, 1).key(id + "-first").send().summary())
+    assertThat(orderOfBoth(STOCK + 1, 1).key(id + "-first").send().summary())
         .isEqualTo("409 insufficient-inventory");
-    assertThat(left()).containsExactly(PIECES, PIECES);
+    assertThat(availableStock()).containsExactly(STOCK, STOCK);
   }
 
   @Test
-  void anOrderThatIsKnownByItsReferenceKeepsNoMorePieces() {
+  void anOrderDeduplicatedByReferenceReservesNoMoreStock() {
     String body =
         """
         {"currency":"EUR","reference":"%s","lines":[{"sku":"%s","quantity":2}]}"""
-            .formatted(id, first);
+            .formatted(id, firstSku);
 
     assertThat(site.acme().post(Api.ORDERS, body).key(id).send().status()).isEqualTo(201);
     assertThat(site.acme().post(Api.ORDERS, body).key(id + "-2").send().status()).isEqualTo(200);
-    assertThat(left()).containsExactly(PIECES - 2, PIECES);
+    assertThat(availableStock()).containsExactly(STOCK - 2, STOCK);
   }
 
   @Test
-  void aClaimThatIsLostDoesNotTouchTheProduct() {
-    assertThat(site.acme().order(first, 2).key(id).send().status()).isEqualTo(201);
+  void aReplayOnAnotherNodeDoesNotLockTheProduct() {
+    assertThat(site.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
     String lastLocker = "SELECT xmax::text FROM product WHERE sku = ?";
-    List<String> before = site.rows().run(lastLocker, first);
+    List<String> before = site.rows().run(lastLocker, firstSku);
 
-    assertThat(bed.secondNode().acme().order(first, 2).key(id).send().isReplay()).isTrue();
-    assertThat(site.rows().run(lastLocker, first)).isEqualTo(before);
+    assertThat(bed.secondNode().acme().order(firstSku, 2).key(id).send().isReplay()).isTrue();
+    assertThat(site.rows().run(lastLocker, firstSku)).isEqualTo(before);
   }
 
   @Test
-  void anOrderThatTakesAnExpiredKeyOverTakesItsPiecesOnce() {
-    assertThat(site.acme().order(first, 2).key(id).send().status()).isEqualTo(201);
+  void anOrderThatReusesAnExpiredKeyReservesItsStockOnce() {
+    assertThat(site.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
     site.rows()
         .run("UPDATE idempotency_record SET expires_at = created_at WHERE idempotency_key = ?", id);
 
-    Answer anew = bed.secondNode().acme().order(first, 3).key(id).send();
-    assertThat(anew.status()).isEqualTo(201);
-    assertThat(left()).containsExactly(PIECES - 2 - 3, PIECES);
+    Answer response = bed.secondNode().acme().order(firstSku, 3).key(id).send();
+    assertThat(response.status()).isEqualTo(201);
+    assertThat(availableStock()).containsExactly(STOCK - 2 - 3, STOCK);
   }
 
-  /** As while an index is built. */
+  /** Takes the table lock that building an index takes. */
   @Test
-  void whereTheTableOfProductsIsLockedKeysAreAnsweredAndOrdersWait() throws SQLException {
-    assertThat(site.acme().order(first, 2).key(id).send().status()).isEqualTo(201);
-    Api other = bed.secondNode().acme();
+  void whileTheProductTableIsLockedReplaysSucceedAndNewOrdersWait() throws SQLException {
+    assertThat(site.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
+    Api otherNode = bed.secondNode().acme();
     CompletableFuture<Answer> waiting;
     try (Connection holder = bed.sharedDatabase().dataSource().getConnection();
         Statement lock = holder.createStatement()) {
       holder.setAutoCommit(false);
       lock.execute("LOCK TABLE product IN SHARE MODE");
-      assertThat(other.order(first, 2).key(id).send().isReplay()).isTrue();
+      assertThat(otherNode.order(firstSku, 2).key(id).send().isReplay()).isTrue();
 
-      waiting = other.order(first, 3).key(id + "-2").sendWhileBusyAsync();
-      await().until(() -> operationsThatWait() == 1);
+      waiting = otherNode.order(firstSku, 3).key(id + "-2").sendWhileBusyAsync();
+      await().until(() -> productLockWaiters() == 1);
       holder.rollback();
     }
     assertThat(waiting.join().status()).isEqualTo(201);
-    assertThat(left()).containsExactly(PIECES - 2 - 3, PIECES);
+    assertThat(availableStock()).containsExactly(STOCK - 2 - 3, STOCK);
   }
 
-  /** As for a newer version of the row, which the database follows whatever it was told. */
+  /**
+   * The trigger simulates a lock wait that a statement cannot opt out of, such as the wait for a
+   * newer version of a row.
+   */
   @Test
-  void aWaitForARowOfProductsIsNotTakenForATwin() throws SQLException {
+  void aProductLockWaitIsNotMistakenForAConcurrentRetry() throws SQLException {
     site.rows()
         .run(
             """
             CREATE FUNCTION wait_for_another() RETURNS trigger LANGUAGE plpgsql AS $$
             BEGIN PERFORM FROM product WHERE sku = '%s' FOR UPDATE; RETURN NEW; END $$"""
-                .formatted(second));
+                .formatted(secondSku));
     site.rows()
         .run(
             """
             CREATE TRIGGER wait_for_another BEFORE UPDATE ON product FOR EACH ROW
             WHEN (NEW.sku = '%s') EXECUTE FUNCTION wait_for_another()"""
-                .formatted(first));
+                .formatted(firstSku));
     try (Connection holder = bed.sharedDatabase().dataSource().getConnection();
         Statement lock = holder.createStatement()) {
       holder.setAutoCommit(false);
-      lock.execute("SELECT sku FROM product WHERE sku = '" + second + "' FOR UPDATE");
-      CompletableFuture<Answer> placed = site.acme().order(first, 2).key(id).sendAsync();
-      await().until(() -> placed.isDone() || operationsThatWait() == 1);
+      lock.execute("SELECT sku FROM product WHERE sku = '" + secondSku + "' FOR UPDATE");
+      CompletableFuture<Answer> response = site.acme().order(firstSku, 2).key(id).sendAsync();
+      await().until(() -> response.isDone() || productLockWaiters() == 1);
       holder.rollback();
 
-      assertThat(placed.join().status()).isEqualTo(201);
+      assertThat(response.join().status()).isEqualTo(201);
     } finally {
       site.rows().run("DROP FUNCTION wait_for_another CASCADE");
     }
-    assertThat(left()).containsExactly(PIECES - 2, PIECES);
+    assertThat(availableStock()).containsExactly(STOCK - 2, STOCK);
   }
 
-  private long operationsThatWait() {
+  private long productLockWaiters() {
     return site.rows()
         .count(
             """
@@ -200,36 +205,39 @@ class KeysAndStockIT {
     "58030, 503 store-unavailable",
     "57014, 503 store-unavailable"
   })
-  void aFailureOfTheProductIsNoneOfTheKeys(String sqlState, String summary) {
-    Call order = site.acme().order(first, 2).key(id);
+  void aFailedProductUpdateIsAttemptedOnceAndLeavesTheKeyFree(String sqlState, String summary) {
+    Call order = site.acme().order(firstSku, 2).key(id);
     try (FullDisk disk =
-        FullDisk.forRows(site.rows(), "product", "NEW.sku = '" + first + "'", sqlState)) {
+        FullDisk.forRows(site.rows(), "product", "NEW.sku = '" + firstSku + "'", sqlState)) {
       assertThat(order.send().summary()).isEqualTo(summary);
       assertThat(disk.tries()).as("by the operation alone").isOne();
     }
 
     assertThat(order.send().status()).isEqualTo(201);
-    assertThat(left()).containsExactly(PIECES - 2, PIECES);
+    assertThat(availableStock()).containsExactly(STOCK - 2, STOCK);
   }
 
-  /** Its lines are not in the order of their skus. */
-  private Call orderOfBoth(long ofFirst, long ofSecond) {
+  /** Returns an order for both products, with its lines deliberately not sorted by SKU. */
+  private Call orderOfBoth(long firstQuantity, long secondQuantity) {
     String body =
         """
         {"currency":"EUR","lines":[{"sku":"%s","quantity":%d},{"sku":"%s","quantity":%d}]}"""
-            .formatted(second, ofSecond, first, ofFirst);
+            .formatted(secondSku, secondQuantity, firstSku, firstQuantity);
     return site.acme().post(Api.ORDERS, body);
   }
 
-  private List<String> unlocked() {
+  private List<String> unlockedSkus() {
     return site.rows()
-        .run("SELECT sku FROM product WHERE sku IN (?, ?) FOR UPDATE SKIP LOCKED", first, second);
+        .run(
+            "SELECT sku FROM product WHERE sku IN (?, ?) FOR UPDATE SKIP LOCKED",
+            firstSku,
+            secondSku);
   }
 
-  private List<Long> left() {
+  private List<Long> availableStock() {
     return site
         .rows()
-        .run("SELECT available FROM product WHERE sku IN (?, ?) ORDER BY sku", first, second)
+        .run("SELECT available FROM product WHERE sku IN (?, ?) ORDER BY sku", firstSku, secondSku)
         .stream()
         .map(Long::valueOf)
         .toList();

@@ -20,7 +20,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Price lists and stock lists that people send as files. */
+/** Tests the import and export of price lists and stock lists. */
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class ProductFilesIT {
@@ -36,19 +36,19 @@ class ProductFilesIT {
     this.operator = site.as(Api.OPERATOR);
   }
 
-  private Call sending(String parameters, byte[] file) {
+  private Call uploadRequest(String parameters, byte[] file) {
     return operator
         .call("POST", IMPORT + "?" + parameters, file)
         .header("Content-Type", "text/csv");
   }
 
-  private JsonObject sent(String parameters, String file) {
-    Answer begun = sending(parameters, file.getBytes(UTF_8)).send();
-    assertThat(begun.status()).as(begun.text()).isEqualTo(202);
-    return ended(begun.header("Location").orElseThrow());
+  private JsonObject importAndWait(String parameters, String file) {
+    Answer response = uploadRequest(parameters, file.getBytes(UTF_8)).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(202);
+    return awaitImport(response.header("Location").orElseThrow());
   }
 
-  private JsonObject ended(String path) {
+  private JsonObject awaitImport(String path) {
     return await("the end of the import")
         .until(
             () -> operator.get(path).send().json(),
@@ -60,7 +60,7 @@ class ProductFilesIT {
   }
 
   @Test
-  void aPriceListIsSeenAndThenImportedOnce() {
+  void aPriceListIsPreviewedAndThenImportedOnce() {
     String file =
         """
         Preisliste;;;
@@ -70,17 +70,18 @@ class ProductFilesIT {
         b-%1$s;Tee;4,90;
         """
             .formatted(id);
-    Answer begun =
-        sending("dryRun=true&currency=eur", file.getBytes(Charset.forName("windows-1252"))).send();
-    String place = begun.header("Location").orElseThrow();
-    JsonObject seen = ended(place);
-    assertThat(seen.getString("state")).as(seen.toString()).isEqualTo("PREVIEWED");
-    assertThat(seen.getInt("made")).isEqualTo(2);
+    Answer response =
+        uploadRequest("dryRun=true&currency=eur", file.getBytes(Charset.forName("windows-1252")))
+            .send();
+    String importPath = response.header("Location").orElseThrow();
+    JsonObject preview = awaitImport(importPath);
+    assertThat(preview.getString("state")).as(preview.toString()).isEqualTo("PREVIEWED");
+    assertThat(preview.getInt("made")).isEqualTo(2);
     assertThat(site.acme().get("/api/v1/products/a-" + id).send().status()).isEqualTo(404);
 
-    assertThat(operator.post(place + "/confirmation").send().status()).isEqualTo(200);
-    assertThat(ended(place).getString("state")).isEqualTo("DONE");
-    assertThat(operator.post(place + "/confirmation").send().status()).isEqualTo(200);
+    assertThat(operator.post(importPath + "/confirmation").send().status()).isEqualTo(200);
+    assertThat(awaitImport(importPath).getString("state")).isEqualTo("DONE");
+    assertThat(operator.post(importPath + "/confirmation").send().status()).isEqualTo(200);
     assertThat(product("a").getString("name")).isEqualTo("Größe");
     assertThat(List.of(product("a").getInt("priceMinor"), product("a").getInt("available")))
         .containsExactly(129_050, 12);
@@ -88,20 +89,21 @@ class ProductFilesIT {
     assertThat(product("a").getInt("available")).isEqualTo(7);
   }
 
-  /** The pieces that were sold since are not back, and the sum still adds up. */
+  /** The retry must not restore the units that were ordered since the first import. */
   @Test
   void aFileThatIsSentAgainUnderItsKeyIsImportedOnce() {
     byte[] file = "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id).getBytes(UTF_8);
-    Answer first = sending("", file).key(id).send();
-    assertThat(ended(first.header("Location").orElseThrow()).getString("state")).isEqualTo("DONE");
+    Answer first = uploadRequest("", file).key(id).send();
+    assertThat(awaitImport(first.header("Location").orElseThrow()).getString("state"))
+        .isEqualTo("DONE");
     site.acme().order("a-" + id, 3).send();
-    Answer again = sending("", file).key(id).send();
-    assertThat(again.isReplay()).isTrue();
-    assertThat(again.body()).isEqualTo(first.body());
-    assertThat(sending("", "sku\nx\n".getBytes(UTF_8)).key(id).send().summary())
+    Answer replay = uploadRequest("", file).key(id).send();
+    assertThat(replay.isReplay()).isTrue();
+    assertThat(replay.body()).isEqualTo(first.body());
+    assertThat(uploadRequest("", "sku\nx\n".getBytes(UTF_8)).key(id).send().summary())
         .isEqualTo("409 idempotency-key-reused");
     assertThat(product("a").getInt("available")).isEqualTo(7);
-    sent("", "sku,stock\na-%s,20\n".formatted(id));
+    importAndWait("", "sku,stock\na-%s,20\n".formatted(id));
     JsonObject product = product("a");
     assertThat(
             List.of(
@@ -110,21 +112,21 @@ class ProductFilesIT {
   }
 
   @Test
-  void whatIsSoldBetweenTheCountAndTheImportStaysSold() {
-    sent("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
-    JsonObject seen = sent("dryRun=true", "sku,stock\na-%s,20\n".formatted(id));
+  void unitsOrderedBetweenPreviewAndConfirmationStayDeducted() {
+    importAndWait("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
+    JsonObject preview = importAndWait("dryRun=true", "sku,stock\na-%s,20\n".formatted(id));
     site.acme().order("a-" + id, 3).send();
-    String place = IMPORT + "/" + seen.getString("id");
-    operator.post(place + "/confirmation").send();
-    assertThat(ended(place).getString("state")).isEqualTo("DONE");
+    String importPath = IMPORT + "/" + preview.getString("id");
+    operator.post(importPath + "/confirmation").send();
+    assertThat(awaitImport(importPath).getString("state")).isEqualTo("DONE");
     assertThat(product("a").getInt("available")).isEqualTo(17);
   }
 
   @Test
   void nothingIsChangedWhenOneRowIsWrong() {
-    sent("", "sku,name,price,currency\na-%s,A,1,EUR\n".formatted(id));
-    JsonObject refused =
-        sent(
+    importAndWait("", "sku,name,price,currency\na-%s,A,1,EUR\n".formatted(id));
+    JsonObject rejected =
+        importAndWait(
             "",
             """
             sku,name,price,currency,stock
@@ -136,8 +138,8 @@ class ProductFilesIT {
             a-%1$s,C,3,USD,
             """
                 .formatted(id));
-    assertThat(refused.getString("state")).isEqualTo("REFUSED");
-    assertThat(refused.getJsonArray("problems").getValuesAs(JsonObject.class))
+    assertThat(rejected.getString("state")).isEqualTo("REFUSED");
+    assertThat(rejected.getJsonArray("problems").getValuesAs(JsonObject.class))
         .extracting(
             problem ->
                 problem.getInt("row")
@@ -154,42 +156,43 @@ class ProductFilesIT {
     assertThat(product("a").getString("name")).isEqualTo("A");
     assertThat(
             operator
-                .post(IMPORT + "/" + refused.getString("id") + "/confirmation")
+                .post(IMPORT + "/" + rejected.getString("id") + "/confirmation")
                 .send()
                 .summary())
         .isEqualTo("409 import-not-previewed");
   }
 
   @Test
-  void theAdvisedMappingsImportTheFile() {
+  void theSuggestedColumnMappingsImportTheFile() {
     String file = "Title,SKU,Price,Price\nCup,a-%1$s,1,9\n,b-%1$s,2,9\n".formatted(id);
     String price = "currency=EUR&priceColumn=Price@C";
-    assertThat(sent("currency=EUR", file).toString()).contains("priceColumn=Price@C");
-    assertThat(sent(price, file).toString()).contains("handleColumn=Title");
-    assertThat(sent(price + "&handleColumn=Title", file).getString("state")).isEqualTo("DONE");
+    assertThat(importAndWait("currency=EUR", file).toString()).contains("priceColumn=Price@C");
+    assertThat(importAndWait(price, file).toString()).contains("handleColumn=Title");
+    assertThat(importAndWait(price + "&handleColumn=Title", file).getString("state"))
+        .isEqualTo("DONE");
     assertThat(product("b").getString("name")).isEqualTo("Cup");
     assertThat(product("b").getInt("priceMinor")).isEqualTo(200);
   }
 
   @Test
-  void manyRowsAreAppliedInPartsAndAllOfThem() {
+  void aLargeFileIsAppliedCompletelyInBatches() {
     String rows =
         IntStream.range(0, 1_234)
             .mapToObj(i -> "%s-%d,Name %d,%d.50,EUR,%d".formatted(id, i, i, i, i))
             .collect(Collectors.joining("\n", "sku,name,price,currency,stock\n", "\n"));
-    assertThat(sent("", rows).getInt("rowsApplied")).isEqualTo(1_234);
+    assertThat(importAndWait("", rows).getInt("rowsApplied")).isEqualTo(1_234);
     assertThat(
             site.rows()
                 .count(
                     "SELECT COUNT(*) FROM product WHERE sku LIKE ? AND price_minor = available * 100 + 50",
                     id + "-%"))
         .isEqualTo(1_234);
-    assertThat(sent("", rows).getInt("unchanged")).isEqualTo(1_234);
+    assertThat(importAndWait("", rows).getInt("unchanged")).isEqualTo(1_234);
   }
 
   @Test
-  void whatIsExportedCanBeImportedAndFormulasStayTexts() {
-    sent("", "sku,name,price,currency\na-%s,'=1+1,1,EUR\n".formatted(id));
+  void anExportCanBeImportedAndEscapesFormulas() {
+    importAndWait("", "sku,name,price,currency\na-%s,'=1+1,1,EUR\n".formatted(id));
     Answer csv =
         operator
             .get("/api/v1/products/export")
@@ -199,23 +202,30 @@ class ProductFilesIT {
     assertThat(csv.text()).contains("a-%s;'=1+1;1,00;EUR;;no;0;0;0".formatted(id));
     Answer xlsx = operator.get("/api/v1/products/export?format=xlsx").send();
     for (byte[] file : List.of(csv.body(), xlsx.body())) {
-      JsonObject seen = ended(sending("dryRun=true", file).send().header("Location").orElseThrow());
-      assertThat(seen.getInt("wrong")).as(seen.toString()).isZero();
-      assertThat(seen.getInt("made") + seen.getInt("changed")).as(seen.toString()).isZero();
+      JsonObject preview =
+          awaitImport(uploadRequest("dryRun=true", file).send().header("Location").orElseThrow());
+      assertThat(preview.getInt("wrong")).as(preview.toString()).isZero();
+      assertThat(preview.getInt("made") + preview.getInt("changed"))
+          .as(preview.toString())
+          .isZero();
     }
     assertThat(operator.get("/api/v1/products/export?format=ods").send().summary())
         .isEqualTo("400 invalid-parameter");
   }
 
   @Test
-  void whatIsNoTableIsNamed() {
-    assertThat(sent("", "%PDF-1.7 …").getJsonArray("problems").getJsonObject(0).getString("detail"))
+  void unsupportedFilesAndInvalidRequestsAreRejected() {
+    assertThat(
+            importAndWait("", "%PDF-1.7 …")
+                .getJsonArray("problems")
+                .getJsonObject(0)
+                .getString("detail"))
         .contains("PDF");
-    assertThat(sending("encoding=klingon", "sku".getBytes(UTF_8)).send().summary())
+    assertThat(uploadRequest("encoding=klingon", "sku".getBytes(UTF_8)).send().summary())
         .isEqualTo("400 invalid-parameter");
-    assertThat(sending("dryrun=true", "sku".getBytes(UTF_8)).send().summary())
+    assertThat(uploadRequest("dryrun=true", "sku".getBytes(UTF_8)).send().summary())
         .isEqualTo("400 invalid-parameter");
-    assertThat(sending("currency=EURO", "sku".getBytes(UTF_8)).send().summary())
+    assertThat(uploadRequest("currency=EURO", "sku".getBytes(UTF_8)).send().summary())
         .isEqualTo("400 invalid-parameter");
     assertThat(
             operator
@@ -228,27 +238,27 @@ class ProductFilesIT {
     assertThat(site.acme().post(IMPORT, "sku").send().summary()).isEqualTo("403 forbidden");
   }
 
-  private JsonObject confirmed(JsonObject seen) {
-    String place = IMPORT + "/" + seen.getString("id");
-    assertThat(operator.post(place + "/confirmation").send().status()).isEqualTo(200);
-    return ended(place);
+  private JsonObject confirmAndWait(JsonObject preview) {
+    String importPath = IMPORT + "/" + preview.getString("id");
+    assertThat(operator.post(importPath + "/confirmation").send().status()).isEqualTo(200);
+    return awaitImport(importPath);
   }
 
-  private void put(String json) {
-    Answer changed =
+  private void putProduct(String json) {
+    Answer response =
         operator
             .call("PUT", "/api/v1/products/a-" + id, json.getBytes(UTF_8))
             .header("Content-Type", "application/json")
             .send();
-    assertThat(changed.status()).as(changed.text()).isEqualTo(200);
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
   }
 
   @Test
-  void noMoreIsTakenAwayThanIsThereAndEachMovementIsNoted() {
-    sent("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
-    JsonObject seen = sent("dryRun=true", "sku,stock\na-%s,2\n".formatted(id));
+  void anImportNeverMakesStockNegativeAndRecordsEachMovement() {
+    importAndWait("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
+    JsonObject preview = importAndWait("dryRun=true", "sku,stock\na-%s,2\n".formatted(id));
     site.acme().order("a-" + id, 5).send();
-    assertThat(confirmed(seen).getString("state")).isEqualTo("DONE");
+    assertThat(confirmAndWait(preview).getString("state")).isEqualTo("DONE");
     assertThat(product("a").getInt("available")).isZero();
     assertThat(
             site.rows()
@@ -257,56 +267,57 @@ class ProductFilesIT {
   }
 
   @Test
-  void aConfirmedPriceCountsThoughItWasChangedSince() {
-    sent("", "sku,name,price,currency\na-%s,A,1,EUR\n".formatted(id));
-    JsonObject seen = sent("dryRun=true", "sku,price\na-%s,1\n".formatted(id));
-    put("{\"name\":\"A\",\"currency\":\"EUR\",\"priceMinor\":200}");
-    assertThat(confirmed(seen).getString("state")).isEqualTo("DONE");
+  void aConfirmedPriceOverwritesAChangeMadeAfterThePreview() {
+    importAndWait("", "sku,name,price,currency\na-%s,A,1,EUR\n".formatted(id));
+    JsonObject preview = importAndWait("dryRun=true", "sku,price\na-%s,1\n".formatted(id));
+    putProduct("{\"name\":\"A\",\"currency\":\"EUR\",\"priceMinor\":200}");
+    assertThat(confirmAndWait(preview).getString("state")).isEqualTo("DONE");
     assertThat(product("a").getInt("priceMinor")).isEqualTo(100);
   }
 
   @Test
-  void aPriceIsNotTakenForOneInAnotherCurrency() {
-    sent("", "sku,name,price,currency\na-%s,A,1,EUR\n".formatted(id));
-    JsonObject seen = sent("dryRun=true", "sku,price\na-%s,2\n".formatted(id));
-    put("{\"name\":\"A\",\"currency\":\"JPY\",\"priceMinor\":150}");
-    assertThat(confirmed(seen).getString("state")).isEqualTo("DONE");
+  void aPriceIsNotAppliedIfTheCurrencyChangedAfterThePreview() {
+    importAndWait("", "sku,name,price,currency\na-%s,A,1,EUR\n".formatted(id));
+    JsonObject preview = importAndWait("dryRun=true", "sku,price\na-%s,2\n".formatted(id));
+    putProduct("{\"name\":\"A\",\"currency\":\"JPY\",\"priceMinor\":150}");
+    assertThat(confirmAndWait(preview).getString("state")).isEqualTo("DONE");
     assertThat(product("a").getInt("priceMinor")).isEqualTo(150);
   }
 
   @Test
   void aFileWithdrawsProductsAndSellsThemAgain() {
-    sent("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
-    sent("", "sku,withdrawn\na-%s,yes\n".formatted(id));
-    sent("", "sku,price\na-%s,2\n".formatted(id));
+    importAndWait("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
+    importAndWait("", "sku,withdrawn\na-%s,yes\n".formatted(id));
+    importAndWait("", "sku,price\na-%s,2\n".formatted(id));
     assertThat(site.acme().order("a-" + id, 1).send().summary()).isEqualTo("422 unknown-sku");
-    sent("", "sku,withdrawn\na-%s,no\n".formatted(id));
+    importAndWait("", "sku,withdrawn\na-%s,no\n".formatted(id));
     assertThat(site.acme().order("a-" + id, 1).send().status()).isEqualTo(201);
   }
 
-  /** The stock that was counted then is no longer true. */
+  /** The stock figures of an old preview are out of date. */
   @Test
-  void whatWasSeenLongAgoIsNotConfirmed() {
-    sent("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
-    String seen = sent("dryRun=true", "sku,stock\na-%s,20\n".formatted(id)).getString("id");
+  void anExpiredPreviewCannotBeConfirmed() {
+    importAndWait("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
+    String preview =
+        importAndWait("dryRun=true", "sku,stock\na-%s,20\n".formatted(id)).getString("id");
     site.rows()
         .run(
             "UPDATE product_import SET started_at = started_at - INTERVAL '61 minutes' WHERE id = ?",
-            seen);
-    assertThat(operator.post(IMPORT + "/" + seen + "/confirmation").send().summary())
+            preview);
+    assertThat(operator.post(IMPORT + "/" + preview + "/confirmation").send().summary())
         .isEqualTo("409 import-not-previewed");
     assertThat(product("a").getInt("available")).isEqualTo(10);
   }
 
   @Test
-  void anImportWhoseReaderIsGoneIsLost() {
-    String seen =
-        sent("dryRun=true", "sku,name,price,currency\na-%s,A,1,EUR\n".formatted(id))
+  void anImportWhoseLeaseExpiresWhileReadingIsMarkedLost() {
+    String preview =
+        importAndWait("dryRun=true", "sku,name,price,currency\na-%s,A,1,EUR\n".formatted(id))
             .getString("id");
     site.rows()
         .run(
             "UPDATE product_import SET state = 'READING', alive_until = started_at - INTERVAL '1 minute' WHERE id = ?",
-            seen);
-    assertThat(ended(IMPORT + "/" + seen).getString("state")).isEqualTo("LOST");
+            preview);
+    assertThat(awaitImport(IMPORT + "/" + preview).getString("state")).isEqualTo("LOST");
   }
 }

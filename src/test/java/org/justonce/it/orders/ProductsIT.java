@@ -31,7 +31,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Products and their stock, as a shop and those who fill its shelves see them. */
+/** Tests the API for products and stock movements. */
 @ExtendWith(TestBedExtension.class)
 class ProductsIT {
 
@@ -42,29 +42,29 @@ class ProductsIT {
   private final String sku = "tea-" + UUID.randomUUID();
   private final Site site;
   private final Api shop;
-  private final Api shelves;
+  private final Api operator;
 
   ProductsIT(TestBed bed) {
     this.site = bed.onPostgres();
     this.shop = site.acme();
-    this.shelves = site.as(Api.OPERATOR);
+    this.operator = site.as(Api.OPERATOR);
   }
 
   private Call put(String name, String json) {
-    return shelves
+    return operator
         .call("PUT", PRODUCTS + "/" + name, json.getBytes(StandardCharsets.UTF_8))
         .header("Content-Type", "application/json");
   }
 
-  private Call move(int quantity, String reference) {
-    return shelves.post(
+  private Call moveStock(int quantity, String reference) {
+    return operator.post(
         PRODUCTS + "/" + sku + "/stock-movements",
         "{\"quantity\":%d,\"reference\":\"%s\"}".formatted(quantity, reference));
   }
 
-  private void filled(int pieces) {
+  private void createWithStock(int units) {
     assertThat(put(sku, TEA).send().status()).isEqualTo(201);
-    assertThat(move(pieces, "first").send().status()).isEqualTo(201);
+    assertThat(moveStock(units, "first").send().status()).isEqualTo(201);
   }
 
   private JsonObject product() {
@@ -78,16 +78,16 @@ class ProductsIT {
   }
 
   @Test
-  void aProductIsMadeFilledAndSold() {
-    Answer made = put(sku, TEA).send();
-    assertThat(made.status()).isEqualTo(201);
-    assertThat(made.header("Location")).contains(PRODUCTS + "/" + sku);
-    assertThat(made.json().getString("name")).isEqualTo("Green tea");
+  void aProductIsCreatedStockedAndSold() {
+    Answer creation = put(sku, TEA).send();
+    assertThat(creation.status()).isEqualTo(201);
+    assertThat(creation.header("Location")).contains(PRODUCTS + "/" + sku);
+    assertThat(creation.json().getString("name")).isEqualTo("Green tea");
     assertThat(shop.order(sku, 1).send().summary()).isEqualTo("409 insufficient-inventory");
 
-    Answer moved = move(10, "delivery-17").send();
-    assertThat(moved.status()).isEqualTo(201);
-    assertThat(moved.json().getInt("available")).isEqualTo(10);
+    Answer movement = moveStock(10, "delivery-17").send();
+    assertThat(movement.status()).isEqualTo(201);
+    assertThat(movement.json().getInt("available")).isEqualTo(10);
     Answer order = shop.order(sku, 3).send();
     assertThat(order.json().getInt("totalMinor")).isEqualTo(1470);
     assertThat(stock()).isEqualTo("7 available, 3 reserved, 0 sold");
@@ -100,7 +100,7 @@ class ProductsIT {
 
   @Test
   void ordersKeepThePriceAtWhichTheyWerePlaced() {
-    filled(10);
+    createWithStock(10);
     String order = shop.order(sku, 1).send().orderId();
     assertThat(put(sku, TEA.replace("490", "520")).send().status()).isEqualTo(200);
     assertThat(shop.get(Api.ORDERS + "/" + order).send().json().getInt("totalMinor"))
@@ -109,8 +109,8 @@ class ProductsIT {
   }
 
   @Test
-  void theCurrencyChangesWhenNoOrderWaitsInIt() {
-    filled(10);
+  void theCurrencyCanChangeOnlyWithoutUnpaidOrders() {
+    createWithStock(10);
     String order = shop.order(sku, 1).send().orderId();
     String inDollars = TEA.replace("EUR", "usd");
     assertThat(put(sku, inDollars).send().summary()).isEqualTo("409 product-currency-in-use");
@@ -120,15 +120,15 @@ class ProductsIT {
 
   @Test
   void aWithdrawnProductIsNotSoldUntilItIsPutAgain() {
-    filled(10);
+    createWithStock(10);
     String order = shop.order(sku, 1).send().orderId();
     for (int i = 0; i < 2; i++) {
-      Answer withdrawn = shelves.call("DELETE", PRODUCTS + "/" + sku, null).send();
+      Answer withdrawn = operator.call("DELETE", PRODUCTS + "/" + sku, null).send();
       assertThat(withdrawn.json().getBoolean("withdrawn")).isTrue();
     }
-    Answer refused = shop.order(sku, 1).send();
-    assertThat(refused.summary()).isEqualTo("422 unknown-sku");
-    assertThat(refused.json().getString("detail")).contains("not sold any more");
+    Answer rejected = shop.order(sku, 1).send();
+    assertThat(rejected.summary()).isEqualTo("422 unknown-sku");
+    assertThat(rejected.json().getString("detail")).contains("not sold any more");
     assertThat(shop.pay(new Settlement("test", "w-" + sku, order, 490, "EUR")).send().status())
         .isEqualTo(201);
     assertThat(put(sku, TEA).send().json().getBoolean("withdrawn")).isFalse();
@@ -136,57 +136,59 @@ class ProductsIT {
   }
 
   @Test
-  void aMovementCountsOnceWhateverItsKey() {
-    filled(5);
-    Answer first = move(20, "delivery-1").key("k1-" + sku).send();
-    Answer again = move(20, "delivery-1").key("k2-" + sku).send();
+  void aMovementIsDeduplicatedByReferenceAcrossKeys() {
+    createWithStock(5);
+    Answer first = moveStock(20, "delivery-1").key("k1-" + sku).send();
+    Answer duplicate = moveStock(20, "delivery-1").key("k2-" + sku).send();
     assertThat(first.status()).isEqualTo(201);
-    assertThat(again.status()).isEqualTo(200);
-    assertThat(again.json()).isEqualTo(first.json());
-    assertThat(move(21, "delivery-1").send().summary()).isEqualTo("409 movement-reference-used");
+    assertThat(duplicate.status()).isEqualTo(200);
+    assertThat(duplicate.json()).isEqualTo(first.json());
+    assertThat(moveStock(21, "delivery-1").send().summary())
+        .isEqualTo("409 movement-reference-used");
     assertThat(stock()).startsWith("25 available");
   }
 
   @Test
-  void theStockNeverFallsBelowNothing() {
-    filled(5);
-    Answer refused = move(-6, "broken").send();
-    assertThat(refused.summary()).isEqualTo("409 insufficient-inventory");
-    assertThat(refused.json().getString("detail")).contains("5");
-    assertThat(move(-5, "broken").send().status()).isEqualTo(201);
+  void theStockNeverBecomesNegative() {
+    createWithStock(5);
+    Answer rejected = moveStock(-6, "broken").send();
+    assertThat(rejected.summary()).isEqualTo("409 insufficient-inventory");
+    assertThat(rejected.json().getString("detail")).contains("5");
+    assertThat(moveStock(-5, "broken").send().status()).isEqualTo(201);
     assertThat(stock()).startsWith("0 available");
   }
 
-  /** So that reserved pieces can always come back. */
+  /** The limit leaves room for reserved units to return to stock without an overflow. */
   @Test
-  void aShelfHoldsABillionPieces() {
-    filled(1);
-    assertThat(move(1_000_000_000, "all").send().summary()).isEqualTo("422 validation-failed");
-    assertThat(move(999_999_999, "more").send().status()).isEqualTo(201);
+  void theStockIsLimitedToABillionUnits() {
+    createWithStock(1);
+    assertThat(moveStock(1_000_000_000, "all").send().summary()).isEqualTo("422 validation-failed");
+    assertThat(moveStock(999_999_999, "more").send().status()).isEqualTo(201);
   }
 
   @Test
-  void oneOfManyEqualMovementsAtOnceCounts() throws Exception {
-    filled(1);
-    List<Answer> answers =
-        atOnce(12, i -> move(10, "delivery").key(i + "-" + sku).sendWhileBusyAsync().join());
-    assertThat(answers).extracting(Answer::status).containsOnly(200, 201);
-    assertThat(answers).filteredOn(answer -> answer.status() == 201).hasSize(1);
+  void concurrentIdenticalMovementsAreAppliedOnce() throws Exception {
+    createWithStock(1);
+    List<Answer> responses =
+        runConcurrently(
+            12, i -> moveStock(10, "delivery").key(i + "-" + sku).sendWhileBusyAsync().join());
+    assertThat(responses).extracting(Answer::status).containsOnly(200, 201);
+    assertThat(responses).filteredOn(response -> response.status() == 201).hasSize(1);
     assertThat(stock()).startsWith("11 available");
   }
 
   @Test
-  void oneOfManyWhoMakeAProductMakesIt() throws Exception {
-    List<Answer> answers = atOnce(12, i -> put(sku, TEA).sendWhileBusyAsync().join());
-    assertThat(answers).extracting(Answer::status).containsOnly(200, 201);
-    assertThat(answers).filteredOn(answer -> answer.status() == 201).hasSize(1);
+  void concurrentPutsCreateTheProductOnce() throws Exception {
+    List<Answer> responses = runConcurrently(12, i -> put(sku, TEA).sendWhileBusyAsync().join());
+    assertThat(responses).extracting(Answer::status).containsOnly(200, 201);
+    assertThat(responses).filteredOn(response -> response.status() == 201).hasSize(1);
   }
 
-  private interface Numbered<T> {
+  private interface IndexedCall<T> {
     T call(int number);
   }
 
-  private static <T> List<T> atOnce(int callers, Numbered<T> call) throws Exception {
+  private static <T> List<T> runConcurrently(int callers, IndexedCall<T> call) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(callers);
     try {
       List<Callable<T>> calls =
@@ -203,18 +205,18 @@ class ProductsIT {
 
   @Test
   void productsAreFoundByAPartOfTheirSkuOrName() {
-    filled(1);
+    createWithStock(1);
     String found =
         shop.get(PRODUCTS + "?search=" + sku.substring(4).toUpperCase(Locale.ROOT)).send().text();
     assertThat(found).contains("\"sku\":\"" + sku + "\"");
-    shelves.call("DELETE", PRODUCTS + "/" + sku, null).send();
-    assertThat(items("search=" + sku + "&withdrawn=false")).isEmpty();
-    assertThat(items("search=" + sku + "&withdrawn=true")).hasSize(1);
+    operator.call("DELETE", PRODUCTS + "/" + sku, null).send();
+    assertThat(listedSkus("search=" + sku + "&withdrawn=false")).isEmpty();
+    assertThat(listedSkus("search=" + sku + "&withdrawn=true")).hasSize(1);
     assertThat(shop.get(PRODUCTS + "?withdrawn=yes").send().summary())
         .isEqualTo("400 invalid-parameter");
   }
 
-  private List<String> items(String query) {
+  private List<String> listedSkus(String query) {
     return shop.get(PRODUCTS + "?" + query).send().json().getJsonArray("items").stream()
         .map(item -> item.asJsonObject().getString("sku"))
         .toList();
@@ -238,28 +240,29 @@ class ProductsIT {
 
   @Test
   void movementsAreListedNewestFirst() {
-    filled(5);
-    move(-1, "broken").send();
-    Answer page = shelves.get(PRODUCTS + "/" + sku + "/stock-movements?limit=1").send();
+    createWithStock(5);
+    moveStock(-1, "broken").send();
+    Answer page = operator.get(PRODUCTS + "/" + sku + "/stock-movements?limit=1").send();
     assertThat(page.text()).contains("\"reference\":\"broken\"", "\"quantity\":-1");
     String next = page.header("Link").orElseThrow();
-    assertThat(shelves.get(next.substring(1, next.indexOf('>'))).send().text())
+    assertThat(operator.get(next.substring(1, next.indexOf('>'))).send().text())
         .contains("\"reference\":\"first\"");
   }
 
-  /** The server cuts it off, and the rest is another product. */
+  /** The server strips matrix parameters, so the remaining path would name another product. */
   @Test
   void aBareSemicolonInThePathChangesNoOtherProduct() {
-    filled(5);
+    createWithStock(5);
     JsonObject before = product();
-    String cut = PRODUCTS + "/" + sku + ";large";
+    String pathWithSemicolon = PRODUCTS + "/" + sku + ";large";
     assertThat(put(sku + ";large", TEA.replace("490", "9900")).send().summary())
         .isEqualTo("400 invalid-parameter");
-    assertThat(shelves.call("DELETE", cut, null).send().summary())
+    assertThat(operator.call("DELETE", pathWithSemicolon, null).send().summary())
         .isEqualTo("400 invalid-parameter");
     assertThat(
-            shelves
-                .post(cut + "/stock-movements", "{\"quantity\":7,\"reference\":\"x\"}")
+            operator
+                .post(
+                    pathWithSemicolon + "/stock-movements", "{\"quantity\":7,\"reference\":\"x\"}")
                 .send()
                 .summary())
         .isEqualTo("400 invalid-parameter");
@@ -270,13 +273,13 @@ class ProductsIT {
   @ValueSource(strings = {"a%20b", "%C3%A9clair", "a/b", "a+b", "a%25b", "a%3Bb", "a%3Fb"})
   void aSkuMayHoldAnyPrintableText(String encoded) {
     String name = encoded + "-" + UUID.randomUUID();
-    Answer made = put(name, TEA).send();
-    assertThat(made.status()).as(made.text()).isEqualTo(201);
-    assertThat(shop.get(made.header("Location").orElseThrow()).send().json())
-        .isEqualTo(made.json());
+    Answer creation = put(name, TEA).send();
+    assertThat(creation.status()).as(creation.text()).isEqualTo(201);
+    assertThat(shop.get(creation.header("Location").orElseThrow()).send().json())
+        .isEqualTo(creation.json());
   }
 
-  /** As generated clients send it. */
+  /** Generated clients encode a SKU in this way. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -292,32 +295,32 @@ class ProductsIT {
         "_/",
         "_/stock-movements"
       })
-  void aSkuThatIsEncodedAsOneSegmentNamesItsOwnProduct(String form) {
-    String name = form.replace("_", sku);
+  void aSkuThatIsEncodedAsOneSegmentNamesItsOwnProduct(String template) {
+    String name = template.replace("_", sku);
     String segment = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     String path = PRODUCTS + "/" + segment;
 
-    Answer made = put(segment, TEA).key(sku).send();
+    Answer creation = put(segment, TEA).key(sku).send();
 
     if (segment.contains("%5C") && ServerKind.ofThisRun() == ServerKind.PAYARA) {
-      assertThat(made.status()).as("Payara rejects it before the application").isEqualTo(400);
+      assertThat(creation.status()).as("Payara rejects it before the application").isEqualTo(400);
       return;
     }
-    assertThat(made.status()).as(made.text()).isEqualTo(201);
-    assertThat(made.json().getString("sku")).isEqualTo(name);
+    assertThat(creation.status()).as(creation.text()).isEqualTo(201);
+    assertThat(creation.json().getString("sku")).isEqualTo(name);
     assertThat(put(segment, TEA).key(sku).send().isReplay()).isTrue();
-    String location = URI.create(made.header("Location").orElseThrow()).normalize().toString();
-    assertThat(shop.get(location).send().json()).isEqualTo(made.json());
+    String location = URI.create(creation.header("Location").orElseThrow()).normalize().toString();
+    assertThat(shop.get(location).send().json()).isEqualTo(creation.json());
     for (String reference : List.of("a", "b")) {
-      shelves
+      operator
           .post(path + "/stock-movements", "{\"quantity\":2,\"reference\":\"" + reference + "\"}")
           .send();
     }
     assertThat(shop.get(path).send().json().getInt("available")).isEqualTo(4);
     String next =
-        shelves.get(path + "/stock-movements?limit=1").send().header("Link").orElseThrow();
+        operator.get(path + "/stock-movements?limit=1").send().header("Link").orElseThrow();
     assertThat(next).startsWith("<" + path + "/stock-movements?");
-    assertThat(shelves.call("DELETE", path, null).send().json().getString("sku")).isEqualTo(name);
+    assertThat(operator.call("DELETE", path, null).send().json().getString("sku")).isEqualTo(name);
   }
 
   @ParameterizedTest
@@ -331,27 +334,27 @@ class ProductsIT {
         "{'name':'','currency':'EUR','priceMinor':1}             | name length",
         "{'name':'x','currency':'EUR','priceMinor':1,'stock':3}  | stock unknown-member"
       })
-  void aWrongProductIsRefused(String json, String error) {
-    Answer answer = put(sku, json.replace('\'', '"')).send();
-    assertThat(answer.summary()).isEqualTo("422 validation-failed");
-    JsonObject first = answer.json().getJsonArray("errors").getJsonObject(0);
+  void anInvalidProductIsRejected(String json, String error) {
+    Answer response = put(sku, json.replace('\'', '"')).send();
+    assertThat(response.summary()).isEqualTo("422 validation-failed");
+    JsonObject first = response.json().getJsonArray("errors").getJsonObject(0);
     assertThat(first.getString("field") + " " + first.getString("code")).isEqualTo(error);
   }
 
   @Test
-  void whatIsNotThereIsNotFound() {
+  void anUnknownProductIsNotFound() {
     String path = PRODUCTS + "/" + sku;
     assertThat(shop.get(path).send().summary()).isEqualTo("404 product-not-found");
-    assertThat(shelves.call("DELETE", path, null).send().summary())
+    assertThat(operator.call("DELETE", path, null).send().summary())
         .isEqualTo("404 product-not-found");
-    assertThat(move(1, "x").send().summary()).isEqualTo("404 product-not-found");
-    assertThat(shelves.get(path + "/stock-movements").send().summary())
+    assertThat(moveStock(1, "x").send().summary()).isEqualTo("404 product-not-found");
+    assertThat(operator.get(path + "/stock-movements").send().summary())
         .isEqualTo("404 product-not-found");
   }
 
-  /** As those were made who had no API for it. */
+  /** Before the products API existed, operators inserted products by SQL. */
   @Test
-  void aProductThatWasInsertedBySqlIsCountedRightly() {
+  void aProductInsertedBySqlHasCorrectStockFigures() {
     site.rows()
         .run(
             "INSERT INTO product (sku, currency, price_minor, available) VALUES (?, 'EUR', 100, 9)",
@@ -371,8 +374,8 @@ class ProductsIT {
   }
 
   @Test
-  void thePiecesAddUpAtEachMomentWhileOrdersComeAndGo() throws Exception {
-    filled(1000);
+  void stockFiguresStayConsistentDuringConcurrentOrders() throws Exception {
+    createWithStock(1000);
     AtomicBoolean isOver = new AtomicBoolean();
     ExecutorService threads = Executors.newFixedThreadPool(4);
     try {
@@ -396,7 +399,7 @@ class ProductsIT {
     assertThat(product().getInt("sold")).isPositive();
   }
 
-  /** Every other order is cancelled, the others are paid. */
+  /** Places orders until the flag is set, and alternately pays and cancels them. */
   private void orderUntil(AtomicBoolean isOver) {
     for (int i = 0; !isOver.get(); i++) {
       String order = shop.order(sku, 1).send().orderId();

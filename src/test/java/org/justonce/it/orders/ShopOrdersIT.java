@@ -27,13 +27,15 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Orders as a shop means them: with its own number, postage and vouchers. */
+/**
+ * Tests the optional fields of an order: the shop's reference, adjustments, metadata and expiry.
+ */
 @ExtendWith(TestBedExtension.class)
 class ShopOrdersIT {
 
   private static final int CALLERS = 32;
 
-  private final String number = "W-" + UUID.randomUUID();
+  private final String reference = "W-" + UUID.randomUUID();
   private final String sku = TestArchive.sku(41);
   private final TestBed bed;
   private final Site site;
@@ -45,57 +47,57 @@ class ShopOrdersIT {
     this.shop = site.acme();
   }
 
-  /** An order of one piece for 100 with these members beside its lines. */
-  private Call place(Api caller, String members) {
-    return caller.post(Api.ORDERS, orderJson(members));
+  /** Returns the request for an order of one unit at 1.00 EUR, with additional JSON fields. */
+  private Call place(Api caller, String extraFields) {
+    return caller.post(Api.ORDERS, orderJson(extraFields));
   }
 
-  private String orderJson(String members) {
+  private String orderJson(String extraFields) {
     return "{\"currency\":\"EUR\",\"lines\":[{\"sku\":\"%s\",\"quantity\":1}]%s}"
-        .formatted(sku, members);
+        .formatted(sku, extraFields);
   }
 
-  private Call placeNumbered() {
-    return place(shop, ",\"reference\":\"" + number + "\"");
+  private Call placeWithReference() {
+    return place(shop, ",\"reference\":\"" + reference + "\"");
   }
 
   @Test
   void anOrderThatIsPlacedAgainUnderAnotherKeyIsTheSameOrder() {
-    long pieces = site.rows().pieces(sku);
-    Answer first = placeNumbered().key("1-" + number).send();
-    Answer otherKey = placeNumbered().key("2-" + number).send();
-    Answer noKey = placeNumbered().send();
+    long units = site.rows().pieces(sku);
+    Answer first = placeWithReference().key("1-" + reference).send();
+    Answer otherKey = placeWithReference().key("2-" + reference).send();
+    Answer noKey = placeWithReference().send();
     assertThat(List.of(first.status(), otherKey.status(), noKey.status()))
         .containsExactly(201, 200, 200);
     assertThat(otherKey.json()).isEqualTo(first.json());
     assertThat(noKey.header("Location")).isEqualTo(first.header("Location"));
-    assertThat(first.json().getString("reference")).isEqualTo(number);
+    assertThat(first.json().getString("reference")).isEqualTo(reference);
     assertThat(count("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
-    assertThat(site.rows().pieces(sku)).isEqualTo(pieces);
+    assertThat(site.rows().pieces(sku)).isEqualTo(units);
   }
 
   private long count(String sql) {
-    return site.rows().count(sql, number);
+    return site.rows().count(sql, reference);
   }
 
   @Test
-  void ofManyCallersByRequestAndMessageOnTwoNodesOnePlacesTheOrder() {
+  void concurrentRequestsAndMessagesOnTwoNodesPlaceTheOrderOnce() {
     List<Site> nodes = List.of(site, bed.secondNode());
     List<MessagePartner> partners = nodes.stream().map(MessagePartner::of).toList();
-    String reference = ",\"reference\":\"" + number + "\"";
+    String referenceField = ",\"reference\":\"" + reference + "\"";
     List<CompletableFuture<Answer>> calls = new ArrayList<>();
     for (int i = 0; i < CALLERS; i += 4) {
       for (int node = 0; node < 2; node++) {
         calls.add(
-            place(nodes.get(node).acme(), reference)
-                .key(i + node + "-" + number)
+            place(nodes.get(node).acme(), referenceField)
+                .key(i + node + "-" + reference)
                 .sendWhileBusyAsync());
         partners
             .get(node)
             .send(
                 "justonce.orders",
-                i + node + "-" + number,
-                orderJson(",\"tenant\":\"acme\"" + reference));
+                i + node + "-" + reference,
+                orderJson(",\"tenant\":\"acme\"" + referenceField));
       }
     }
     Map<String, Long> placed = new TreeMap<>();
@@ -131,40 +133,40 @@ class ShopOrdersIT {
         "'quantity':1}],'metadata':{'a':'b'}",
         "'quantity':1}],'adjustments':[{'label':'Postage','amountMinor':1}]"
       })
-  void anotherOrderUnderTheSameNumberIsRefused(String other) {
-    String id = placeNumbered().send().orderId();
+  void aDifferentOrderWithTheSameReferenceIsRejected(String other) {
+    String id = placeWithReference().send().orderId();
     String json =
-        ("{'currency':'EUR','reference':'" + number + "','lines':[{'sku':'" + sku + "'," + other)
+        ("{'currency':'EUR','reference':'" + reference + "','lines':[{'sku':'" + sku + "'," + other)
                 .replace('\'', '"')
             + "}";
-    Answer refused = shop.post(Api.ORDERS, json).send();
-    assertThat(refused.summary()).isEqualTo("409 order-reference-used");
-    assertThat(refused.json().getString("detail")).contains(id);
+    Answer rejected = shop.post(Api.ORDERS, json).send();
+    assertThat(rejected.summary()).isEqualTo("409 order-reference-used");
+    assertThat(rejected.json().getString("detail")).contains(id);
   }
 
   @Test
-  void anotherTenantHasNumbersOfItsOwn() {
-    placeNumbered().send();
-    assertThat(place(site.globex(), ",\"reference\":\"" + number + "\"").send().status())
+  void referencesAreUniquePerTenant() {
+    placeWithReference().send();
+    assertThat(place(site.globex(), ",\"reference\":\"" + reference + "\"").send().status())
         .isEqualTo(201);
   }
 
   @Test
-  void theNumberOfACancelledOrderCanBeUsedAgain() {
-    String first = placeNumbered().send().orderId();
+  void theReferenceOfACancelledOrderCanBeReused() {
+    String first = placeWithReference().send().orderId();
     shop.cancel(first).send();
-    Answer second = placeNumbered().send();
+    Answer second = placeWithReference().send();
     assertThat(second.status()).isEqualTo(201);
     assertThat(second.orderId()).isNotEqualTo(first);
-    assertThat(placeNumbered().send().orderId()).isEqualTo(second.orderId());
+    assertThat(placeWithReference().send().orderId()).isEqualTo(second.orderId());
   }
 
   @Test
-  void anOrderIsFoundByTheShopsNumber() {
-    String id = placeNumbered().send().orderId();
-    place(site.globex(), ",\"reference\":\"" + number + "\"").send();
-    assertThat(ids(shop.get(Api.ORDERS + "?reference=" + number))).containsExactly(id);
-    assertThat(ids(site.as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "?reference=" + number)))
+  void anOrderIsFoundByItsReference() {
+    String id = placeWithReference().send().orderId();
+    place(site.globex(), ",\"reference\":\"" + reference + "\"").send();
+    assertThat(ids(shop.get(Api.ORDERS + "?reference=" + reference))).containsExactly(id);
+    assertThat(ids(site.as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "?reference=" + reference)))
         .hasSize(2)
         .contains(id);
     assertThat(
@@ -172,7 +174,7 @@ class ShopOrdersIT {
                 .run("SELECT payload FROM outbox WHERE stream = ? AND type = 'order.placed'", id))
         .singleElement()
         .asString()
-        .contains("\"reference\":\"" + number + "\"");
+        .contains("\"reference\":\"" + reference + "\"");
   }
 
   private static List<String> ids(Call list) {
@@ -213,27 +215,29 @@ class ShopOrdersIT {
   }
 
   @Test
-  void aTotalBelowNothingIsRefused() {
-    assertThat(error(",\"adjustments\":[{\"label\":\"Voucher\",\"amountMinor\":-101}]"))
+  void aNegativeTotalIsRejected() {
+    assertThat(
+            firstValidationError(",\"adjustments\":[{\"label\":\"Voucher\",\"amountMinor\":-101}]"))
         .isEqualTo("adjustments total-negative");
   }
 
-  private String error(String members) {
-    Answer answer = place(shop, members).send();
-    assertThat(answer.summary()).isEqualTo("422 validation-failed");
-    JsonObject first = answer.json().getJsonArray("errors").getJsonObject(0);
+  private String firstValidationError(String extraFields) {
+    Answer response = place(shop, extraFields).send();
+    assertThat(response.summary()).isEqualTo("422 validation-failed");
+    JsonObject first = response.json().getJsonArray("errors").getJsonObject(0);
     return first.getString("field") + " " + first.getString("code");
   }
 
   @Test
-  void theStockIsReservedForAsLongAsTheShopWishes() {
-    Instant wished = Instant.now().plus(Duration.ofDays(3));
-    assertThat(place(shop, expires(wished)).send().json().getString("expiresAt"))
-        .startsWith(wished.toString().substring(0, 19));
-    assertThat(error(expires(Instant.now().minusSeconds(5)))).isEqualTo("expiresAt range");
-    assertThat(error(expires(Instant.now().plus(Duration.ofDays(15)))))
+  void theShopMayChooseTheExpiryWithinLimits() {
+    Instant expiry = Instant.now().plus(Duration.ofDays(3));
+    assertThat(place(shop, expires(expiry)).send().json().getString("expiresAt"))
+        .startsWith(expiry.toString().substring(0, 19));
+    assertThat(firstValidationError(expires(Instant.now().minusSeconds(5))))
         .isEqualTo("expiresAt range");
-    assertThat(error(",\"expiresAt\":\"tomorrow\"")).isEqualTo("expiresAt form");
+    assertThat(firstValidationError(expires(Instant.now().plus(Duration.ofDays(15)))))
+        .isEqualTo("expiresAt range");
+    assertThat(firstValidationError(",\"expiresAt\":\"tomorrow\"")).isEqualTo("expiresAt form");
   }
 
   private static String expires(Instant instant) {
@@ -241,7 +245,7 @@ class ShopOrdersIT {
   }
 
   @Test
-  void whatHasOneMeaningIsTaken() {
+  void aByteOrderMarkALowerCaseCurrencyAndAnUpperCaseIdAreAccepted() {
     String json = "\ufeff" + Api.orderBody(sku, 1).replace("EUR", "eur");
     Answer placed =
         shop.call("POST", Api.ORDERS, json.getBytes(StandardCharsets.UTF_8))

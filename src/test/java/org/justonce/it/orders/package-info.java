@@ -1,2 +1,2 @@
-/** Orders, products and their files. */
+/** Tests of orders, products, and product import and export. */
 package org.justonce.it.orders;

@@ -21,7 +21,7 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The command {@code migrate}, with the real psql and PgBouncer. */
+/** Tests the server jar's {@code migrate} command, with real psql and PgBouncer processes. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("not-per-server")
@@ -30,11 +30,13 @@ class MigrateIT {
 
   @TempDir private Path folder;
 
-  /** What it prints, or its errors if it is to fail. */
+  /**
+   * Runs the jar and asserts its exit status. Returns stdout for status 0, and stderr otherwise.
+   */
   private String run(int status, Map<String, String> variables, String... arguments)
       throws IOException {
     try (PackagedServer command = new PackagedServer(folder, variables, arguments)) {
-      assertThat(command.awaitEnd()).as(Files.readString(command.errors())).isEqualTo(status);
+      assertThat(command.awaitExit()).as(Files.readString(command.errors())).isEqualTo(status);
       return status == 0 ? String.join("\n", command.lines()) : Files.readString(command.errors());
     }
   }
@@ -53,7 +55,7 @@ class MigrateIT {
         .waitFor();
   }
 
-  private static List<String> shape(PostgresDatabase database) {
+  private static List<String> schemaOf(PostgresDatabase database) {
     return database
         .rows()
         .run(
@@ -64,29 +66,31 @@ class MigrateIT {
   }
 
   @Test
-  void thePrintedSqlMakesWhatTheCommandMakesAndRunsOnce(TestBed bed) throws Exception {
+  void thePrintedSqlCreatesTheSameSchemaAsTheCommandAndCannotRunTwice(TestBed bed)
+      throws Exception {
     PostgresDatabase byCommand = bed.postgres().create("migrated");
     PostgresDatabase byHand = bed.postgres().create("migrated_by_hand");
 
-    assertThat(run(0, ServerJarIT.on(byCommand), "migrate")).startsWith("The schema has version");
-    String sql = run(0, ServerJarIT.on(byHand), "migrate", "--sql");
+    assertThat(run(0, ServerJarIT.environmentFor(byCommand), "migrate"))
+        .startsWith("The schema has version");
+    String sql = run(0, ServerJarIT.environmentFor(byHand), "migrate", "--sql");
     assertThat(byHand.rows().count("SELECT COUNT(*) FROM pg_tables WHERE schemaname = 'public'"))
         .isZero();
     assertThat(psql(byHand, sql.substring(0, sql.lastIndexOf("BEGIN;", sql.indexOf("V31__")))))
         .as("up to schema 30")
         .isZero();
-    String rest = run(0, ServerJarIT.on(byHand), "migrate", "--sql");
+    String remainingSql = run(0, ServerJarIT.environmentFor(byHand), "migrate", "--sql");
 
-    assertThat(psql(byHand, rest)).isZero();
-    assertThat(psql(byHand, rest)).isNotZero();
-    assertThat(shape(byHand)).isEqualTo(shape(byCommand));
+    assertThat(psql(byHand, remainingSql)).isZero();
+    assertThat(psql(byHand, remainingSql)).isNotZero();
+    assertThat(schemaOf(byHand)).isEqualTo(schemaOf(byCommand));
     assertThat(folder.resolve("justonce-data")).doesNotExist();
   }
 
   @Test
   void thePrintedSqlReplacesAnIndexThatAFailedBuildHasLeft(TestBed bed) throws Exception {
     PostgresDatabase database = bed.postgres().create("migrated_again");
-    String sql = run(0, ServerJarIT.on(database), "migrate", "--sql");
+    String sql = run(0, ServerJarIT.environmentFor(database), "migrate", "--sql");
     assertThat(psql(database, sql.substring(0, sql.lastIndexOf("BEGIN;", sql.indexOf("V39__")))))
         .isZero();
     String failingBuild =
@@ -96,10 +100,13 @@ class MigrateIT {
     String index =
         "SELECT indrelid::regclass || ' ' || indisvalid FROM pg_index WHERE indexrelid = 'order_line_product'::regclass";
     assertThat(database.rows().run(index)).containsExactly("schema_history false");
-    String rest = run(0, ServerJarIT.on(database), "migrate", "--sql");
+    String remainingSql = run(0, ServerJarIT.environmentFor(database), "migrate", "--sql");
 
-    assertThat(rest).contains("CREATE INDEX CONCURRENTLY", "SHARE UPDATE EXCLUSIVE");
-    assertThat(psql(database, "SET statement_timeout = '3s';\n" + rest + "SELECT pg_sleep(3.5);"))
+    assertThat(remainingSql).contains("CREATE INDEX CONCURRENTLY", "SHARE UPDATE EXCLUSIVE");
+    assertThat(
+            psql(
+                database,
+                "SET statement_timeout = '3s';\n" + remainingSql + "SELECT pg_sleep(3.5);"))
         .isZero();
     assertThat(database.rows().run(index)).containsExactly("order_line true");
   }
@@ -109,11 +116,11 @@ class MigrateIT {
     PostgresDatabase database = bed.postgres().create("not_ours");
     database.rows().run("ALTER DATABASE not_ours OWNER TO postgres");
 
-    assertThat(run(1, ServerJarIT.on(database), "migrate"))
+    assertThat(run(1, ServerJarIT.environmentFor(database), "migrate"))
         .contains("GRANT USAGE, CREATE ON SCHEMA public", "as their owner", "permission denied");
 
     SchemaMigration.migrate(database.dataSource(), false);
-    Map<String, String> misspelt = ServerJarIT.on(database);
+    Map<String, String> misspelt = ServerJarIT.environmentFor(database);
     misspelt.put("JUSTONCE_DB_USRE", "postgres");
     assertThat(run(1, misspelt, "migrate"))
         .contains("JUSTONCE_DB_USRE", "permission denied for table")
@@ -122,8 +129,8 @@ class MigrateIT {
 
   @ParameterizedTest
   @CsvSource({"session, 0, The schema has", "transaction, 1, pool_mode = session"})
-  void aPoolerMustKeepSessions(String mode, int status, String said, TestBed bed)
-      throws IOException {
+  void aConnectionPoolerMustRunInSessionMode(
+      String mode, int status, String expectedOutput, TestBed bed) throws IOException {
     PostgresDatabase database = bed.postgres().create("pooled_" + mode);
     int port = Ports.free();
     Path log = folder.resolve("pgbouncer.log");
@@ -154,7 +161,8 @@ class MigrateIT {
             .start();
     try {
       await("PgBouncer").until(() -> Files.readString(log).contains("process up"));
-      assertThat(run(status, ServerJarIT.on(database.through(port)), "migrate")).contains(said);
+      assertThat(run(status, ServerJarIT.environmentFor(database.through(port)), "migrate"))
+          .contains(expectedOutput);
     } finally {
       pooler.destroyForcibly();
     }

@@ -10,23 +10,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Where a process of the tests listens, as Linux tells. */
+/** Reads the listening TCP sockets of a process from Linux's {@code /proc}. */
 final class OpenPorts {
   private static final String LISTENING = "0A";
   private static final String LOOPBACK = "0100007F";
 
   private OpenPorts() {}
 
-  /** For each of its TCP ports {@code loopback}, or else address and port in hexadecimal. */
+  /**
+   * Returns one entry for each socket: {@code loopback}, or else its address and port in
+   * hexadecimal.
+   */
   static List<String> of(long pid) throws IOException {
     Path process = Path.of("/proc", String.valueOf(pid));
-    Set<String> open = new HashSet<>();
+    Set<String> openFiles = new HashSet<>();
     try (Stream<Path> files = Files.list(process.resolve("fd"))) {
       for (Path file : files.toList()) {
         try {
-          open.add(Files.readSymbolicLink(file).toString());
+          openFiles.add(Files.readSymbolicLink(file).toString());
         } catch (NoSuchFileException e) {
-          // closed meanwhile
+          // the descriptor was closed after it was listed
         }
       }
     }
@@ -37,7 +40,8 @@ final class OpenPorts {
     return sockets.stream()
         .map(line -> line.strip().split(" +"))
         .filter(
-            fields -> fields[3].equals(LISTENING) && open.contains("socket:[" + fields[9] + "]"))
+            fields ->
+                fields[3].equals(LISTENING) && openFiles.contains("socket:[" + fields[9] + "]"))
         .map(fields -> fields[1].contains(LOOPBACK + ":") ? "loopback" : fields[1])
         .toList();
   }

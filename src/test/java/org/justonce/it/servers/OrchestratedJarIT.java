@@ -20,7 +20,7 @@ import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The server jar with the settings that a container platform gives it. */
+/** Tests the server jar with the settings that are typical of a container platform. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("not-per-server")
@@ -31,15 +31,16 @@ class OrchestratedJarIT {
 
   @TempDir private Path folder;
 
-  private HttpResponse<String> management(PackagedServer server, String path) throws Exception {
+  private HttpResponse<String> getFromManagementPort(PackagedServer server, String path)
+      throws Exception {
     return server.call("none", "GET", "http://127.0.0.1:" + managementPort + path, "");
   }
 
   @Test
-  void itFollowsATlsProxyReadsSecretFilesKeepsMetricsApartSendsSpansAndDrains(TestBed bed)
-      throws Exception {
+  void supportsATlsProxySecretFilesAManagementPortTracingAndDraining(TestBed bed) throws Exception {
     try (Receiver collector = new Receiver()) {
-      Map<String, String> variables = ServerJarIT.on(bed.postgres().create("orchestrated"));
+      Map<String, String> variables =
+          ServerJarIT.environmentFor(bed.postgres().create("orchestrated"));
       variables.putAll(
           Map.of(
               "JUSTONCE_BOOTSTRAP_OPS_KEY_FILE",
@@ -59,30 +60,32 @@ class OrchestratedJarIT {
         server.awaitReady();
         assertTheConsoleStaysOnHttps(server);
 
-        String shop = ServerJarIT.openShop(server);
+        String shopKey = ServerJarIT.openShop(server);
 
-        assertThat(server.call(shop, "GET", "/metrics", "").statusCode()).isEqualTo(404);
-        assertThat(management(server, "/metrics").body()).contains("version=\"" + Version.NUMBER);
-        assertThat(management(server, "/health/ready").statusCode()).isEqualTo(200);
+        assertThat(server.call(shopKey, "GET", "/metrics", "").statusCode()).isEqualTo(404);
+        assertThat(getFromManagementPort(server, "/metrics").body())
+            .contains("version=\"" + Version.NUMBER);
+        assertThat(getFromManagementPort(server, "/health/ready").statusCode()).isEqualTo(200);
 
         await("a span")
             .until(
                 () ->
                     collector.requests().stream()
                         .anyMatch(
-                            sent ->
-                                sent.path().endsWith("/v1/traces")
-                                    && sent.body().contains("stock-movements")));
+                            request ->
+                                request.path().endsWith("/v1/traces")
+                                    && request.body().contains("stock-movements")));
 
         server.terminate();
-        await("not ready").until(() -> management(server, "/health/ready").statusCode() == 503);
-        assertThat(server.call(shop, "POST", Api.ORDERS, Api.orderBody("tea", 1)).statusCode())
+        await("not ready")
+            .until(() -> getFromManagementPort(server, "/health/ready").statusCode() == 503);
+        assertThat(server.call(shopKey, "POST", Api.ORDERS, Api.orderBody("tea", 1)).statusCode())
             .isEqualTo(201);
       }
     }
   }
 
-  /** With the file that the manual gives for a proxy. */
+  /** Installs the manual's server configuration for running behind a proxy. */
   private void trustTheProxy() throws IOException {
     String server =
         Files.readAllLines(Path.of("src/docs/installation.md")).stream()

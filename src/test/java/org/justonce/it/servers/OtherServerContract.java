@@ -31,8 +31,9 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
 /**
- * The short form of {@code -Pwildfly} and {@code -Ppayara}: the proofs, and what differs between
- * servers.
+ * Runs the exactly-once tests and the server-specific checks on an application server other than
+ * Open Liberty. It is a short alternative to the full runs of {@code -Pwildfly} and {@code
+ * -Ppayara}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OtherServerContract extends ProofsOnPostgres {
@@ -42,15 +43,15 @@ abstract class OtherServerContract extends ProofsOnPostgres {
     this(bed, start(bed, kind));
   }
 
-  private OtherServerContract(TestBed bed, Parts parts) {
+  private OtherServerContract(TestBed bed, SiteAndBroker parts) {
     super(bed, parts.site());
     broker = parts.broker();
   }
 
-  private record Parts(Site site, BrokerProcess broker) {}
+  private record SiteAndBroker(Site site, BrokerProcess broker) {}
 
-  /** With the archive as it is shipped, to the byte. */
-  private static Parts start(TestBed bed, ServerKind kind) {
+  /** Starts a broker, and a server with the unmodified shipped WAR. */
+  private static SiteAndBroker start(TestBed bed, ServerKind kind) {
     String name = kind.name().toLowerCase(Locale.ROOT);
     PostgresDatabase database = bed.postgres().create(name);
     ServerSetup setup =
@@ -63,16 +64,18 @@ abstract class OtherServerContract extends ProofsOnPostgres {
             kind);
     server.awaitReady();
     database.rows().run(TestArchive.products());
-    return new Parts(new Site(server, database.rows()), broker);
+    return new SiteAndBroker(new Site(server, database.rows()), broker);
   }
 
   @AfterAll
-  void end() {
+  void close() {
     site.server().close();
     broker.close();
   }
 
-  /** The shipped archive cannot be told to pause: here the first request waits for its product. */
+  /**
+   * The shipped WAR has no test hook to pause a request, so a trigger blocks the product update.
+   */
   @Test
   @Override
   void aRetryThatArrivesWhileTheFirstRequestIsInsideIsTurnedAway() {
@@ -120,21 +123,25 @@ abstract class OtherServerContract extends ProofsOnPostgres {
   }
 
   @Test
-  void aCallbackAndAnOperatorPayOnce() {
-    Settlement called = Settlement.of(site.acme().newOrder());
-    Settlement marked = Settlement.of(site.acme().newOrder());
+  void aRepeatedWebhookOrManualPaymentIsAppliedOnce() {
+    Settlement webhookPayment = Settlement.of(site.acme().newOrder());
+    Settlement manualPayment = Settlement.of(site.acme().newOrder());
     for (int i = 0; i < 2; i++) {
-      assertThat(site.webhooks().deliver(called.providerRef(), called.asCallback()).send().status())
+      assertThat(
+              site.webhooks()
+                  .deliver(webhookPayment.providerRef(), webhookPayment.asCallback())
+                  .send()
+                  .status())
           .isBetween(200, 204);
-      assertThat(site.as(Api.OPERATOR).markPaid(marked).send().status()).isBetween(200, 201);
+      assertThat(site.as(Api.OPERATOR).markPaid(manualPayment).send().status()).isBetween(200, 201);
     }
 
-    assertThat(site.rows().payments(called.orderId())).isOne();
-    assertThat(site.rows().payments(marked.orderId())).isOne();
+    assertThat(site.rows().payments(webhookPayment.orderId())).isOne();
+    assertThat(site.rows().payments(manualPayment.orderId())).isOne();
   }
 
   @Test
-  void anOrderByMessageIsAnsweredAndItsEventIsSent() {
+  void anOrderMessageGetsAReplyAndItsEventIsSent() {
     EventSubscription events =
         EventSubscription.openEmbedded(site.server().setup().brokerUrl(), "shop");
     try (MessagePartner partner = MessagePartner.of(site)) {
@@ -183,7 +190,7 @@ abstract class OtherServerContract extends ProofsOnPostgres {
   }
 
   @Test
-  void itShowsItsHealthItsFiguresAndItsApi() {
+  void healthMetricsAndOpenApiAreServed() {
     Metrics before = Metrics.of(site);
     site.acme().order(TestArchive.sku(6), 1).key("counted").send();
     site.acme().order(TestArchive.sku(6), 1).key("counted").send();
@@ -200,13 +207,13 @@ abstract class OtherServerContract extends ProofsOnPostgres {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void itListensForCallersAndForItsAdministratorAloneOnLoopback() throws IOException {
+  void onlyTheHttpAndAdminPortsAreOpenBothOnLoopback() throws IOException {
     assertThat(OpenPorts.of(site.server().pid())).containsExactly("loopback", "loopback");
   }
 
-  /** Each server has its own words for it. */
+  /** Each server reports a connection lost during the commit with a different exception. */
   @Test
-  void anOrderWithoutAKeyWhoseCommitIsLostIsNotCalledUndone() {
+  void aLostCommitOfAnOrderWithoutAKeyIsReportedAsUnknown() {
     site.rows()
         .run(
             "CREATE FUNCTION lose() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS 'BEGIN PERFORM pg_terminate_backend(pg_backend_pid()); PERFORM pg_sleep(5); RETURN NEW; END'");
@@ -232,14 +239,14 @@ abstract class OtherServerContract extends ProofsOnPostgres {
             "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE datname = ? AND application_name = 'justonce'",
             database);
 
-    // more than the pool has
+    // send more orders than the pool has connections
     for (int i = 0; i < 50; i++) {
       assertThat(site.acme().order(TestArchive.sku(8), 444).send().status()).isEqualTo(201);
     }
   }
 
   @Test
-  void aMessageWhoseCommitIsLostHasItsFailureTold() {
+  void aLostCommitOfAMessageIsRecordedAsAFailure() {
     String order = site.acme().newOrder();
     site.rows()
         .run(
@@ -259,7 +266,7 @@ abstract class OtherServerContract extends ProofsOnPostgres {
   }
 
   @Test
-  void afterAKilledBrokerMessagesAreTakenAndEventsAreSentAgain() {
+  void sendingAndConsumingResumeAfterABrokerCrash() {
     EventSubscription events = EventSubscription.openEmbedded(broker.url(), "patient");
     broker.kill();
     String order;

@@ -9,15 +9,18 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** A request that could no longer use {@code UserTransaction} could not end its protected call. */
+/**
+ * Tests that overlapping calls of one bean leave {@code UserTransaction} usable. The idempotency
+ * layer needs it to complete a protected request.
+ */
 @ExtendWith(TestBedExtension.class)
 class OverlappingTransactionsIT {
 
   @Test
   void aRequestKeepsItsUserTransactionWhenCallsOfOneBeanOverlap(TestBed bed) {
-    Answer answer = bed.onPostgres().acme().get("/api/v1/test/reentry").send();
+    Answer response = bed.onPostgres().acme().get("/api/v1/test/reentry").send();
 
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    assertThat(answer.json().getInt("transaction")).isEqualTo(Status.STATUS_NO_TRANSACTION);
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    assertThat(response.json().getInt("transaction")).isEqualTo(Status.STATUS_NO_TRANSACTION);
   }
 }

@@ -24,7 +24,8 @@ import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ServerStarts;
 
 /**
- * {@code java -jar justonce-server.jar} in a folder, with no other variables than the given ones.
+ * A process that runs {@code java -jar justonce-server.jar} in a folder, without inheriting any
+ * environment variables.
  */
 final class PackagedServer implements AutoCloseable {
 
@@ -34,7 +35,7 @@ final class PackagedServer implements AutoCloseable {
   private final Path output;
   private final Process launcher;
 
-  /** Starts it on a free port, and does not wait. */
+  /** Starts the process with a free HTTP port, and does not wait. */
   PackagedServer(Path folder, Map<String, String> variables, String... arguments)
       throws IOException {
     output = Files.createTempFile(folder, "output", ".txt");
@@ -57,7 +58,9 @@ final class PackagedServer implements AutoCloseable {
     launcher = builder.start();
   }
 
-  /** Of a command; a server has them among its lines. */
+  /**
+   * Returns the stderr file of a run with arguments. Otherwise stderr is part of {@link #lines}.
+   */
   Path errors() {
     return output.resolveSibling(output.getFileName() + ".errors");
   }
@@ -76,25 +79,25 @@ final class PackagedServer implements AutoCloseable {
     return lines().stream().anyMatch(line -> line.startsWith("Justonce is ready"));
   }
 
-  /** The status with which it ends by itself. */
-  int awaitEnd() {
+  /** Waits until the process exits, and returns its exit status. */
+  int awaitExit() {
     await("the end").atMost(AppServer.START).until(() -> !launcher.isAlive());
     return launcher.exitValue();
   }
 
-  /** All that it has said. */
+  /** Returns the output so far. */
   List<String> lines() throws IOException {
     return Files.readAllLines(output, StandardCharsets.ISO_8859_1);
   }
 
-  /** Ends the launcher alone with SIGKILL, and gives what it had started. */
+  /** Kills only the launcher with SIGKILL, and returns its descendant processes. */
   List<ProcessHandle> killLauncher() {
-    List<ProcessHandle> started = launcher.descendants().toList();
+    List<ProcessHandle> descendants = launcher.descendants().toList();
     launcher.destroyForcibly();
-    return started;
+    return descendants;
   }
 
-  /** Calls it; the same call has the same idempotency key. */
+  /** Sends a request whose idempotency key is derived from its path and body. */
   HttpResponse<String> call(String apiKey, String method, String path, String json)
       throws IOException, InterruptedException {
     return http.send(
@@ -108,7 +111,7 @@ final class PackagedServer implements AutoCloseable {
         HttpResponse.BodyHandlers.ofString());
   }
 
-  /** Asks as a proxy does at which TLS has ended. */
+  /** Sends a GET with the headers of a proxy that terminates TLS. */
   HttpResponse<String> getAsTlsProxy(String path) throws IOException, InterruptedException {
     return http.send(
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
@@ -119,20 +122,20 @@ final class PackagedServer implements AutoCloseable {
         HttpResponse.BodyHandlers.ofString());
   }
 
-  /** As {@link #call}, where it has to succeed. */
+  /** Like {@link #call}, but asserts success and parses the response body. */
   JsonObject json(String apiKey, String method, String path, String json)
       throws IOException, InterruptedException {
-    HttpResponse<String> answer = call(apiKey, method, path, json);
-    assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 201);
-    try (var reader = Json.createReader(new StringReader(answer.body()))) {
+    HttpResponse<String> response = call(apiKey, method, path, json);
+    assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+    try (var reader = Json.createReader(new StringReader(response.body()))) {
       return reader.readObject();
     }
   }
 
-  /** With SIGTERM, as a service manager does. */
+  /** Stops the process with SIGTERM, as a service manager does, and waits for it to exit. */
   @Override
   public void close() {
     launcher.destroy();
-    awaitEnd();
+    awaitExit();
   }
 }

@@ -7,7 +7,7 @@ import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The shipped archive on Payara. */
+/** Tests the shipped WAR on Payara. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")

@@ -14,7 +14,10 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Payara by itself takes the default in place of a setting that it cannot read. */
+/**
+ * Tests that malformed settings fail the startup on Payara, which would otherwise use their
+ * defaults.
+ */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
@@ -22,7 +25,7 @@ import org.justonce.it.rig.TestBedExtension;
 class PayaraSettingsIT {
 
   @Test
-  void settingsOfAWrongFormStopTheStartAndAreNamed(TestBed bed) {
+  void malformedSettingsFailTheStartupAndAreLogged(TestBed bed) {
     ServerSetup setup =
         ServerSetup.derby("payara-settings", TestArchive.product())
             .with("justonce.order.reservation", "30m")

@@ -4,7 +4,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The proofs on PostgreSQL, as production runs it. */
+/** Runs the exactly-once tests on the shared server with PostgreSQL, the production database. */
 @ExtendWith(TestBedExtension.class)
 class ProofsOnPostgresIT extends ProofsOnPostgres {
 

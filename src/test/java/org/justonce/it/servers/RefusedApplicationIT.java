@@ -33,9 +33,11 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * What must not be served does not get as far as its first request: an operation that the API layer
- * cannot protect, and keys of development, which everybody knows, where others can reach them. The
- * server's broker would listen to others; no application gets as far as starting it.
+ * Tests that unsafe deployments fail at startup: an operation that the idempotency layer cannot
+ * protect, or the public development keys on a server that is reachable from the network.
+ *
+ * <p>The broker is configured to listen on all interfaces, but no deployment gets far enough to
+ * start it.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -45,14 +47,14 @@ import org.justonce.it.rig.TestBedExtension;
 class RefusedApplicationIT {
 
   private static final String DEVELOPMENT_SECRET = "whsec_anVzdG9uY2UtZGV2ZWxvcG1lbnQtc2VjcmV0LTE=";
-  private static final String BROKERS_HOST = "0.0.0.0";
+  private static final String BROKER_HOST = "0.0.0.0";
 
-  /** No machine has it: RFC 5737 keeps it for documentation. */
+  /** An address that no machine has: RFC 5737 reserves it for documentation. */
   private static final String HTTP_HOST = "192.0.2.1";
 
   private final PostgresDatabase database;
   private final AppServer server;
-  private int begin;
+  private int logOffset;
 
   RefusedApplicationIT(TestBed bed) throws IOException {
     this.database = bed.postgres().create("refused");
@@ -60,7 +62,7 @@ class RefusedApplicationIT {
         bed.launch(
             ServerSetup.postgres("refused", withAsyncResource(), database)
                 .without("justonce.dev-data")
-                .with("justonce.broker.acceptor", "tcp://" + BROKERS_HOST + ":" + Ports.free()));
+                .with("justonce.broker.acceptor", "tcp://" + BROKER_HOST + ":" + Ports.free()));
   }
 
   private static Path withAsyncResource() throws IOException {
@@ -80,16 +82,16 @@ class RefusedApplicationIT {
     await("the server has started, without its application")
         .atMost(AppServer.START)
         .until(() -> server.log().contains("CWWKF0011I"));
-    begin = server.log().length();
+    logOffset = server.log().length();
   }
 
   @AfterEach
-  void configureNothingMore() {
+  void resetConfiguration() {
     server.configure("");
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     server.close();
   }
 
@@ -98,44 +100,44 @@ class RefusedApplicationIT {
     String reason =
         AsyncSalesResource.class.getName() + ".sellLater is @Idempotent but answers asynchronously";
     await().atMost(AppServer.START).until(() -> server.log().contains(reason));
-    assertNobodyServes();
+    assertNothingIsServed();
   }
 
   @Test
-  void developmentDataAreNotServedWhereOthersReachTheServer() {
+  void developmentDataFailsTheStartupIfHttpIsExposed() {
     String endpoint =
         "<httpEndpoint id='open' host='%s' httpPort='%d' httpsPort='-1'/>"
             .formatted(HTTP_HOST, Ports.free());
     server.configure(endpoint);
     await("it tries to listen there").until(() -> server.log().contains(HTTP_HOST));
     server.configure(endpoint + application("development", "justonce.dev-data", "true"));
-    assertIsRefused("development", "The database contains development data", HTTP_HOST);
-    assertNobodyServes();
+    assertStartupFails("development", "The database contains development data", HTTP_HOST);
+    assertNothingIsServed();
   }
 
   @Test
-  void developmentDataOfAnEarlierStartAreNotServedWhereOthersReachTheBroker() {
+  void leftoverDevelopmentDataFailsTheStartupIfTheBrokerIsExposed() {
     database.migrate(true);
     try {
       server.configure(application("left-over", "justonce.dev-data", "false"));
-      assertIsRefused("left-over", "The database contains development data", BROKERS_HOST);
-      assertNobodyServes();
+      assertStartupFails("left-over", "The database contains development data", BROKER_HOST);
+      assertNothingIsServed();
     } finally {
       database.rows().run("DROP TABLE development_data_history");
     }
   }
 
   @Test
-  void thePublishedSecretOfCallbacksIsNotTakenWhereOthersReachTheBroker() {
+  void theDevelopmentWebhookSecretFailsTheStartupIfTheBrokerIsExposed() {
     server.configure(
         application(
             "callbacks", "justonce.payment.providers.demo.webhook-secrets", DEVELOPMENT_SECRET));
-    assertIsRefused("callbacks", "the published development secret", BROKERS_HOST);
+    assertStartupFails("callbacks", "the published development secret", BROKER_HOST);
     assertThat(server.log()).doesNotContain(DEVELOPMENT_SECRET);
-    assertNobodyServes();
+    assertNothingIsServed();
   }
 
-  /** The archive as it is shipped, with a setting of its own. */
+  /** Returns the server.xml element that deploys the shipped WAR with one setting. */
   private static String application(String name, String setting, String value) {
     return """
         <webApplication id='%1$s' name='%1$s' location='%2$s' contextRoot='/'>
@@ -144,15 +146,15 @@ class RefusedApplicationIT {
         .formatted(name, TestArchive.product().toAbsolutePath(), setting, value);
   }
 
-  private void assertIsRefused(String name, String reason, String host) {
+  private void assertStartupFails(String name, String reason, String host) {
     await(name)
         .atMost(AppServer.START)
         .until(() -> server.log().contains("while starting the application " + name + "."));
-    assertThat(server.log().substring(begin))
+    assertThat(server.log().substring(logOffset))
         .contains(reason, "but the server listens on '" + host + "'");
   }
 
-  private void assertNobodyServes() {
+  private void assertNothingIsServed() {
     assertThat(server.isServing()).isFalse();
     assertThat(server.status("/health/ready")).isEqualTo(503);
     for (String path : List.of(Api.ORDERS, "/problems/")) {

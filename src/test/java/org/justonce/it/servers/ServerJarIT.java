@@ -38,7 +38,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The one file that runs, as an operator meets it. */
+/** Tests the executable {@code justonce-server.jar} from the command line. */
 @OwnServers
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
@@ -48,11 +48,11 @@ class ServerJarIT {
 
   static final String OPERATOR = "first-key-of-an-operator-" + UUID.randomUUID();
   private static final String PRODUCT = "/api/v1/products/tea";
-  private static final String FAILED = "Justonce did not start: ";
+  private static final String FAILURE_PREFIX = "Justonce did not start: ";
 
   @TempDir private Path folder;
 
-  /** Makes a product with ten pieces, and gives the key of a new shop. */
+  /** Creates a product with ten units in stock, and returns the API key of a new shop. */
   static String openShop(PackagedServer server) throws Exception {
     server.json(
         OPERATOR, "PUT", PRODUCT, "{\"name\":\"Tea\",\"currency\":\"EUR\",\"priceMinor\":100}");
@@ -66,7 +66,7 @@ class ServerJarIT {
     return server.json(OPERATOR, "POST", Api.ADMIN + "/api-keys", shop).getString("key");
   }
 
-  private static JsonObject order(PackagedServer server, String shop) throws Exception {
+  private static JsonObject placeOrder(PackagedServer server, String shop) throws Exception {
     return server.json(shop, "POST", Api.ORDERS, Api.orderBody("tea", 1));
   }
 
@@ -100,7 +100,7 @@ class ServerJarIT {
             "JUSTONCE_BROKER_PASSWORD",
             ServerSetup.BROKER_PASSWORD);
     String shop;
-    JsonObject placed;
+    JsonObject placedOrder;
     Settlement payment;
     EventSubscription events;
     try (PackagedServer server = new PackagedServer(folder, variables)) {
@@ -110,33 +110,33 @@ class ServerJarIT {
           .noneMatch(line -> line.matches(".*([0-9]{4}[AI]: |flyway).*"));
       events = EventSubscription.openEmbedded(broker, "warehouse");
       shop = openShop(server);
-      placed = order(server, shop);
-      payment = Settlement.of(placed.getString("id"));
+      placedOrder = placeOrder(server, shop);
+      payment = Settlement.of(placedOrder.getString("id"));
       payByMessage(server, shop, broker, payment, "APPLIED");
     }
     tar("-C", "justonce-data", "--exclude=./wlp", "--exclude=./logs", "-czf", "data.tar.gz", ".");
     ServerFolder.delete(folder.resolve("justonce-data"));
-    Path elsewhere = folder.resolve("another machine");
+    Path restoreFolder = folder.resolve("another machine");
     tar(
         "-C",
-        Files.createDirectories(elsewhere.resolve("justonce-data")).toString(),
+        Files.createDirectories(restoreFolder.resolve("justonce-data")).toString(),
         "-xzf",
         "data.tar.gz");
 
-    try (PackagedServer server = new PackagedServer(elsewhere, variables)) {
+    try (PackagedServer server = new PackagedServer(restoreFolder, variables)) {
       server.awaitReady();
-      assertThat(order(server, shop)).as("the retry").isEqualTo(placed);
+      assertThat(placeOrder(server, shop)).as("the retry").isEqualTo(placedOrder);
       assertThat(server.json(shop, "GET", PRODUCT, "").getInt("available")).isEqualTo(9);
       payByMessage(server, shop, broker, payment, "DUPLICATE_DELIVERY");
-      List<JsonObject> arrived = new ArrayList<>();
-      await().until(() -> arrived.addAll(events.take()) && arrived.size() >= 2);
-      assertThat(arrived)
+      List<JsonObject> receivedEvents = new ArrayList<>();
+      await().until(() -> receivedEvents.addAll(events.take()) && receivedEvents.size() >= 2);
+      assertThat(receivedEvents)
           .extracting(event -> event.getString("type"))
           .containsExactly("order.placed", "order.paid");
     }
   }
 
-  static Map<String, String> on(PostgresDatabase database) {
+  static Map<String, String> environmentFor(PostgresDatabase database) {
     return new HashMap<>(
         Map.of(
             "JUSTONCE_BOOTSTRAP_OPS_KEY",
@@ -152,11 +152,12 @@ class ServerJarIT {
   }
 
   @Test
-  void itSellsOnPostgresKeepsItsFolderAndEndsWithItsLauncher(TestBed bed) throws Exception {
+  void theServerRunsOnPostgresGuardsItsDataFolderAndStopsWithItsLauncher(TestBed bed)
+      throws Exception {
     PostgresDatabase database = bed.postgres().create("server_jar");
-    try (PackagedServer server = new PackagedServer(folder, on(database))) {
+    try (PackagedServer server = new PackagedServer(folder, environmentFor(database))) {
       server.awaitReady();
-      String order = order(server, openShop(server)).getString("id");
+      String order = placeOrder(server, openShop(server)).getString("id");
       assertThat(database.rows().run("SELECT id FROM customer_order")).containsExactly(order);
       assertThat(server.call(Api.OPERATOR, "GET", PRODUCT, "").statusCode())
           .as("a key of development")
@@ -166,11 +167,11 @@ class ServerJarIT {
         assertThat(server.call(OPERATOR, "GET", page, "").statusCode()).as(page).isEqualTo(200);
       }
 
-      assertThat(failure(on(database), 1))
+      assertThat(outputOfFailedStart(environmentFor(database), 1))
           .singleElement()
           .asString()
           .contains("another Justonce runs");
-      assertThat(failure(Map.of(), 78))
+      assertThat(outputOfFailedStart(Map.of(), 78))
           .singleElement()
           .asString()
           .contains("last used with postgres");
@@ -187,19 +188,22 @@ class ServerJarIT {
     }
   }
 
-  private List<String> failure(Map<String, String> variables, int status) throws IOException {
+  private List<String> outputOfFailedStart(Map<String, String> variables, int status)
+      throws IOException {
     try (PackagedServer server = new PackagedServer(folder, variables)) {
-      assertThat(server.awaitEnd()).isEqualTo(status);
+      assertThat(server.awaitExit()).isEqualTo(status);
       return server.lines();
     }
   }
 
   @Test
-  void wrongSettingsAreOneLineAndNothingIsWritten() throws IOException {
-    assertThat(failure(Map.of("JUSTONCE_DB_PORT", "x", "JUSTONCE_ORDER_RESERVATION", "30m"), 78))
+  void invalidSettingsAreReportedInOneLineAndNothingIsWritten() throws IOException {
+    assertThat(
+            outputOfFailedStart(
+                Map.of("JUSTONCE_DB_PORT", "x", "JUSTONCE_ORDER_RESERVATION", "30m"), 78))
         .singleElement()
         .asString()
-        .startsWith(FAILED)
+        .startsWith(FAILURE_PREFIX)
         .contains(
             "JUSTONCE_DB_PORT is 'x'",
             "JUSTONCE_ORDER_RESERVATION is '30m'",
@@ -208,21 +212,21 @@ class ServerJarIT {
   }
 
   @Test
-  void whatOnlyTheApplicationFindsOutIsTheLastLine(TestBed bed) throws IOException {
-    Map<String, String> variables = on(bed.postgres().create("server_jar_refused"));
+  void aStartupFailureOfTheApplicationIsPrintedAsTheLastLine(TestBed bed) throws IOException {
+    Map<String, String> variables = environmentFor(bed.postgres().create("server_jar_refused"));
     variables.put("JUSTONCE_DB_NAME", "misspelt");
     variables.put("JUSTONCE_DB_START_WAIT", "PT0S");
 
-    assertThat(failure(variables, 1))
+    assertThat(outputOfFailedStart(variables, 1))
         .noneMatch(line -> line.startsWith("\tat "))
         .last()
         .asString()
-        .startsWith(FAILED + "Cannot reach the database")
+        .startsWith(FAILURE_PREFIX + "Cannot reach the database")
         .contains("\"misspelt\" does not exist");
   }
 
   @Test
-  void itHasTheShippedArchiveAndNoSettingsOfDevelopment() throws IOException {
+  void theJarContainsTheShippedWarAndNoDevelopmentSettings() throws IOException {
     try (ZipFile jar = new ZipFile(BuildOutput.serverJar().toFile())) {
       assertThat(jar.stream().map(ZipEntry::getName))
           .filteredOn(name -> name.startsWith("wlp/usr/"))
@@ -237,9 +241,9 @@ class ServerJarIT {
   }
 
   @Test
-  void itsVersionIsThatOfThePom() throws IOException {
+  void theJarPrintsTheProjectVersion() throws IOException {
     try (PackagedServer command = new PackagedServer(folder, Map.of(), "--version")) {
-      assertThat(command.awaitEnd()).isZero();
+      assertThat(command.awaitExit()).isZero();
       assertThat(command.lines()).containsExactly("Justonce " + Version.NUMBER);
     }
   }

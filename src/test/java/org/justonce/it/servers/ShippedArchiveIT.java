@@ -42,8 +42,8 @@ import org.justonce.it.rig.TestCertificate;
 import org.justonce.it.rig.Traces;
 
 /**
- * The archive as it is shipped, in production's setting: TLS on all its ways, which are to clients,
- * to PostgreSQL and to a stand-alone broker, and the first operator's key from outside.
+ * Tests the shipped WAR in a production setup: TLS to clients, to PostgreSQL and to a stand-alone
+ * broker, and a bootstrap operator key from the configuration.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -52,7 +52,7 @@ import org.justonce.it.rig.Traces;
 @Tag("proof")
 class ShippedArchiveIT {
 
-  private static final String FIRST_KEY = "first-key-of-an-operator-" + UUID.randomUUID();
+  private static final String BOOTSTRAP_KEY = "first-key-of-an-operator-" + UUID.randomUUID();
 
   private final String id = UUID.randomUUID().toString();
   private final TestCertificate certificate = TestCertificate.create("shipped");
@@ -72,58 +72,61 @@ class ShippedArchiveIT {
             .withBroker("remote")
             .without("justonce.dev-data")
             .without("justonce.broker.acceptor")
-            .with("justonce.bootstrap.ops-key", FIRST_KEY)
+            .with("justonce.bootstrap.ops-key", BOOTSTRAP_KEY)
             .with("justonce.db.ssl-mode", "verify-full")
             .withHome(certificate.homeOfPostgresClients())
             .with("justonce.broker.port", String.valueOf(broker.port()))
             .with("justonce.broker.connection-parameters", certificate.ofBrokerClients());
     this.site = new Site(bed.start(setup), database.rows());
-    makeTheFirstProduct();
-    this.client = site.as(keyOfANewClient());
+    createProduct();
+    this.client = site.as(createClientKey());
   }
 
-  private void makeTheFirstProduct() {
-    Api operator = site.as(FIRST_KEY);
+  private void createProduct() {
+    Api operator = site.as(BOOTSTRAP_KEY);
     String product = "/api/v1/products/" + TestArchive.sku(0);
     String json = "{\"name\":\"First\",\"currency\":\"EUR\",\"priceMinor\":100}";
-    Answer made =
+    Answer creation =
         operator
             .call("PUT", product, json.getBytes(StandardCharsets.UTF_8))
             .header("Content-Type", "application/json")
             .send();
-    assertThat(made.status()).as(made.text()).isEqualTo(201);
+    assertThat(creation.status()).as(creation.text()).isEqualTo(201);
     assertThat(operator.moveStock(TestArchive.sku(0), 50, "first").send().status()).isEqualTo(201);
   }
 
-  private String keyOfANewClient() {
+  private String createClientKey() {
     String command =
         """
         {"client":"shop","tenant":"acme","roles":["orders","payments"],"reason":"the first"}""";
-    Answer made = site.as(FIRST_KEY).post(Api.ADMIN + "/api-keys", command).send();
-    assertThat(made.status()).as(made.text()).isEqualTo(201);
-    return made.json().getString("key");
+    Answer creation = site.as(BOOTSTRAP_KEY).post(Api.ADMIN + "/api-keys", command).send();
+    assertThat(creation.status()).as(creation.text()).isEqualTo(201);
+    return creation.json().getString("key");
   }
 
-  /** It has ended as it should, and the first key is nowhere to be read. */
+  /**
+   * Also asserts a clean shutdown, and that the bootstrap key is in neither the log nor the
+   * database.
+   */
   @AfterAll
-  void end() {
+  void stopServers() {
     site.server().stop();
     assertThat(site.server().log())
         .contains("There are no products", "CWWKE0036I")
-        .doesNotContain(FIRST_KEY);
-    assertThat(new Traces(site.rows()).columnsWith(FIRST_KEY)).isEmpty();
+        .doesNotContain(BOOTSTRAP_KEY);
+    assertThat(new Traces(site.rows()).columnsWith(BOOTSTRAP_KEY)).isEmpty();
     broker.close();
     postgres.close();
   }
 
   @Test
-  void noDevelopmentDataIsThereAndTheFirstKeyIsOnRecord() {
+  void noDevelopmentDataExistsAndTheBootstrapKeyIsAudited() {
     assertThat(site.acme().get(Api.ORDERS).send().summary()).isEqualTo("401 unauthenticated");
     assertThat(site.rows().run("SELECT sku FROM product"))
         .as("the product of these tests")
         .containsExactly(TestArchive.sku(0));
     assertThat(
-            site.as(FIRST_KEY)
+            site.as(BOOTSTRAP_KEY)
                 .get(Api.ADMIN + "/audit")
                 .send()
                 .json()
@@ -131,10 +134,10 @@ class ShippedArchiveIT {
                 .getValuesAs(JsonObject.class))
         .last()
         .satisfies(
-            deed -> {
-              assertThat(deed.getString("actor")).isEqualTo("bootstrap");
-              assertThat(deed.getString("action")).isEqualTo("API_KEY_CREATED");
-              assertThat(deed.getString("reason")).isEqualTo("justonce.bootstrap.ops-key");
+            entry -> {
+              assertThat(entry.getString("actor")).isEqualTo("bootstrap");
+              assertThat(entry.getString("action")).isEqualTo("API_KEY_CREATED");
+              assertThat(entry.getString("reason")).isEqualTo("justonce.bootstrap.ops-key");
             });
   }
 
@@ -164,11 +167,11 @@ class ShippedArchiveIT {
 
   @Test
   void ordersArePlacedAndPaidOverEncryptedConnectionsOnly() {
-    Settlement settled = Settlement.of(client.newOrder());
+    Settlement payment = Settlement.of(client.newOrder());
     try (PaymentQueue queue = PaymentQueue.at(broker.url())) {
-      queue.send(id, settled.asEvent());
+      queue.send(id, payment.asEvent());
     }
-    await().until(() -> site.rows().payments(settled.orderId()) == 1);
+    await().until(() -> site.rows().payments(payment.orderId()) == 1);
     assertThat(
             site.rows()
                 .run(
@@ -181,41 +184,41 @@ class ShippedArchiveIT {
         .isInstanceOf(JMSRuntimeException.class);
   }
 
-  /** As clients do that are free to choose. */
+  /** Over TLS, clients negotiate HTTP/2 unless they are restricted. */
   @Test
-  void keysAndCallbacksAreTakenInHttp2() {
+  void idempotencyKeysAndWebhooksWorkOverHttp2() {
     Call order = client.order(TestArchive.sku(0), 1).key(id);
     Answer first = order.send();
     assertThat(first.response().version()).isEqualTo(HttpClient.Version.HTTP_2);
     assertThat(first.status()).as(first.text()).isEqualTo(201);
-    Answer again = order.send();
-    assertThat(again.isReplay()).isTrue();
-    assertThat(again.body()).isEqualTo(first.body());
+    Answer replay = order.send();
+    assertThat(replay.isReplay()).isTrue();
+    assertThat(replay.body()).isEqualTo(first.body());
     assertThat(client.get(Api.ORDERS + "?limit=1").send().text()).contains(first.orderId());
-    String callback = Settlement.of(first.orderId()).asCallback();
-    assertThat(site.webhooks().deliver(id, callback).send().text()).contains("\"APPLIED\"");
+    String webhook = Settlement.of(first.orderId()).asCallback();
+    assertThat(site.webhooks().deliver(id, webhook).send().text()).contains("\"APPLIED\"");
   }
 
   @Test
-  void theConsoleKnowsItsOwnPagesInHttp2() {
-    ConsolePages operator = ConsolePages.of(site, FIRST_KEY);
+  void theConsoleChecksTheOriginOverHttp2() {
+    ConsolePages operator = ConsolePages.of(site, BOOTSTRAP_KEY);
     String page = operator.open("index.xhtml").text();
-    String own = site.server().uri("").toString();
-    for (String origin : List.of("https://evil.example", own)) {
-      Answer answer =
+    String ownOrigin = site.server().uri("").toString();
+    for (String origin : List.of("https://evil.example", ownOrigin)) {
+      Answer response =
           operator
               .sending(
                   "index.xhtml", "session", ConsolePages.view(page), Map.of("session:logout", ""))
               .header("Origin", origin)
               .send();
-      assertThat(answer.response().version()).isEqualTo(HttpClient.Version.HTTP_2);
-      assertThat(answer.status()).as(origin).isEqualTo(origin.equals(own) ? 302 : 403);
+      assertThat(response.response().version()).isEqualTo(HttpClient.Version.HTTP_2);
+      assertThat(response.status()).as(origin).isEqualTo(origin.equals(ownOrigin) ? 302 : 403);
     }
   }
 
   @Test
-  void browsersAreToldToComeBackWithTlsAndKeepTheSessionToIt() {
-    Answer login = ConsolePages.login(site, FIRST_KEY);
+  void loginSetsHstsAndSecureCookies() {
+    Answer login = ConsolePages.login(site, BOOTSTRAP_KEY);
     assertThat(login.status()).isEqualTo(302);
     assertThat(login.headers("Strict-Transport-Security")).containsExactly("max-age=31536000");
     assertThat(login.headers("Set-Cookie"))
@@ -224,7 +227,7 @@ class ShippedArchiveIT {
   }
 
   @Test
-  void nobodyIsAnsweredWithoutTls() {
+  void plainHttpGetsNoResponse() {
     HttpRequest plain =
         HttpRequest.newBuilder(
                 URI.create(site.server().uri("/health/live").toString().replace("https", "http")))
@@ -239,12 +242,13 @@ class ShippedArchiveIT {
   }
 
   @Test
-  void onlyVersionsOfTlsThatAreGoodAreSpoken() throws IOException {
-    assertThat(List.of(spoken("TLSv1.3"), spoken("TLSv1.2"))).containsExactly("TLSv1.3", "TLSv1.2");
-    assertThatThrownBy(() -> spoken("TLSv1.1")).isInstanceOf(SSLException.class);
+  void onlyTls12AndTls13AreAccepted() throws IOException {
+    assertThat(List.of(negotiate("TLSv1.3"), negotiate("TLSv1.2")))
+        .containsExactly("TLSv1.3", "TLSv1.2");
+    assertThatThrownBy(() -> negotiate("TLSv1.1")).isInstanceOf(SSLException.class);
   }
 
-  private String spoken(String version) throws IOException {
+  private String negotiate(String version) throws IOException {
     var sockets = TestCertificate.trusting(certificate.keystore()).getSocketFactory();
     try (SSLSocket socket =
         (SSLSocket) sockets.createSocket("127.0.0.1", site.server().setup().httpPort())) {

@@ -14,8 +14,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Starts the two shared nodes at once, while the in-container tests run. Other tests may use them
- * meanwhile, so it only reads.
+ * Starts the two shared nodes at the same time, while the in-container tests run. This test only
+ * reads, because other tests may already be using the nodes.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(RunOrder.FIRST)

@@ -1,2 +1,4 @@
-/** The main job on each server and database, and the shipped WAR and jar. */
+/**
+ * Tests of the exactly-once guarantees on each server and database, and of the shipped WAR and jar.
+ */
 package org.justonce.it.servers;

@@ -17,8 +17,9 @@ import org.apache.activemq.artemis.core.server.ActiveMQServers;
 import org.apache.activemq.artemis.core.server.JournalType;
 
 /**
- * A broker in the server with a journal and a memory of ids, as the product's. It is reached by
- * Artemis' own client: without JMS, resource adapter and login. It ends with the process.
+ * The baseline application's embedded Artemis broker, with a journal and duplicate detection as in
+ * Justonce. It is used through the Artemis core client, without JMS, resource adapter or login, and
+ * runs until the process exits.
  */
 final class BareBroker {
 
@@ -47,7 +48,7 @@ final class BareBroker {
     producer = session.createProducer(TOPIC);
   }
 
-  /** Returns when the broker has them on its disk. */
+  /** Sends the events in one transaction, and returns when the broker has written them to disk. */
   void send(List<Map.Entry<String, String>> payloadsById) throws ActiveMQException {
     for (Map.Entry<String, String> event : payloadsById) {
       ClientMessage message = session.createMessage(Message.TEXT_TYPE, true);

@@ -22,16 +22,17 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 /**
- * The least that sending events costs. They come from memory, gather as long as those of a busy
- * product, go to the broker in one transaction, and are marked by one statement. Nothing is tried
- * twice: after a failure events stay unsent, and so the measurement fails.
+ * The cheapest possible outbox relay, as a benchmark baseline. It takes events from memory, batches
+ * them for as long as a busy Justonce does, sends them in one transaction and marks them with one
+ * statement. It never retries: after a failure, events stay unsent and the benchmark fails.
  */
 @ApplicationScoped
 class BareEvents {
 
-  private static final Duration GATHERING = Duration.ofMillis(100);
+  private static final Duration BATCH_DELAY = Duration.ofMillis(100);
 
-  private final BlockingQueue<Map.Entry<String, String>> committed = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Map.Entry<String, String>> committedEvents =
+      new LinkedBlockingQueue<>();
 
   @Resource(lookup = "jdbc/justonce")
   private DataSource database;
@@ -52,8 +53,11 @@ class BareEvents {
     relay.interrupt();
   }
 
-  /** The row of an order's event, with a claim that keeps the relay of the product off it. */
-  Write appending(PlainOrder order) {
+  /**
+   * Returns the INSERT of the order's event, and queues the event once the transaction commits. The
+   * row is inserted as claimed, so that Justonce's relay skips it.
+   */
+  Write prepareEvent(PlainOrder order) {
     Map.Entry<String, String> event = Map.entry(Placing.nextId(), order.event().toString());
     transactions.registerInterposedSynchronization(
         new Synchronization() {
@@ -63,7 +67,7 @@ class BareEvents {
           @Override
           public void afterCompletion(int status) {
             if (status == Status.STATUS_COMMITTED) {
-              committed.add(event);
+              committedEvents.add(event);
             }
           }
         });
@@ -81,9 +85,9 @@ class BareEvents {
     try {
       BareBroker broker = new BareBroker();
       while (!Thread.currentThread().isInterrupted()) {
-        List<Map.Entry<String, String>> events = new ArrayList<>(List.of(committed.take()));
-        Thread.sleep(GATHERING.toMillis());
-        committed.drainTo(events);
+        List<Map.Entry<String, String>> events = new ArrayList<>(List.of(committedEvents.take()));
+        Thread.sleep(BATCH_DELAY.toMillis());
+        committedEvents.drainTo(events);
         broker.send(events);
         markSent(events);
       }

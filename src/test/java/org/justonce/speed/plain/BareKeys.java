@@ -15,11 +15,11 @@ import java.util.Optional;
 import org.justonce.platform.Sha256;
 
 /**
- * The floor: the least that an order with a new key costs while the key is claimed before the
- * operation runs, the answer is stored after it, and the event is sent.
+ * The cheapest possible order with an idempotency key, as a benchmark baseline: it claims the key,
+ * places the order, stores the response and sends the event.
  *
- * <p>It makes four round trips, with less in them than in the product's three: no time limit for
- * the claim, no statement for webhook endpoints. It has no layers, checks nothing, and replays
+ * <p>It makes four database round trips, which do less than Justonce's three: the claim has no
+ * timeout, and there is no statement for webhook endpoints. It validates nothing and replays
  * nothing.
  */
 @ApplicationScoped
@@ -27,21 +27,21 @@ class BareKeys {
 
   @Inject private BareEvents events;
 
-  /** 201 with Location and the order; 409 for a known key, and when too few pieces are left. */
+  /** Returns 201 with the order, or 409 if the key is already used or the stock is insufficient. */
   Response place(Connection connection, Object tenant, String key, JsonObject body)
       throws SQLException {
-    Optional<Placing> placing =
-        claim(tenant, key, body).on(connection) == 1
-            ? Placing.beginByTaking(connection, body)
+    Optional<Placing> pending =
+        claim(tenant, key, body).execute(connection) == 1
+            ? Placing.reserveStock(connection, body)
             : Optional.empty();
-    if (placing.isEmpty()) {
+    if (pending.isEmpty()) {
       return Response.status(Response.Status.CONFLICT).build();
     }
-    PlainOrder order = placing.get().order();
-    List<Write> writes = new ArrayList<>(placing.get().inserts(tenant));
-    writes.add(events.appending(order));
+    PlainOrder order = pending.get().order();
+    List<Write> writes = new ArrayList<>(pending.get().inserts(tenant));
+    writes.add(events.prepareEvent(order));
     String location = "v1/orders/" + order.id();
-    byte[] answer = order.json().toString().getBytes(UTF_8);
+    byte[] response = order.json().toString().getBytes(UTF_8);
     writes.add(
         Write.of(
             """
@@ -50,11 +50,11 @@ class BareKeys {
               completed_at = clock_timestamp()
             WHERE tenant = ? AND idempotency_key = ?""",
             location,
-            answer,
+            response,
             tenant,
             key));
-    Write.joined(writes).on(connection);
-    return Response.created(URI.create(location)).entity(answer).build();
+    Write.joined(writes).execute(connection);
+    return Response.created(URI.create(location)).entity(response).build();
   }
 
   private static Write claim(Object tenant, String key, JsonObject body) {

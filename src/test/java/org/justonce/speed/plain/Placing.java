@@ -15,17 +15,18 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * An order whose product is locked, and which is yet to be written.
+ * A new order of the baseline application, whose product is locked and whose rows are not yet
+ * written.
  *
- * @param left pieces of the product after it
+ * @param remainingStock the units of the product that remain available after this order
  */
-record Placing(PlainOrder order, int left) {
+record Placing(PlainOrder order, int remainingStock) {
 
-  /** As that of the measured product, which would expire these orders too. */
+  /** The same as in the benchmarked Justonce, whose expiry job also sees these orders. */
   private static final Duration RESERVATION = Duration.ofDays(1);
 
-  /** Locks the product. Empty when too few pieces are left. */
-  static Optional<Placing> begin(Connection connection, JsonObject body) throws SQLException {
+  /** Locks the product. Returns empty if the stock is insufficient. */
+  static Optional<Placing> lockProduct(Connection connection, JsonObject body) throws SQLException {
     try (PreparedStatement query =
         connection.prepareStatement(
             """
@@ -41,8 +42,11 @@ record Placing(PlainOrder order, int left) {
     }
   }
 
-  /** The same, and writes the {@link #stock} by the same statement. */
-  static Optional<Placing> beginByTaking(Connection connection, JsonObject body)
+  /**
+   * Locks the product and reduces its stock in one statement. Returns empty if the stock is
+   * insufficient.
+   */
+  static Optional<Placing> reserveStock(Connection connection, JsonObject body)
       throws SQLException {
     try (PreparedStatement query =
         connection.prepareStatement(
@@ -80,18 +84,17 @@ record Placing(PlainOrder order, int left) {
         price);
   }
 
-  /** Ascending as the product's, which spares the indexes much work. */
+  /** Returns a time-ordered id, as Justonce uses, which makes index inserts much cheaper. */
   static String nextId() {
     return new UUID(System.currentTimeMillis() << 16, ThreadLocalRandom.current().nextLong())
         .toString();
   }
 
-  /** Of what is left of the product. */
-  Write stock() {
-    return Write.of("UPDATE product SET available = ? WHERE sku = ?", left, order.sku());
+  Write stockUpdate() {
+    return Write.of("UPDATE product SET available = ? WHERE sku = ?", remainingStock, order.sku());
   }
 
-  /** Of the order and its line. */
+  /** Returns the INSERT statements of the order and its line. */
   List<Write> inserts(Object tenant) {
     return List.of(
         Write.of(

@@ -3,6 +3,6 @@ package org.justonce.speed.plain;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 
-/** Where the product has its API. */
+/** The JAX-RS application of the benchmark baseline, at the same path as Justonce's API. */
 @ApplicationPath("/api")
 public class PlainApplication extends Application {}

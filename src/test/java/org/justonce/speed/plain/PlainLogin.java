@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.justonce.platform.Sha256;
 
-/** Knows callers by their API keys; each key is looked up once. */
+/** Authenticates requests by API key, and caches the tenant of each key. */
 @Provider
 @PreMatching
 @ApplicationScoped

@@ -5,7 +5,9 @@ import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.time.OffsetDateTime;
 
-/** An order of one line; shown with as many members as the product shows. */
+/**
+ * A single-line order of the baseline application. Its JSON mirrors the order response of Justonce.
+ */
 record PlainOrder(
     String id,
     String status,
@@ -17,7 +19,7 @@ record PlainOrder(
     int quantity,
     long unitPriceMinor) {
 
-  /** Found once, and not for each order. */
+  /** Cached, because looking up the provider for each order would be slow. */
   private static final JsonProvider JSON = JsonProvider.provider();
 
   JsonObject json() {

@@ -24,7 +24,7 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** Places orders of one line, and shows them. */
+/** The baseline application's resource for placing and reading single-line orders. */
 @Path("/v1/orders")
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
@@ -36,7 +36,10 @@ public class PlainOrders {
 
   @Inject private BareKeys keys;
 
-  /** 201 with Location and the order, 409 when too few pieces are left. With a key: the floor. */
+  /**
+   * Returns 201 with the order, or 409 if the stock is insufficient. {@link BareKeys} handles
+   * requests with an idempotency key.
+   */
   @POST
   @Transactional(rollbackOn = SQLException.class)
   public Response place(@Context HttpServletRequest request, JsonObject body) throws SQLException {
@@ -51,15 +54,15 @@ public class PlainOrders {
 
   private static Response place(Connection connection, Object tenant, JsonObject body)
       throws SQLException {
-    Optional<Placing> placing = Placing.begin(connection, body);
-    if (placing.isEmpty()) {
+    Optional<Placing> pending = Placing.lockProduct(connection, body);
+    if (pending.isEmpty()) {
       return Response.status(Response.Status.CONFLICT).build();
     }
-    placing.get().stock().on(connection);
-    for (Write write : placing.get().inserts(tenant)) {
-      write.on(connection);
+    pending.get().stockUpdate().execute(connection);
+    for (Write write : pending.get().inserts(tenant)) {
+      write.execute(connection);
     }
-    PlainOrder order = placing.get().order();
+    PlainOrder order = pending.get().order();
     Write.of(
             """
           INSERT INTO outbox
@@ -71,11 +74,11 @@ public class PlainOrders {
             order.event().toString(),
             order.createdAt(),
             order.createdAt())
-        .on(connection);
+        .execute(connection);
     return Response.created(URI.create("v1/orders/" + order.id())).entity(order.json()).build();
   }
 
-  /** 200 with the order, 404 for those of others too. */
+  /** Returns 200 with the order, or 404 if it does not exist or belongs to another tenant. */
   @GET
   @Path("{id}")
   @Transactional(rollbackOn = SQLException.class)

@@ -8,27 +8,27 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** A statement that changes rows, or several that are joined. */
+/** An SQL statement that changes rows, with its parameter values. */
 record Write(String sql, List<Object> values) {
 
   static Write of(String sql, Object... values) {
     return new Write(sql, Arrays.asList(values));
   }
 
-  /** As one statement; of two at least. */
+  /** Combines two or more writes into one statement with a WITH clause. */
   static Write joined(List<Write> writes) {
     int last = writes.size() - 1;
-    StringJoiner before = new StringJoiner(", ", "WITH ", " ");
+    StringJoiner withClause = new StringJoiner(", ", "WITH ", " ");
     for (int i = 0; i < last; i++) {
-      before.add("write" + i + " AS (" + writes.get(i).sql + ")");
+      withClause.add("write" + i + " AS (" + writes.get(i).sql + ")");
     }
     List<Object> values = new ArrayList<>();
     writes.forEach(write -> values.addAll(write.values));
-    return new Write(before + writes.get(last).sql, values);
+    return new Write(withClause + writes.get(last).sql, values);
   }
 
-  /** How many rows it has changed. */
-  int on(Connection connection) throws SQLException {
+  /** Executes the statement and returns its update count. */
+  int execute(Connection connection) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < values.size(); i++) {
         statement.setObject(i + 1, values.get(i));

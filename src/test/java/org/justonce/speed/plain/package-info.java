@@ -1,6 +1,7 @@
 /**
- * The yardstick: an application that takes the same orders as the product, with five statements on
- * the same tables, by plain JAX-RS, JTA and JDBC. It checks next to nothing, and sends no events.
- * An order with an idempotency key takes another way, {@link org.justonce.speed.plain.BareKeys}.
+ * The benchmark baseline: an application that places the same orders as Justonce with five
+ * statements on the same tables, using plain JAX-RS, JTA and JDBC. It validates almost nothing and
+ * sends no events. Orders with an idempotency key take a separate path, {@link
+ * org.justonce.speed.plain.BareKeys}.
  */
 package org.justonce.speed.plain;
