@@ -10,8 +10,9 @@ import org.apache.activemq.artemis.core.remoting.impl.TransportConfigurationUtil
 import org.apache.activemq.artemis.spi.core.protocol.RemotingConnection;
 
 /**
- * Puts the configured connectors in the place of those that a pair of brokers announces. The client
- * fails over to the announced backup alone, whose host name and trust store are the brokers' own.
+ * Replaces the connectors that a primary and backup broker announce with the configured ones. The
+ * client fails over only to the announced backup, whose host name and trust store may be valid only
+ * on the brokers' machines.
  */
 record ConfiguredConnectors(List<TransportConfiguration> connectors) implements Interceptor {
 
@@ -24,14 +25,15 @@ record ConfiguredConnectors(List<TransportConfiguration> connectors) implements 
   }
 
   private void replace(
-      Pair<TransportConfiguration, TransportConfiguration> announced, TransportConfiguration used) {
-    if (announced.getB() == null) {
+      Pair<TransportConfiguration, TransportConfiguration> announcedPair,
+      TransportConfiguration currentConnector) {
+    if (announcedPair.getB() == null) {
       return;
     }
     for (int i = 0; i < connectors.size(); i++) {
-      if (TransportConfigurationUtil.isSameHost(connectors.get(i), used)) {
-        announced.setA(connectors.get(i));
-        announced.setB(connectors.get((i + 1) % connectors.size()));
+      if (TransportConfigurationUtil.isSameHost(connectors.get(i), currentConnector)) {
+        announcedPair.setA(connectors.get(i));
+        announcedPair.setB(connectors.get((i + 1) % connectors.size()));
       }
     }
   }

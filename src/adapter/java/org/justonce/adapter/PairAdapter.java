@@ -16,9 +16,9 @@ import org.apache.activemq.artemis.ra.ActiveMQResourceAdapter;
 import org.apache.activemq.artemis.ra.ConnectionFactoryProperties;
 
 /**
- * Artemis' resource adapter, whose connection parameters may begin with a list of hosts: {@code
- * host=mq1,mq2:61617;port=61616;sslEnabled=true}. Each host gets a connector with the other
- * parameters.
+ * Artemis' resource adapter for a primary and backup pair of brokers. Its connection parameters may
+ * begin with a list of hosts: {@code host=mq1,mq2:61617;port=61616;sslEnabled=true}. Each host gets
+ * a connector with the other parameters.
  */
 public class PairAdapter extends ActiveMQResourceAdapter {
 
@@ -28,7 +28,7 @@ public class PairAdapter extends ActiveMQResourceAdapter {
 
   @Override
   public void setConnectionParameters(String parameters) {
-    super.setConnectionParameters(parameters == null ? null : forEachHost(parameters));
+    super.setConnectionParameters(parameters == null ? null : expandHostList(parameters));
   }
 
   @Override
@@ -37,9 +37,9 @@ public class PairAdapter extends ActiveMQResourceAdapter {
     if (connectors != null && connectors.size() > 1 && !getConnectorClassName().contains(",")) {
       setConnectorClassName(
           String.join(",", Collections.nCopies(connectors.size(), getConnectorClassName())));
-      // the connectors that brokers announce have their own names and trust stores
+      // Announced connectors have the brokers' host names and trust stores, not the client's.
       setUseTopologyForLoadBalancing(false);
-      // a new connection waits so long after trying the passive broker
+      // The backoff of a new connection that has tried the passive broker, in milliseconds.
       setRetryInterval(100L);
       setRetryIntervalMultiplier(2.0);
       setMaxRetryInterval(2000L);
@@ -49,8 +49,8 @@ public class PairAdapter extends ActiveMQResourceAdapter {
 
   @Override
   public ActiveMQConnectionFactory newConnectionFactory(ConnectionFactoryProperties properties) {
-    if (repeatsThePair(properties)) {
-      // so it gets the adapter's own connectors, which the application points at the active broker
+    if (isCopyOfAdapterConnectors(properties)) {
+      // Fall back to the adapter's connectors, which the application points at the active broker.
       properties.setParsedConnectorClassNames(null);
     }
     ActiveMQConnectionFactory factory = super.newConnectionFactory(properties);
@@ -61,35 +61,38 @@ public class PairAdapter extends ActiveMQResourceAdapter {
     return factory;
   }
 
-  /** A server copies the adapter's properties to each listener and pool. */
-  private boolean repeatsThePair(ConnectionFactoryProperties properties) {
-    List<Map<String, Object>> own = properties.getParsedConnectionParameters();
+  /** An application server copies the adapter's properties to each listener and connection pool. */
+  private boolean isCopyOfAdapterConnectors(ConnectionFactoryProperties properties) {
+    List<Map<String, Object>> connectors = properties.getParsedConnectionParameters();
     return !(properties instanceof ActiveMQRAProperties)
-        && own != null
-        && own.size() > 1
+        && connectors != null
+        && connectors.size() > 1
         && getConnectionParameters() != null
-        && own.equals(ActiveMQRaUtils.parseConfig(getConnectionParameters()));
+        && connectors.equals(ActiveMQRaUtils.parseConfig(getConnectionParameters()));
   }
 
-  /** Of two values for one parameter, Artemis takes the later. */
-  private static String forEachHost(String parameters) {
-    Matcher list = HOSTS.matcher(parameters);
-    if (!list.matches()) {
+  /** A host's own port goes last, because Artemis uses the last value of a repeated parameter. */
+  private static String expandHostList(String parameters) {
+    Matcher hostList = HOSTS.matcher(parameters);
+    if (!hostList.matches()) {
       return parameters;
     }
     List<String> connectors = new ArrayList<>();
-    for (String host : list.group(1).split(",", -1)) {
+    for (String host : hostList.group(1).split(",", -1)) {
       if (host.isBlank()) {
         throw new IllegalArgumentException("justonce.broker.host has an empty entry");
       }
-      Matcher both = WITH_PORT.matcher(host.strip());
-      // a machine that is down must not keep clients from the other
+      Matcher hostAndPort = WITH_PORT.matcher(host.strip());
+      // The timeout lets a client go on to the other broker when a machine is down.
       connectors.add(
           "connect-timeout-millis=3000;"
-              + (both.matches()
+              + (hostAndPort.matches()
                   ? "host=%s;%s;port=%s"
-                      .formatted(both.group(1), list.group(2).replaceFirst(";$", ""), both.group(2))
-                  : "host=%s;%s".formatted(host.strip(), list.group(2))));
+                      .formatted(
+                          hostAndPort.group(1),
+                          hostList.group(2).replaceFirst(";$", ""),
+                          hostAndPort.group(2))
+                  : "host=%s;%s".formatted(host.strip(), hostList.group(2))));
     }
     return String.join(",", connectors);
   }

@@ -15,28 +15,30 @@ import java.util.function.Consumer;
 import org.justonce.client.Outcome.Kind;
 import org.justonce.client.Verdict.Evidence;
 
-/** All tries of one request, and what they prove together. One thread runs it, once. */
+/** Sends one request with retries, and combines the attempts into an outcome. For a single use. */
 final class Call {
 
   private final HttpClient http;
-  private final Schedule schedule;
+  private final RetrySchedule schedule;
   private final Optional<String> key;
-  private final Instant end;
+  private final Instant deadline;
 
-  private int tries;
-  private boolean doubt;
-  private boolean lastingDoubt;
+  private int attempts;
+  private boolean mayHaveTakenEffect;
+  private boolean upstreamMayHaveActed;
 
   /**
-   * @param key empty for a safe method
+   * Starts the deadline.
+   *
+   * @param key the idempotency key; empty for a safe method
    * @param sentBefore whether an earlier call may have sent this key
    */
-  Call(HttpClient http, Schedule schedule, Optional<String> key, boolean sentBefore) {
+  Call(HttpClient http, RetrySchedule schedule, Optional<String> key, boolean sentBefore) {
     this.http = http;
     this.schedule = schedule;
     this.key = key;
-    this.end = schedule.clock().instant().plus(schedule.deadline());
-    this.doubt = sentBefore;
+    this.deadline = schedule.clock().instant().plus(schedule.deadline());
+    this.mayHaveTakenEffect = sentBefore;
   }
 
   Outcome run(HttpRequest original, String keyHeader, Consumer<Outcome> onRetry) {
@@ -45,89 +47,93 @@ final class Call {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      request = RepeatableRequest.of(original, keyHeader, key, left());
+      request = RepeatableRequest.of(original, keyHeader, key, timeLeft());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return outcomeAfter(Try.unsent(e));
+      return outcomeAfter(Attempt.unsent(e));
     } catch (ExecutionException e) {
-      return outcomeAfter(Try.unsent(e.getCause()));
+      return outcomeAfter(Attempt.unsent(e.getCause()));
     } catch (TimeoutException e) {
-      return outcomeAfter(Try.unsent(e));
+      return outcomeAfter(Attempt.unsent(e));
     }
     if (!hasTime()) {
-      return outcomeAfter(Try.unsent(new TimeoutException("Reading the body took all the time")));
+      return outcomeAfter(
+          Attempt.unsent(new TimeoutException("Reading the body took all the time")));
     }
     Duration timeout = original.timeout().orElse(schedule.tryTimeout());
     while (true) {
-      Try last = send(request, Schedule.shorter(timeout, left()));
-      Outcome outcome = outcomeAfter(last);
-      if (!last.verdict().retry() || !pause(outcome, onRetry)) {
+      Attempt lastAttempt = send(request, RetrySchedule.shorter(timeout, timeLeft()));
+      Outcome outcome = outcomeAfter(lastAttempt);
+      if (!lastAttempt.verdict().retry() || !awaitRetry(outcome, onRetry)) {
         return outcome;
       }
     }
   }
 
-  /** The JDK's own timeout ends with the headers, so a stalled body would block it for ever. */
-  private Try send(HttpRequest request, Duration timeout) {
-    tries++;
-    Future<HttpResponse<byte[]>> answer =
+  /** Times out on the future, because the JDK's request timeout does not cover a stalled body. */
+  private Attempt send(HttpRequest request, Duration timeout) {
+    attempts++;
+    Future<HttpResponse<byte[]>> pendingResponse =
         http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
     try {
-      HttpResponse<byte[]> response = answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-      return Try.answered(response, key.isPresent(), schedule.clock().instant());
+      HttpResponse<byte[]> response = pendingResponse.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return Attempt.responded(response, key.isPresent(), schedule.clock().instant());
     } catch (ExecutionException e) {
-      return Try.failed(e.getCause());
+      return Attempt.failed(e.getCause());
     } catch (TimeoutException e) {
-      answer.cancel(true);
-      return Try.failed(new HttpTimeoutException("No whole answer within " + timeout));
+      pendingResponse.cancel(true);
+      return Attempt.failed(new HttpTimeoutException("No whole answer within " + timeout));
     } catch (InterruptedException e) {
-      answer.cancel(true);
+      pendingResponse.cancel(true);
       Thread.currentThread().interrupt();
-      return Try.failed(e);
+      return Attempt.failed(e);
     }
   }
 
-  /** Waits for the next try; false if there is none. */
-  private boolean pause(Outcome soFar, Consumer<Outcome> onRetry) {
-    Optional<Duration> pause =
-        schedule.pause(tries, soFar.retryAfter().orElse(Duration.ZERO), left());
-    if (pause.isEmpty() || Thread.currentThread().isInterrupted()) {
+  /** Waits for the next attempt. Returns false if the deadline or an interrupt prevents it. */
+  private boolean awaitRetry(Outcome outcomeSoFar, Consumer<Outcome> onRetry) {
+    Optional<Duration> backoff =
+        schedule.backoff(attempts, outcomeSoFar.retryAfter().orElse(Duration.ZERO), timeLeft());
+    if (backoff.isEmpty() || Thread.currentThread().isInterrupted()) {
       return false;
     }
-    onRetry.accept(soFar);
+    onRetry.accept(outcomeSoFar);
     try {
-      schedule.sleeper().sleep(pause.get());
+      schedule.sleeper().sleep(backoff.get());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     return hasTime() && !Thread.currentThread().isInterrupted();
   }
 
-  private Outcome outcomeAfter(Try last) {
-    Evidence evidence = last.verdict().evidence();
-    lastingDoubt |= evidence == Evidence.LASTING_DOUBT;
-    doubt = lastingDoubt || evidence == Evidence.DOUBT || (doubt && evidence == Evidence.NO_EFFECT);
+  private Outcome outcomeAfter(Attempt lastAttempt) {
+    Evidence evidence = lastAttempt.verdict().evidence();
+    upstreamMayHaveActed |= evidence == Evidence.POSSIBLE_UPSTREAM_EFFECT;
+    mayHaveTakenEffect =
+        upstreamMayHaveActed
+            || evidence == Evidence.POSSIBLE_EFFECT
+            || (mayHaveTakenEffect && evidence == Evidence.NO_EFFECT);
     Kind kind;
     if (evidence == Evidence.SUCCESS) {
       kind = Kind.DONE;
-    } else if (doubt && key.isPresent()) {
+    } else if (mayHaveTakenEffect && key.isPresent()) {
       kind = Kind.UNKNOWN;
     } else {
-      kind = isRefusal(last) ? Kind.REFUSED : Kind.NOT_DONE;
+      kind = isRejection(lastAttempt) ? Kind.REFUSED : Kind.NOT_DONE;
     }
-    return new Outcome(kind, key, tries, last);
+    return new Outcome(kind, key, attempts, lastAttempt);
   }
 
-  private static boolean isRefusal(Try last) {
-    return !last.verdict().retry()
-        && last.response().map(response -> response.statusCode() < 500).orElse(false);
+  private static boolean isRejection(Attempt lastAttempt) {
+    return !lastAttempt.verdict().retry()
+        && lastAttempt.response().map(response -> response.statusCode() < 500).orElse(false);
   }
 
   private boolean hasTime() {
-    return left().compareTo(Duration.ZERO) > 0;
+    return timeLeft().compareTo(Duration.ZERO) > 0;
   }
 
-  private Duration left() {
-    return Duration.between(schedule.clock().instant(), end);
+  private Duration timeLeft() {
+    return Duration.between(schedule.clock().instant(), deadline);
   }
 }

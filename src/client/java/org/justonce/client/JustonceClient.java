@@ -17,12 +17,13 @@ import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 
 /**
- * Sends a request under one idempotency key, and retries it until it is answered or the deadline
- * passes. Every try has the same key and the same body bytes.
+ * Sends a request under one idempotency key, and retries it until it gets a final response or the
+ * deadline passes. Every attempt has the same key and the same body bytes.
  *
  * <p>A call blocks, and returns an {@link Outcome} whatever the network or the server does. An
  * interrupt ends it at once: it returns what is known so far, and the thread stays interrupted.
- * Safe methods (GET, HEAD, OPTIONS, TRACE) are retried without a key, and are never unknown.
+ * Safe methods (GET, HEAD, OPTIONS, TRACE) are retried without a key, and their outcome is never
+ * unknown.
  *
  * <p>A client is immutable and thread-safe. Make one and share it.
  */
@@ -32,18 +33,18 @@ public final class JustonceClient {
   private static final Pattern KEY = Pattern.compile("[\\x21-\\x7E&&[^\",;]]{1,255}");
 
   private final HttpClient http;
-  private final Schedule schedule;
+  private final RetrySchedule schedule;
   private final String keyHeader;
   private final Consumer<Outcome> onRetry;
 
   private JustonceClient(Builder builder) {
     this.http = builder.http == null ? defaultHttp() : builder.http;
     this.schedule =
-        new Schedule(
+        new RetrySchedule(
             builder.deadline,
             builder.tryTimeout,
-            builder.firstPause,
-            builder.longestPause,
+            builder.initialBackoff,
+            builder.maxBackoff,
             builder.clock,
             builder.sleeper,
             builder.random);
@@ -70,18 +71,18 @@ public final class JustonceClient {
    * Sends a request under a new key. If the request has the key header already, that key is kept,
    * as by {@link #send(HttpRequest, String)}.
    *
-   * @param request its body is read once, into memory; its timeout, if any, is that of each try
+   * @param request its body is read once, into memory; its timeout, if any, is that of each attempt
    * @return what is known of the effect, and the key
    * @throws IllegalArgumentException if the request has the key header twice; nothing is sent
    */
   public Outcome send(HttpRequest request) {
-    Optional<String> own = keyOf(request);
-    return call(request, own.orElseGet(JustonceClient::newKey), own.isPresent());
+    Optional<String> existingKey = keyOf(request);
+    return call(request, existingKey.orElseGet(JustonceClient::newKey), existingKey.isPresent());
   }
 
   /**
    * Sends a request under your key, which may have been sent before, for example before a crash.
-   * The outcome is unknown until an answer settles it, even if this call reaches no server.
+   * The outcome is unknown until a response settles it, even if this call reaches no server.
    *
    * @param request with the same method, path, query and body bytes as before
    * @param key 1 to 255 visible ASCII characters, without quotes, commas and semicolons
@@ -90,7 +91,7 @@ public final class JustonceClient {
    *     is sent
    */
   public Outcome send(HttpRequest request, String key) {
-    return call(request, checked(key, request), true);
+    return call(request, requireValidKey(key, request), true);
   }
 
   /**
@@ -104,16 +105,16 @@ public final class JustonceClient {
    *     is sent
    */
   public Outcome sendFirst(HttpRequest request, String key) {
-    return call(request, checked(key, request), false);
+    return call(request, requireValidKey(key, request), false);
   }
 
   private Outcome call(HttpRequest request, String key, boolean sentBefore) {
-    Optional<String> sent =
+    Optional<String> keyToSend =
         SAFE_METHODS.contains(request.method()) ? Optional.empty() : Optional.of(key);
-    return new Call(http, schedule, sent, sentBefore).run(request, keyHeader, onRetry);
+    return new Call(http, schedule, keyToSend, sentBefore).run(request, keyHeader, onRetry);
   }
 
-  private String checked(String key, HttpRequest request) {
+  private String requireValidKey(String key, HttpRequest request) {
     require(
         KEY.matcher(key).matches(),
         "A key has 1 to 255 visible ASCII characters, and none of '\"', ',' and ';'");
@@ -127,7 +128,7 @@ public final class JustonceClient {
     return keys.stream().findFirst();
   }
 
-  /** HTTP/1.1, since the JDK's upgrade to HTTP/2 without TLS upsets some proxies. */
+  /** Uses HTTP/1.1, because some proxies fail on the JDK's upgrade to HTTP/2 without TLS. */
   private static HttpClient defaultHttp() {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
@@ -144,17 +145,17 @@ public final class JustonceClient {
   /** The settings of a client. A builder is not thread-safe. */
   public static final class Builder {
 
-    private static final Duration LONGEST = Duration.ofHours(24);
+    private static final Duration MAX_DURATION = Duration.ofHours(24);
 
     private HttpClient http;
     private Duration deadline = Duration.ofSeconds(30);
     private Duration tryTimeout = Duration.ofSeconds(10);
-    private Duration firstPause = Duration.ofMillis(200);
-    private Duration longestPause = Duration.ofSeconds(5);
+    private Duration initialBackoff = Duration.ofMillis(200);
+    private Duration maxBackoff = Duration.ofSeconds(5);
     private String keyHeader = "Idempotency-Key";
     private Consumer<Outcome> onRetry = outcome -> {};
-    private InstantSource clock = Schedule.steadyClock();
-    private Schedule.Sleeper sleeper = pause -> TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+    private InstantSource clock = RetrySchedule.monotonicClock();
+    private RetrySchedule.Sleeper sleeper = pause -> TimeUnit.NANOSECONDS.sleep(pause.toNanos());
     private DoubleSupplier random = () -> ThreadLocalRandom.current().nextDouble();
 
     private Builder() {}
@@ -163,11 +164,11 @@ public final class JustonceClient {
      * Sets the HTTP client, for your TLS and proxy settings. The default speaks HTTP/1.1 and waits
      * 3 s for a connection.
      *
-     * @param http give it a connect timeout below the try timeout, or a host that does not answer
-     *     makes the outcome unknown
+     * @param http give it a connect timeout below the attempt timeout, or a host that does not
+     *     respond makes the outcome unknown
      * @return this builder
-     * @throws IllegalArgumentException if it follows redirects: the answer or failure of another
-     *     request would pass for that of yours
+     * @throws IllegalArgumentException if it follows redirects: the response or failure of another
+     *     request would be mistaken for the result of yours
      */
     public Builder http(HttpClient http) {
       require(
@@ -178,32 +179,32 @@ public final class JustonceClient {
     }
 
     /**
-     * Sets how long a call may take, with all tries and pauses. The default is 30 s.
+     * Sets how long a call may take, with all attempts and backoffs. The default is 30 s.
      *
      * @param deadline above zero, at most 24 hours; less than the server remembers a key
      * @return this builder
      * @throws IllegalArgumentException if it is out of range
      */
     public Builder deadline(Duration deadline) {
-      this.deadline = inRange(deadline, "deadline");
+      this.deadline = requireInRange(deadline, "deadline");
       return this;
     }
 
     /**
-     * Sets how long one try may take, to the last byte of the answer. The default is 10 s.
+     * Sets how long one attempt may take, to the last byte of the response. The default is 10 s.
      *
      * @param tryTimeout above zero, at most 24 hours
      * @return this builder
      * @throws IllegalArgumentException if it is out of range
      */
     public Builder tryTimeout(Duration tryTimeout) {
-      this.tryTimeout = inRange(tryTimeout, "try timeout");
+      this.tryTimeout = requireInRange(tryTimeout, "try timeout");
       return this;
     }
 
     /**
-     * Sets the pauses between tries. Each is random, from half its ceiling to the ceiling, and is
-     * added to {@code Retry-After}. The ceiling doubles with each try.
+     * Sets the backoff between attempts. Each wait is random, from half its ceiling to the ceiling,
+     * and is added to {@code Retry-After}. The ceiling doubles with each attempt.
      *
      * @param first the first ceiling, above zero; the default is 200 ms
      * @param longest the highest ceiling, from {@code first} to 24 hours; the default is 5 s
@@ -212,10 +213,11 @@ public final class JustonceClient {
      */
     public Builder backoff(Duration first, Duration longest) {
       require(
-          inRange(first, "first pause").compareTo(inRange(longest, "longest pause")) <= 0,
+          requireInRange(first, "first pause").compareTo(requireInRange(longest, "longest pause"))
+              <= 0,
           "The first pause must not exceed the longest");
-      this.firstPause = first;
-      this.longestPause = longest;
+      this.initialBackoff = first;
+      this.maxBackoff = longest;
       return this;
     }
 
@@ -234,10 +236,10 @@ public final class JustonceClient {
     }
 
     /**
-     * Sets who is told before each pause, for logs and metrics.
+     * Sets a listener that is called before each backoff, for logs and metrics.
      *
-     * @param listener gets the outcome so far, on the calling thread; what it throws ends the call
-     *     and reaches the caller
+     * @param listener gets the outcome so far, on the calling thread; an exception from it ends the
+     *     call and reaches the caller
      * @return this builder
      */
     public Builder onRetry(Consumer<Outcome> listener) {
@@ -245,8 +247,8 @@ public final class JustonceClient {
       return this;
     }
 
-    /** Replaces time and chance, for tests. */
-    Builder time(InstantSource clock, Schedule.Sleeper sleeper, DoubleSupplier random) {
+    /** Replaces the clock, the sleeping and the source of jitter, for tests. */
+    Builder time(InstantSource clock, RetrySchedule.Sleeper sleeper, DoubleSupplier random) {
       this.clock = clock;
       this.sleeper = sleeper;
       this.random = random;
@@ -258,9 +260,9 @@ public final class JustonceClient {
       return new JustonceClient(this);
     }
 
-    private static Duration inRange(Duration value, String name) {
+    private static Duration requireInRange(Duration value, String name) {
       require(
-          value.compareTo(Duration.ZERO) > 0 && value.compareTo(LONGEST) <= 0,
+          value.compareTo(Duration.ZERO) > 0 && value.compareTo(MAX_DURATION) <= 0,
           "The " + name + " must be above zero and at most 24 hours");
       return value;
     }

@@ -24,10 +24,10 @@ import java.util.Set;
  * HttpRequest)} does. Register this class or a subclass, not an instance: Jersey gives an instance
  * no access to the entity providers.
  *
- * <p>The caller gets the response if the request is done or refused. Otherwise it gets {@link
+ * <p>The caller gets the response if the request is done or rejected. Otherwise it gets {@link
  * NotDoneException} or {@link OutcomeUnknownException}.
  *
- * <p>Jakarta REST has no way to repeat a request, and some of its transports repeat one in secret.
+ * <p>Jakarta REST has no way to repeat a request, and some of its transports repeat one silently.
  * So this filter runs last, writes the entity once, and sends the bytes itself. The other request
  * filters, the entity providers and the response filters run once for each call. Writer
  * interceptors do not run. Timeouts, TLS and proxy are those of the {@link JustonceClient}.
@@ -35,8 +35,8 @@ import java.util.Set;
 @Priority(Integer.MAX_VALUE)
 public class JustonceFilter implements ClientRequestFilter {
 
-  /** The JDK sets these itself. */
-  private static final Set<String> OF_TRANSPORT =
+  /** The JDK's HTTP client sets these headers itself. */
+  private static final Set<String> TRANSPORT_HEADERS =
       Set.of("connection", "content-length", "expect", "host", "transfer-encoding", "upgrade");
 
   private final JustonceClient client;
@@ -45,7 +45,7 @@ public class JustonceFilter implements ClientRequestFilter {
 
   /** Makes a filter with the default settings. All such filters share their connections. */
   public JustonceFilter() {
-    this(Shared.CLIENT);
+    this(DefaultClientHolder.CLIENT);
   }
 
   /**
@@ -59,10 +59,10 @@ public class JustonceFilter implements ClientRequestFilter {
   }
 
   /**
-   * Sends the request, and ends the filter chain with the answer.
+   * Sends the request, and ends the filter chain with the response.
    *
    * @throws OutcomeUnknownException if the request may have taken effect
-   * @throws NotDoneException if the client gave up, and no try can have had an effect
+   * @throws NotDoneException if the client gave up, and no attempt can have had an effect
    * @throws IOException if the entity cannot be written; nothing is sent
    */
   @Override
@@ -77,7 +77,7 @@ public class JustonceFilter implements ClientRequestFilter {
   }
 
   private HttpRequest request(ClientRequestContext context) throws IOException {
-    // First the entity, since its writer may add headers.
+    // Write the entity first, since its writer may add headers.
     HttpRequest.Builder request =
         HttpRequest.newBuilder(context.getUri())
             .method(
@@ -89,14 +89,14 @@ public class JustonceFilter implements ClientRequestFilter {
         .getStringHeaders()
         .forEach(
             (name, values) -> {
-              if (!OF_TRANSPORT.contains(name.toLowerCase(Locale.ROOT))) {
+              if (!TRANSPORT_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
                 values.forEach(value -> request.header(name, value));
               }
             });
     return request.build();
   }
 
-  // The writer is looked up by the class of this very entity.
+  // The cast is safe, because the writer is looked up by the entity's own class.
   @SuppressWarnings("unchecked")
   private byte[] entity(ClientRequestContext context) throws IOException {
     if (providers == null) {
@@ -104,13 +104,13 @@ public class JustonceFilter implements ClientRequestFilter {
           "Register " + getClass().getName() + " by its class, not as an instance");
     }
     Class<Object> type = (Class<Object>) context.getEntityClass();
-    MediaType media =
+    MediaType mediaType =
         context.getMediaType() == null ? MediaType.WILDCARD_TYPE : context.getMediaType();
     MessageBodyWriter<Object> writer =
         providers.getMessageBodyWriter(
-            type, context.getEntityType(), context.getEntityAnnotations(), media);
+            type, context.getEntityType(), context.getEntityAnnotations(), mediaType);
     if (writer == null) {
-      throw new ProcessingException("No writer for " + type.getName() + " as " + media);
+      throw new ProcessingException("No writer for " + type.getName() + " as " + mediaType);
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     writer.writeTo(
@@ -118,32 +118,32 @@ public class JustonceFilter implements ClientRequestFilter {
         type,
         context.getEntityType(),
         context.getEntityAnnotations(),
-        media,
+        mediaType,
         context.getHeaders(),
         bytes);
     return bytes.toByteArray();
   }
 
-  private static Response response(HttpResponse<byte[]> answer) {
-    Response.ResponseBuilder response = Response.status(answer.statusCode());
-    if (answer.body().length > 0) {
-      response.entity(new ByteArrayInputStream(answer.body()));
+  private static Response response(HttpResponse<byte[]> response) {
+    Response.ResponseBuilder builder = Response.status(response.statusCode());
+    if (response.body().length > 0) {
+      builder.entity(new ByteArrayInputStream(response.body()));
     }
-    answer
+    response
         .headers()
         .map()
         .forEach(
             (name, values) -> {
               // HTTP/2 has pseudo-headers, such as ":status".
               if (!name.startsWith(":")) {
-                values.forEach(value -> response.header(name, value));
+                values.forEach(value -> builder.header(name, value));
               }
             });
-    return response.build();
+    return builder.build();
   }
 
-  /** Made on first use, since an HTTP client has a thread. */
-  private static final class Shared {
+  /** Creates the default client on first use, since an HTTP client starts a thread. */
+  private static final class DefaultClientHolder {
     static final JustonceClient CLIENT = JustonceClient.create();
   }
 }

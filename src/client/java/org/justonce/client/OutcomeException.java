@@ -2,7 +2,7 @@ package org.justonce.client;
 
 import jakarta.ws.rs.ProcessingException;
 
-/** A call through {@link JustonceFilter} ended without an answer that decides it. */
+/** Thrown when a call through {@link JustonceFilter} ends without a final response. */
 public abstract sealed class OutcomeException extends ProcessingException
     permits NotDoneException, OutcomeUnknownException {
 
@@ -16,7 +16,7 @@ public abstract sealed class OutcomeException extends ProcessingException
     this.outcome = outcome;
   }
 
-  /** {@return the key, and how the last try ended; null if this exception was deserialized} */
+  /** {@return the key, and how the last attempt ended; null if this exception was deserialized} */
   public Outcome outcome() {
     return outcome;
   }

@@ -1,14 +1,14 @@
 package org.justonce.client;
 
 /**
- * The request may have taken effect. Call again with the same content and with {@link #key()} in
- * the key header, or look up what happened. A call without that key could do it twice.
+ * Thrown when a request may have taken effect. Call again with the same content and with {@link
+ * #key()} in the key header, or look up what happened. A call without that key could repeat the
+ * effect.
  */
 public final class OutcomeUnknownException extends OutcomeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** The key of all tries. */
   private final String key;
 
   OutcomeUnknownException(Outcome outcome) {
@@ -16,7 +16,7 @@ public final class OutcomeUnknownException extends OutcomeException {
     this.key = outcome.key().orElseThrow();
   }
 
-  /** {@return the key of all tries} */
+  /** {@return the idempotency key of all attempts} */
   public String key() {
     return key;
   }

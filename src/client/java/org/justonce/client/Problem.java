@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An error answer of Justonce (RFC 9457). A proxy's error page is not one.
+ * An error response of Justonce (RFC 9457). A proxy's error page is not a problem in this sense.
  *
  * @param code what went wrong, for example {@code order-not-found}
- * @param detail a sentence for people; empty if the answer has none
+ * @param detail a sentence for people; empty if the response has none
  * @param retryable whether the same request may succeed later
- * @param keyAction what to do with the key; empty if the answer does not say
+ * @param keyAction what to do with the idempotency key; empty if the response does not say
  * @param errors the fields that {@code validation-failed} has rejected; empty for other problems
  */
 public record Problem(
@@ -47,24 +47,26 @@ public record Problem(
   public enum KeyAction {
     /** Send the same request with the same key again. */
     REUSE,
-    /** The key is used up. Another request needs a new key. The client never sends it for you. */
+    /**
+     * The key is used up. Another request needs a new key, which the client never makes by itself.
+     */
     ROTATE,
-    /** Correct the request. This try did not use up the key. */
+    /** Correct the request. This attempt did not use up the key. */
     FIX
   }
 
   /**
    * Reads a problem.
    *
-   * @param json the body of an error answer
+   * @param json the body of an error response
    * @return empty unless it is a JSON object with {@code code} and {@code retryable}
    */
   public static Optional<Problem> parse(String json) {
-    Map<String, Object> members = JsonMembers.of(json);
-    if (members.get("code") instanceof String code
-        && members.get("retryable") instanceof Boolean retryable) {
+    Map<String, Object> fields = JsonFields.of(json);
+    if (fields.get("code") instanceof String code
+        && fields.get("retryable") instanceof Boolean retryable) {
       List<FieldError> errors =
-          JsonMembers.ofEach(members.get("errors")).stream()
+          JsonFields.ofElements(fields.get("errors")).stream()
               .filter(error -> error.get("field") instanceof String)
               .map(
                   error ->
@@ -73,13 +75,13 @@ public record Problem(
               .toList();
       return Optional.of(
           new Problem(
-              code, text(members, "detail"), retryable, action(members.get("keyAction")), errors));
+              code, text(fields, "detail"), retryable, action(fields.get("keyAction")), errors));
     }
     return Optional.empty();
   }
 
-  private static String text(Map<String, Object> members, String name) {
-    return members.get(name) instanceof String text ? text : "";
+  private static String text(Map<String, Object> fields, String name) {
+    return fields.get(name) instanceof String text ? text : "";
   }
 
   static Optional<Problem> of(HttpHeaders headers, byte[] body) {

@@ -11,7 +11,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Copies a request so that every try sends the same key and the same bytes. */
+/** Copies a request so that every attempt sends the same key and the same bytes. */
 final class RepeatableRequest {
 
   private RepeatableRequest() {}
@@ -20,10 +20,10 @@ final class RepeatableRequest {
    * Reads the body once, and sets the key.
    *
    * @throws ExecutionException if the body cannot be read
-   * @throws TimeoutException if the body does not end within {@code patience}
+   * @throws TimeoutException if the body does not end within the timeout
    */
   static HttpRequest of(
-      HttpRequest request, String keyHeader, Optional<String> key, Duration patience)
+      HttpRequest request, String keyHeader, Optional<String> key, Duration timeout)
       throws InterruptedException, ExecutionException, TimeoutException {
     HttpRequest.Builder copy =
         HttpRequest.newBuilder(request.uri()).expectContinue(request.expectContinue());
@@ -33,19 +33,19 @@ final class RepeatableRequest {
         .map()
         .forEach(
             (name, values) -> {
-              // The JDK does not decompress, and a problem that cannot be read would be misjudged.
+              // The JDK does not decompress, so a compressed error response could not be read.
               if (!name.equalsIgnoreCase("Accept-Encoding")) {
                 values.forEach(value -> copy.header(name, value));
               }
             });
     key.ifPresent(value -> copy.setHeader(keyHeader, value));
-    Collector body = new Collector();
+    BodyCollector body = new BodyCollector();
     try {
       request.bodyPublisher().orElseGet(HttpRequest.BodyPublishers::noBody).subscribe(body);
     } catch (RuntimeException e) {
       throw new ExecutionException(e);
     }
-    byte[] bytes = body.await(patience);
+    byte[] bytes = body.await(timeout);
     return copy.method(
             request.method(),
             bytes.length == 0
@@ -54,18 +54,18 @@ final class RepeatableRequest {
         .build();
   }
 
-  private static final class Collector implements Flow.Subscriber<ByteBuffer> {
+  private static final class BodyCollector implements Flow.Subscriber<ByteBuffer> {
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final CompletableFuture<byte[]> whole = new CompletableFuture<>();
+    private final CompletableFuture<byte[]> completeBody = new CompletableFuture<>();
     private volatile Flow.Subscription subscription;
 
-    byte[] await(Duration patience)
+    byte[] await(Duration timeout)
         throws InterruptedException, ExecutionException, TimeoutException {
       try {
-        return whole.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+        return completeBody.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
       } finally {
-        if (!whole.isDone() && subscription != null) {
+        if (!completeBody.isDone() && subscription != null) {
           subscription.cancel();
         }
       }
@@ -86,12 +86,12 @@ final class RepeatableRequest {
 
     @Override
     public void onError(Throwable failure) {
-      whole.completeExceptionally(failure);
+      completeBody.completeExceptionally(failure);
     }
 
     @Override
     public void onComplete() {
-      whole.complete(bytes.toByteArray());
+      completeBody.complete(bytes.toByteArray());
     }
   }
 }

@@ -7,38 +7,36 @@ import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * What one try proves, and whether another try can help.
- *
- * @param evidence what it proves about the effect
- * @param retry whether to send the same request again
- */
+/** What one attempt proves about the request's effect, and whether a retry can help. */
 record Verdict(Evidence evidence, boolean retry) {
 
-  /** What a try proves about the effect. */
+  /** What an attempt proves about the effect. */
   enum Evidence {
     /** The request succeeded. */
     SUCCESS,
-    /** The key's one answer is a refusal. This also settles the earlier tries. */
-    STORED_REFUSAL,
-    /** This try had no effect. It says nothing about the earlier ones. */
+    /**
+     * The response stored for the key is a rejection, so no earlier attempt had an effect either.
+     */
+    STORED_REJECTION,
+    /** This attempt had no effect. It says nothing about the earlier ones. */
     NO_EFFECT,
-    /** The request may have taken effect. The key's answer will tell. */
-    DOUBT,
-    /** A service behind the gateway may have acted. A later refusal does not disprove that. */
-    LASTING_DOUBT
+    /** The request may have taken effect. A retry that gets the stored response decides that. */
+    POSSIBLE_EFFECT,
+    /** A service behind the gateway may have acted. A later rejection does not disprove that. */
+    POSSIBLE_UPSTREAM_EFFECT
   }
 
   /**
-   * Every other server error leaves doubt, also one that a later release adds. So do {@code busy}
-   * and {@code idempotency-unavailable}: a leased operation may have called another system before.
+   * After any other 5xx code, even one that a later release adds, an effect is possible. That
+   * includes {@code busy} and {@code idempotency-unavailable}, since a leased operation may already
+   * have called another system.
    */
   private static final Set<String> SERVER_ERRORS_WITHOUT_EFFECT =
       Set.of("overloaded", "service-unreachable", "login-check-failed");
 
-  private static final Set<Integer> COME_BACK_LATER = Set.of(408, 425, 429);
+  private static final Set<Integer> RETRY_LATER_STATUSES = Set.of(408, 425, 429);
 
-  /** Judges a try that got no whole answer. */
+  /** Classifies an attempt that got no complete response. */
   static Verdict ofFailure(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof CertificateException) {
@@ -47,24 +45,24 @@ record Verdict(Evidence evidence, boolean retry) {
     }
     boolean unsent =
         failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException;
-    return new Verdict(unsent ? Evidence.NO_EFFECT : Evidence.DOUBT, true);
+    return new Verdict(unsent ? Evidence.NO_EFFECT : Evidence.POSSIBLE_EFFECT, true);
   }
 
-  /** Judges an answer to a request with a key, or to a safe request without one. */
-  static Verdict ofAnswer(
-      int status, HttpHeaders headers, Optional<Problem> problem, boolean keyed) {
+  /** Classifies a response to a request with a key, or to a safe request without one. */
+  static Verdict ofResponse(
+      int status, HttpHeaders headers, Optional<Problem> problem, boolean hasKey) {
     boolean replayed = isReplay(headers);
-    boolean pointsToResult = status == 302 || status == 303;
-    if (status < 300 || status == 304 || (pointsToResult && replayed)) {
+    boolean redirectsToResult = status == 302 || status == 303;
+    if (status < 300 || status == 304 || (redirectsToResult && replayed)) {
       return new Verdict(Evidence.SUCCESS, false);
     }
     if (headers.firstValue("Justonce-Effect").filter("unknown"::equals).isPresent()) {
-      // the gateway passes on an error of its service; 409 is what one says while it still works
+      // The gateway forwards an error of its upstream service. A 409 may mean still in progress.
       return new Verdict(
-          Evidence.LASTING_DOUBT,
+          Evidence.POSSIBLE_UPSTREAM_EFFECT,
           problem
               .map(Problem::retryable)
-              .orElse(status >= 500 || status == 409 || COME_BACK_LATER.contains(status)));
+              .orElse(status >= 500 || status == 409 || RETRY_LATER_STATUSES.contains(status)));
     }
     if (problem.isPresent()) {
       boolean stored = replayed || problem.get().usesUpKey();
@@ -72,16 +70,17 @@ record Verdict(Evidence evidence, boolean retry) {
           evidence(status, problem.get().code(), stored), problem.get().retryable() && !stored);
     }
     if (replayed) {
-      return new Verdict(status < 500 ? Evidence.STORED_REFUSAL : Evidence.DOUBT, false);
+      return new Verdict(
+          status < 500 ? Evidence.STORED_REJECTION : Evidence.POSSIBLE_EFFECT, false);
     }
-    // A proxy wrote this, or a service behind the gateway. If the service did, a retry is replayed.
-    boolean hidesInProgress = status == 409 && headers.firstValue("Retry-After").isPresent();
-    if (status >= 500 || (keyed && (pointsToResult || hidesInProgress))) {
-      return new Verdict(Evidence.DOUBT, true);
+    // The response is from a proxy or an upstream service. A retry gets the latter's as a replay.
+    boolean mayBeInProgress = status == 409 && headers.firstValue("Retry-After").isPresent();
+    if (status >= 500 || (hasKey && (redirectsToResult || mayBeInProgress))) {
+      return new Verdict(Evidence.POSSIBLE_EFFECT, true);
     }
-    // A server answers 404 while its application starts.
+    // A server responds with 404 while its application starts.
     return new Verdict(
-        Evidence.NO_EFFECT, COME_BACK_LATER.contains(status) || (keyed && status == 404));
+        Evidence.NO_EFFECT, RETRY_LATER_STATUSES.contains(status) || (hasKey && status == 404));
   }
 
   static boolean isReplay(HttpHeaders headers) {
@@ -90,16 +89,18 @@ record Verdict(Evidence evidence, boolean retry) {
 
   private static Evidence evidence(int status, String code, boolean stored) {
     return switch (code) {
-      case "service-failed", "service-timeout" -> Evidence.LASTING_DOUBT;
-      // An expired key was answered once, and nobody knows any more how.
-      case "idempotency-request-in-progress", "idempotency-key-expired" -> Evidence.DOUBT;
-      // The stored answer belongs to other bytes, perhaps to this request before a crash.
+      case "service-failed", "service-timeout" -> Evidence.POSSIBLE_UPSTREAM_EFFECT;
+      // An expired key had a response once, but that response is no longer stored.
+      case "idempotency-request-in-progress", "idempotency-key-expired" -> Evidence.POSSIBLE_EFFECT;
+      // The stored response is for a different body, perhaps of this request before a crash.
       case "idempotency-key-reused" -> Evidence.NO_EFFECT;
       default -> {
         if (status >= 500) {
-          yield SERVER_ERRORS_WITHOUT_EFFECT.contains(code) ? Evidence.NO_EFFECT : Evidence.DOUBT;
+          yield SERVER_ERRORS_WITHOUT_EFFECT.contains(code)
+              ? Evidence.NO_EFFECT
+              : Evidence.POSSIBLE_EFFECT;
         }
-        yield stored ? Evidence.STORED_REFUSAL : Evidence.NO_EFFECT;
+        yield stored ? Evidence.STORED_REJECTION : Evidence.NO_EFFECT;
       }
     };
   }

@@ -3,11 +3,11 @@ package org.justonce.demo;
 import java.net.URI;
 import java.util.Map;
 
-/** Where the parts listen: as under {@code liberty:run}, unless the environment says otherwise. */
+/** The addresses that the demo connects to. The defaults match {@code liberty:run}. */
 record Addresses(
     URI server, URI provider, String brokerUrl, String brokerUser, String brokerPassword) {
 
-  /** By the variables that the examples of the manual take. */
+  /** Reads the same environment variables as the examples in the manual. */
   static Addresses of(Map<String, String> environment) {
     return new Addresses(
         loopback(environment, "JUSTONCE_HTTP_PORT", "9080"),
@@ -17,8 +17,9 @@ record Addresses(
         environment.getOrDefault("JUSTONCE_BROKER_PASSWORD", "development-only"));
   }
 
-  private static URI loopback(Map<String, String> environment, String variable, String usual) {
-    String port = environment.getOrDefault(variable, usual);
+  private static URI loopback(
+      Map<String, String> environment, String variable, String defaultPort) {
+    String port = environment.getOrDefault(variable, defaultPort);
     if (!port.matches("[1-9][0-9]{0,4}") || Integer.parseInt(port) > 65_535) {
       throw new DemoException(variable + " must be a port from 1 to 65535, not '" + port + "'.");
     }

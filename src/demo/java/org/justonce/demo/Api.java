@@ -13,16 +13,16 @@ import java.util.regex.Pattern;
 import org.justonce.client.JustonceClient;
 import org.justonce.client.Outcome;
 
-/** The HTTP API, with the keys of the development data. A call that fails ends the demo. */
+/** A client of the HTTP API, with the development API keys. A call that fails ends the demo. */
 final class Api {
 
-  private static final String SHOP = "demo-key-a";
-  private static final String OPERATOR = "demo-key-ops";
+  private static final String SHOP_API_KEY = "demo-key-a";
+  private static final String OPERATOR_API_KEY = "demo-key-ops";
   private static final Pattern NEXT_PAGE = Pattern.compile("<([^>]+)>; rel=\"next\"");
 
-  /** A first attempt that timed out would make its own retry look like the duplicate. */
+  /** The timeout is long, because a hidden retry would be reported as a duplicate. */
   private final JustonceClient client =
-      JustonceClient.builder().deadline(Wait.LONGEST).tryTimeout(Wait.LONGEST).build();
+      JustonceClient.builder().deadline(Wait.TIMEOUT).tryTimeout(Wait.TIMEOUT).build();
 
   private final URI server;
 
@@ -33,11 +33,11 @@ final class Api {
   /** Waits for a server that is still starting. */
   static Api connect(URI server) {
     JustonceClient probe = JustonceClient.builder().deadline(Duration.ofSeconds(5)).build();
-    HttpRequest ready = HttpRequest.newBuilder(server.resolve("/health/ready")).build();
+    HttpRequest readinessRequest = HttpRequest.newBuilder(server.resolve("/health/ready")).build();
     Wait.until(
         "Justonce to be ready at " + server,
         () -> {
-          Outcome outcome = probe.send(ready);
+          Outcome outcome = probe.send(readinessRequest);
           if (outcome.response().isEmpty() && !Ports.isOpen(server)) {
             throw new DemoException(
                 "No server listens at " + server + ". Start it with ./mvnw liberty:run first.");
@@ -49,21 +49,21 @@ final class Api {
 
   /** Sends a command of the shop under an idempotency key. */
   Response post(String path, String key, String body) {
-    return response(client.send(request(SHOP, "POST", path, body), key), path);
+    return response(client.send(request(SHOP_API_KEY, "POST", path, body), key), path);
   }
 
-  /** The same under a new key. */
+  /** Sends a command of the shop under a new idempotency key. */
   Response post(String path, String body) {
     return post(path, JustonceClient.newKey(), body);
   }
 
-  Response asOperator(String method, String path, String body) {
-    return response(client.send(request(OPERATOR, method, path, body)), path);
+  Response sendAsOperator(String method, String path, String body) {
+    return response(client.send(request(OPERATOR_API_KEY, method, path, body)), path);
   }
 
   /** Reads as an operator. */
   JsonObject get(String path) {
-    return asOperator("GET", path, "").json();
+    return sendAsOperator("GET", path, "").json();
   }
 
   /** Reads all pages of a list, as an operator. */
@@ -71,7 +71,7 @@ final class Api {
     List<JsonObject> items = new ArrayList<>();
     Optional<String> page = Optional.of(path);
     while (page.isPresent()) {
-      Outcome outcome = client.send(request(OPERATOR, "GET", page.get(), ""));
+      Outcome outcome = client.send(request(OPERATOR_API_KEY, "GET", page.get(), ""));
       items.addAll(response(outcome, path).items());
       page =
           outcome

@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the shop meant to happen, beside what the server and the card provider have recorded. */
+/** Compares the totals that the shop expects with those of the server and the card provider. */
 final class Books {
 
-  /** That of the shop's API key. */
+  /** The tenant of the shop's API key. */
   static final String TENANT = "acme";
 
   private final Api api;
-  private final CardProvider cards;
+  private final CardProvider cardProvider;
   private final List<String> references = new ArrayList<>();
   private final List<String> cardPayments = new ArrayList<>();
   private long availableBefore;
@@ -25,12 +25,12 @@ final class Books {
   private long refundedMinor;
   private long unappliedMinor;
 
-  Books(Api api, CardProvider cards) {
+  Books(Api api, CardProvider cardProvider) {
     this.api = api;
-    this.cards = cards;
+    this.cardProvider = cardProvider;
   }
 
-  /** One comparison. */
+  /** A total, as expected and as found. */
   record Figure(String name, String expected, String found) {
 
     static Figure count(String name, long expected, long found) {
@@ -49,9 +49,9 @@ final class Books {
     }
   }
 
-  /** Before the first order. */
-  void countStock() {
-    availableBefore = available();
+  /** Must be called before the first order. */
+  void recordInitialStock() {
+    availableBefore = availableUnits();
   }
 
   void expectOrder(String reference) {
@@ -75,30 +75,34 @@ final class Books {
     refundedMinor += amountMinor;
   }
 
-  /** Below 0 for a return. */
+  /** The number of units is negative for a return. */
   void expectSold(int units) {
     soldUnits += units;
   }
 
-  /** Finds the orders by their references, so that one which was placed twice counts twice. */
+  /** Reads the totals. Finds orders by reference, so that an order placed twice counts twice. */
   List<Figure> read() {
     List<JsonObject> orders =
         references.stream()
             .flatMap(
-                one -> api.list("admin/orders?tenant=" + TENANT + "&reference=" + one).stream())
+                reference ->
+                    api.list("admin/orders?tenant=" + TENANT + "&reference=" + reference).stream())
             .toList();
-    Set<String> ids = orders.stream().map(one -> one.getString("id")).collect(Collectors.toSet());
+    Set<String> ids =
+        orders.stream().map(order -> order.getString("id")).collect(Collectors.toSet());
     Stream<JsonObject> unapplied =
         api.list("admin/payments?status=UNAPPLIED").stream()
             .filter(payment -> ids.contains(payment.getString("claimedOrderId", "")));
     long keptByProviderMinor =
         cardPayments.stream()
             .mapToLong(
-                id -> cards.chargedMinor(id) - sum(cards.refunds(id).stream(), "amountMinor"))
+                id ->
+                    cardProvider.chargedMinor(id)
+                        - sum(cardProvider.refunds(id).stream(), "amountMinor"))
             .sum();
     return List.of(
         Figure.count("orders", references.size(), orders.size()),
-        Figure.count("units taken from stock", soldUnits, availableBefore - available()),
+        Figure.count("units taken from stock", soldUnits, availableBefore - availableUnits()),
         Figure.euros("paid", byCardMinor + byTransferMinor, sum(orders.stream(), "paidMinor")),
         Figure.euros("refunded", refundedMinor, sum(orders.stream(), "refundedMinor")),
         Figure.euros("waiting for an operator", unappliedMinor, sum(unapplied, "amountMinor")),
@@ -106,7 +110,7 @@ final class Books {
             "balance at the card provider", byCardMinor - refundedMinor, keptByProviderMinor));
   }
 
-  private long available() {
+  private long availableUnits() {
     return sum(Stream.of(Product.values()).map(product -> api.get(product.path())), "available");
   }
 

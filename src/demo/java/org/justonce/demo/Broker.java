@@ -39,14 +39,14 @@ final class Broker implements AutoCloseable {
   }
 
   /** Sends an order, and waits for the reply. */
-  Response order(String messageId, String body) {
+  Response placeOrder(String messageId, String body) {
     try {
       jms.createProducer()
           .setProperty("messageId", messageId)
           .setProperty("correlateBy", "messageId")
           .setJMSReplyTo(replies)
           .send(jms.createQueue("justonce.orders"), body);
-      Message reply = consumer.receive(Wait.LONGEST.toMillis());
+      Message reply = consumer.receive(Wait.TIMEOUT.toMillis());
       if (reply == null) {
         throw new DemoException("An order by JMS got no reply.");
       }

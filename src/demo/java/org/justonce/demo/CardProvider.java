@@ -9,16 +9,16 @@ import java.util.List;
 import org.justonce.client.JustonceClient;
 import org.justonce.client.Outcome;
 
-/** The manual's {@code DemoProvider.java}, in a process of its own and with its own ledger. */
+/** Runs the example payment provider {@code DemoProvider.java} as a process, and calls it. */
 final class CardProvider implements AutoCloseable {
 
-  /** As the development server is configured. */
+  /** The provider's name in the settings of the development server. */
   static final String NAME = "demo";
 
   private static final Path SOURCE = Path.of("src/docs/examples/DemoProvider.java");
 
   private final JustonceClient client =
-      JustonceClient.builder().deadline(Wait.LONGEST).tryTimeout(Wait.LONGEST).build();
+      JustonceClient.builder().deadline(Wait.TIMEOUT).tryTimeout(Wait.TIMEOUT).build();
   private final URI address;
   private final Process process;
 
@@ -54,16 +54,16 @@ final class CardProvider implements AutoCloseable {
     }
   }
 
-  /** Pays on the payment's page. Each time the provider sends the same webhook. */
-  Fate payAndDeliverWebhook(String paymentId) {
+  /** Pays as the customer would. Each call makes the provider send the same webhook again. */
+  Disposition payAndDeliverWebhook(String paymentId) {
     String[] statusAndBody = get("/pay/" + paymentId).text().strip().split(" ", 2);
     if (!statusAndBody[0].equals("200")) {
       throw new DemoException("A webhook got " + String.join(" ", statusAndBody));
     }
     return switch (Response.parse(statusAndBody[1]).getString("outcome")) {
-      case "DUPLICATE_DELIVERY" -> Fate.MESSAGE;
-      case "ALREADY_PAID" -> Fate.DOMAIN;
-      default -> Fate.EFFECT;
+      case "DUPLICATE_DELIVERY" -> Disposition.MESSAGE;
+      case "ALREADY_PAID" -> Disposition.DOMAIN;
+      default -> Disposition.EFFECT;
     };
   }
 

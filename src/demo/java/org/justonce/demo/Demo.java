@@ -3,12 +3,12 @@ package org.justonce.demo;
 import java.io.PrintStream;
 import java.util.Map;
 
-/** Plays the {@link Morning}, reads the books back, and prints both. */
+/** The demo's main class. Runs the {@link Scenario}, checks the totals, and prints a report. */
 public final class Demo {
 
   static final int AGREED = 0;
   static final int DISAGREED = 1;
-  static final int NOT_PLAYED = 2;
+  static final int ABORTED = 2;
 
   private Demo() {}
 
@@ -23,15 +23,15 @@ public final class Demo {
       Addresses addresses = Addresses.of(environment);
       Api api = Api.connect(addresses.server());
       try (Broker broker = new Broker(addresses);
-          CardProvider cards = CardProvider.start(addresses)) {
+          CardProvider cardProvider = CardProvider.start(addresses)) {
         Report report = new Report(out);
-        Books books = new Books(api, cards);
-        new Morning(api, broker, cards, books, report).play();
-        return report.close(books.read()) ? AGREED : DISAGREED;
+        Books books = new Books(api, cardProvider);
+        new Scenario(api, broker, cardProvider, books, report).play();
+        return report.printSummary(books.read()) ? AGREED : DISAGREED;
       }
     } catch (DemoException e) {
       out.println("The demo stopped. " + e.getMessage());
-      return NOT_PLAYED;
+      return ABORTED;
     }
   }
 }

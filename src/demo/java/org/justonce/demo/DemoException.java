@@ -1,6 +1,6 @@
 package org.justonce.demo;
 
-/** The demo cannot go on. The message is for its user. */
+/** Thrown when the demo cannot continue. The message is shown to the user. */
 final class DemoException extends RuntimeException {
 
   DemoException(String message) {

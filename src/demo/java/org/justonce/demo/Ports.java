@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 
-/** Tells whether a program listens. */
+/** Checks whether a TCP port accepts connections. */
 final class Ports {
 
   private static final int TIMEOUT_MS = 5_000;

@@ -7,55 +7,63 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints each step as it happens, then the books, and judges both. */
+/** Prints the demo's steps and final totals, and marks any that differ from the expectation. */
 final class Report {
 
-  private static final String STEP = "%-10s %-44s %4s %7s  %s%n";
-  private static final String FIGURE = "%-36s %9s %9s%s%n";
+  private static final String STEP_FORMAT = "%-10s %-44s %4s %7s  %s%n";
+  private static final String FIGURE_FORMAT = "%-36s %9s %9s%s%n";
 
   private final PrintStream out;
-  private final List<Fate> all = new ArrayList<>();
-  private boolean agrees = true;
+  private final List<Disposition> allDispositions = new ArrayList<>();
+  private boolean allCorrect = true;
 
   Report(PrintStream out) {
     this.out = out;
   }
 
-  void open() {
-    out.printf(STEP, "order", "what was sent", "sent", "effects", "duplicates stopped by");
+  void printHeader() {
+    out.printf(STEP_FORMAT, "order", "what was sent", "sent", "effects", "duplicates stopped by");
   }
 
   /**
    * Prints what became of the copies of one request or message.
    *
-   * @param expected in any order, since concurrent copies have none
+   * @param expected in any order, since copies may be sent concurrently
    */
-  void step(String reference, String what, List<Fate> found, Fate... expected) {
-    List<Fate> fates = found.stream().sorted().toList();
-    List<Fate> wanted = Stream.of(expected).sorted().toList();
-    String layers = labels(fates.stream().filter(fate -> fate != Fate.EFFECT));
-    if (!fates.equals(wanted)) {
-      agrees = false;
-      layers += "  WRONG, expected: " + labels(wanted.stream());
+  void printStep(
+      String reference, String description, List<Disposition> found, Disposition... expected) {
+    List<Disposition> dispositions = found.stream().sorted().toList();
+    List<Disposition> sortedExpected = Stream.of(expected).sorted().toList();
+    String layers =
+        labels(dispositions.stream().filter(disposition -> disposition != Disposition.EFFECT));
+    if (!dispositions.equals(sortedExpected)) {
+      allCorrect = false;
+      layers += "  WRONG, expected: " + labels(sortedExpected.stream());
     }
-    all.addAll(fates);
+    allDispositions.addAll(dispositions);
     out.printf(
-        STEP, reference, what, fates.size(), Collections.frequency(fates, Fate.EFFECT), layers);
+        STEP_FORMAT,
+        reference,
+        description,
+        dispositions.size(),
+        Collections.frequency(dispositions, Disposition.EFFECT),
+        layers);
   }
 
-  private static String labels(Stream<Fate> fates) {
-    String labels = fates.map(fate -> fate.label).collect(Collectors.joining(", "));
+  private static String labels(Stream<Disposition> dispositions) {
+    String labels =
+        dispositions.map(disposition -> disposition.label).collect(Collectors.joining(", "));
     return labels.isEmpty() ? "-" : labels;
   }
 
   /** Prints the books and the verdict. Returns whether every step and every figure is right. */
-  boolean close(List<Books.Figure> figures) {
+  boolean printSummary(List<Books.Figure> figures) {
     out.println();
-    out.printf(FIGURE, "the books, read back", "expected", "found", "");
+    out.printf(FIGURE_FORMAT, "the books, read back", "expected", "found", "");
     for (Books.Figure figure : figures) {
-      agrees &= figure.agrees();
+      allCorrect &= figure.agrees();
       out.printf(
-          FIGURE,
+          FIGURE_FORMAT,
           figure.name(),
           figure.expected(),
           figure.found(),
@@ -64,16 +72,16 @@ final class Report {
     out.println();
     out.printf(
         "%s sent, %s took effect. Stopped by the API layer: %s, domain layer: %s, message layer: %s. %s%n",
-        all.size(),
-        count(Fate.EFFECT),
-        count(Fate.API),
-        count(Fate.DOMAIN),
-        count(Fate.MESSAGE),
-        agrees ? "The books agree." : "THE BOOKS DISAGREE.");
-    return agrees;
+        allDispositions.size(),
+        count(Disposition.EFFECT),
+        count(Disposition.API),
+        count(Disposition.DOMAIN),
+        count(Disposition.MESSAGE),
+        allCorrect ? "The books agree." : "THE BOOKS DISAGREE.");
+    return allCorrect;
   }
 
-  private int count(Fate fate) {
-    return Collections.frequency(all, fate);
+  private int count(Disposition disposition) {
+    return Collections.frequency(allDispositions, disposition);
   }
 }

@@ -33,11 +33,11 @@ record Response(int status, boolean isReplay, String text) {
     return json().getJsonArray("items").getValuesAs(JsonObject.class);
   }
 
-  /** The API says 201 for a new effect, and 200 if the domain knew it by its reference. */
-  Fate fate() {
+  /** The status is 201 for a new effect, and 200 if the domain layer recognized a duplicate. */
+  Disposition disposition() {
     if (isReplay) {
-      return Fate.API;
+      return Disposition.API;
     }
-    return status == 200 ? Fate.DOMAIN : Fate.EFFECT;
+    return status == 200 ? Disposition.DOMAIN : Disposition.EFFECT;
   }
 }

@@ -1,38 +1,28 @@
 package org.justonce.demo;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
-/** Waits for what the server does in the background. */
+/** Polls until a condition holds, such as the end of the server's background work. */
 final class Wait {
 
-  static final Duration LONGEST = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private Wait() {}
 
-  /**
-   * The first result that is present.
-   *
-   * @throws DemoException if there is none in time
-   */
-  static <T> T forResult(String what, Supplier<Optional<T>> poll) {
-    long begin = System.nanoTime();
-    while (System.nanoTime() - begin < LONGEST.toNanos()) {
-      Optional<T> result = poll.get();
-      if (result.isPresent()) {
-        return result.get();
+  /** Throws {@link DemoException} if the condition does not hold within the timeout. */
+  static void until(String description, BooleanSupplier condition) {
+    long startNanos = System.nanoTime();
+    while (System.nanoTime() - startNanos < TIMEOUT.toNanos()) {
+      if (condition.getAsBoolean()) {
+        return;
       }
-      LockSupport.parkNanos(POLL.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
-    throw new DemoException("It has waited %d s for %s.".formatted(LONGEST.toSeconds(), what));
-  }
-
-  static void until(String what, BooleanSupplier condition) {
-    forResult(what, () -> Optional.of(condition.getAsBoolean()).filter(holds -> holds));
+    throw new DemoException(
+        "It has waited %d s for %s.".formatted(TIMEOUT.toSeconds(), description));
   }
 }

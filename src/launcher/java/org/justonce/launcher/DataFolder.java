@@ -20,16 +20,18 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The one folder that a node writes to, locked against a second node. Of all in it, only {@code
- * wlp} is ever deleted: the unpacked server.
+ * The folder for a node's data and logs, locked against use by a second node. The launcher deletes
+ * nothing in it except {@code wlp}, the unpacked Open Liberty.
  */
 final class DataFolder implements AutoCloseable {
 
-  static final String SERVER = "justonce";
-  static final String UNPACKED = "wlp";
+  static final String SERVER_NAME = "justonce";
+  static final String LIBERTY_FOLDER = "wlp";
 
-  /** Marks the unpacked server as ours, and says of which jar it is once it is whole. */
-  static final String STAMP = "unpacked-from";
+  /**
+   * Marks {@code wlp} as the launcher's own. Holds the jar's checksum once unpacking is complete.
+   */
+  static final String STAMP_FILE = "unpacked-from";
 
   private final Path root;
   private final String databaseKind;
@@ -43,15 +45,15 @@ final class DataFolder implements AutoCloseable {
   }
 
   /**
-   * Locks the folder; a new one is made for its owner alone.
+   * Locks the folder. If it is missing, creates it with access for its owner only.
    *
-   * @throws StartFailure when another node has it
+   * @throws StartFailure if another node holds the lock
    */
   static DataFolder open(Settings settings) throws IOException, StartFailure {
     Path root = settings.dataFolder();
     if (!Files.isDirectory(root)) {
       Files.createDirectories(root);
-      closeToOthers(root);
+      restrictToOwner(root);
     }
     DataFolder folder = new DataFolder(root, settings.databaseKind());
     if (folder.lock.tryLock() == null) {
@@ -62,7 +64,7 @@ final class DataFolder implements AutoCloseable {
     return folder;
   }
 
-  static Path kindFile(Path root) {
+  static Path databaseKindFile(Path root) {
     return root.resolve("database-kind");
   }
 
@@ -74,11 +76,11 @@ final class DataFolder implements AutoCloseable {
 
   /** Whether no server has started here yet. */
   boolean isNew() {
-    return !Files.exists(kindFile(root));
+    return !Files.exists(databaseKindFile(root));
   }
 
-  /** Takes the embedded stores, once they are there, from accounts outside their group. */
-  void closeStores() throws IOException {
+  /** Limits access to the embedded database and broker files to their owner and group. */
+  void restrictStorePermissions() throws IOException {
     for (Path store : List.of(root.resolve("derby"), root.resolve("broker"))) {
       if (Files.exists(store)
           && Files.getFileStore(store).supportsFileAttributeView("posix")
@@ -90,45 +92,45 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** Remembers with which kind of database a server has started. */
-  void noteDatabase() throws IOException {
-    Files.writeString(kindFile(root), databaseKind);
+  /** Records the kind of database in use, so that the next start detects an accidental change. */
+  void recordDatabaseKind() throws IOException {
+    Files.writeString(databaseKindFile(root), databaseKind);
   }
 
   /**
-   * Unpacks the server unless that of this jar is there, and gives it the operator's own files.
+   * Unpacks the server unless it is up to date, and copies the operator's configuration into it.
    *
-   * @throws StartFailure when something else stands in its place
+   * @throws StartFailure if there is a {@code wlp} folder that the launcher did not create
    */
   void unpack(Path jar) throws IOException, StartFailure {
-    Path stamp = root.resolve(STAMP);
-    Optional<String> foreign = DataFolderCheck.foreignServer(root);
-    if (foreign.isPresent()) {
-      throw StartFailure.ofSettings(List.of(foreign.get()));
+    Path stamp = root.resolve(STAMP_FILE);
+    Optional<String> error = DataFolderCheck.foreignLibertyError(root);
+    if (error.isPresent()) {
+      throw StartFailure.ofSettings(List.of(error.get()));
     }
     try (ZipFile zip = new ZipFile(jar.toFile())) {
-      String content = contentOf(zip);
-      if (!Files.exists(keystorePasswordFile()) || !read(stamp).equals(Optional.of(content))) {
+      String checksum = checksumOf(zip);
+      if (!Files.exists(keystorePasswordFile()) || !read(stamp).equals(Optional.of(checksum))) {
         Files.writeString(stamp, "");
         delete(liberty());
-        closeToOthers(Files.createDirectory(liberty()));
-        extract(jar, UNPACKED + "/.*", root);
+        restrictToOwner(Files.createDirectory(liberty()));
+        extract(jar, LIBERTY_FOLDER + "/.*", root);
         Files.writeString(keystorePasswordFile(), UUID.randomUUID().toString());
-        Files.writeString(stamp, content);
+        Files.writeString(stamp, checksum);
       }
     }
-    closeToOthers(liberty());
-    copyOwnConfiguration();
+    restrictToOwner(liberty());
+    copyOperatorConfiguration();
   }
 
-  /** Open Liberty writes the passwords of its configuration into its work area. */
-  private static void closeToOthers(Path folder) throws IOException {
+  /** Needed because Open Liberty writes configured passwords into its work area. */
+  private static void restrictToOwner(Path folder) throws IOException {
     if (Files.getFileStore(folder).supportsFileAttributeView("posix")) {
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
     }
   }
 
-  private static String contentOf(ZipFile zip) {
+  private static String checksumOf(ZipFile zip) {
     String entries =
         zip.stream()
             .map(entry -> entry.getName() + " " + entry.getCrc())
@@ -136,17 +138,17 @@ final class DataFolder implements AutoCloseable {
     return UUID.nameUUIDFromBytes(entries.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
-  private void copyOwnConfiguration() throws IOException {
+  private void copyOperatorConfiguration() throws IOException {
     Path overrides = server().resolve("configDropins/overrides");
     delete(overrides);
     Files.createDirectories(overrides);
     Files.createDirectories(root.resolve("config"));
-    for (Path file : ownConfiguration(root)) {
+    for (Path file : operatorConfiguration(root)) {
       Files.copy(file, overrides.resolve(file.getFileName()));
     }
   }
 
-  static List<Path> ownConfiguration(Path root) throws IOException {
+  static List<Path> operatorConfiguration(Path root) throws IOException {
     if (!Files.isDirectory(root.resolve("config"))) {
       return List.of();
     }
@@ -155,13 +157,13 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** Unpacks the files whose names match. */
-  static List<Path> extract(Path archive, String names, Path folder) throws IOException {
+  /** Extracts the entries whose names match the regular expression, and returns their files. */
+  static List<Path> extract(Path archive, String nameRegex, Path folder) throws IOException {
     List<Path> files = new ArrayList<>();
     try (ZipFile zip = new ZipFile(archive.toFile())) {
       for (ZipEntry entry : Collections.list(zip.entries())) {
         Path file = folder.resolve(entry.getName()).normalize();
-        if (entry.getName().matches(names) && file.startsWith(folder) && !entry.isDirectory()) {
+        if (entry.getName().matches(nameRegex) && file.startsWith(folder) && !entry.isDirectory()) {
           Files.createDirectories(file.getParent());
           try (InputStream in = zip.getInputStream(entry)) {
             Files.copy(in, file);
@@ -183,7 +185,7 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** Of the keys that Open Liberty makes for itself. */
+  /** The password of the keystore that Open Liberty generates for itself. */
   String keystorePassword() throws IOException {
     return Files.readString(keystorePasswordFile());
   }
@@ -193,11 +195,11 @@ final class DataFolder implements AutoCloseable {
   }
 
   Path liberty() {
-    return root.resolve(UNPACKED);
+    return root.resolve(LIBERTY_FOLDER);
   }
 
   Path server() {
-    return liberty().resolve("usr/servers").resolve(SERVER);
+    return liberty().resolve("usr/servers").resolve(SERVER_NAME);
   }
 
   Path logs() {

@@ -15,52 +15,54 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** What in a data folder forbids a start. */
+/** Finds problems in the data folder that prevent a start, as error messages. Writes nothing. */
 final class DataFolderCheck {
 
-  /** What a node keeps. The folder may hold more, such as a volume's {@code lost+found}. */
-  private static final List<String> WRITTEN =
-      List.of("derby", "broker", "logs", "lock", "database-kind", DataFolder.STAMP);
+  /** The entries that a node writes. Others, such as a volume's {@code lost+found}, are ignored. */
+  private static final List<String> WRITTEN_ENTRIES =
+      List.of("derby", "broker", "logs", "lock", "database-kind", DataFolder.STAMP_FILE);
 
   private DataFolderCheck() {}
 
-  /** Why this account cannot use the folder, if so. Writes nothing. */
-  static Optional<String> obstacle(Settings settings) {
-    return obstacle(settings, Files::isWritable);
+  /** Returns an error if the current user cannot write to the folder. */
+  static Optional<String> accessError(Settings settings) {
+    return accessError(settings, Files::isWritable);
   }
 
-  /** The same for an account that can write these paths. */
-  static Optional<String> obstacle(Settings settings, Predicate<Path> isWritable) {
+  /** Takes the permission check as a parameter, for tests. */
+  static Optional<String> accessError(Settings settings, Predicate<Path> isWritable) {
     Path root = settings.dataFolder();
-    Path nearest = root;
-    while (!Files.exists(nearest) && nearest.getParent() != null) {
-      nearest = nearest.getParent();
+    Path existingAncestor = root;
+    while (!Files.exists(existingAncestor) && existingAncestor.getParent() != null) {
+      existingAncestor = existingAncestor.getParent();
     }
-    if (!Files.isDirectory(nearest)) {
-      return Optional.of(unusable(settings, nearest + " is no folder"));
+    if (!Files.isDirectory(existingAncestor)) {
+      return Optional.of(notWritableMessage(settings, existingAncestor + " is no folder"));
     }
     try {
-      Optional<Path> closed =
-          isWritable.test(nearest) ? firstClosed(root, isWritable) : Optional.of(nearest);
-      return closed.map(path -> unusable(settings, "no permission for " + path));
+      Optional<Path> unwritablePath =
+          isWritable.test(existingAncestor)
+              ? firstUnwritablePath(root, isWritable)
+              : Optional.of(existingAncestor);
+      return unwritablePath.map(path -> notWritableMessage(settings, "no permission for " + path));
     } catch (IOException e) {
-      return Optional.of(unusable(settings, e.toString()));
+      return Optional.of(notWritableMessage(settings, e.toString()));
     }
   }
 
-  /** As a start or a restore by another account leaves it. */
-  private static Optional<Path> firstClosed(Path root, Predicate<Path> isWritable)
+  /** A start or a restore by another user can leave such files behind. */
+  private static Optional<Path> firstUnwritablePath(Path root, Predicate<Path> isWritable)
       throws IOException {
-    for (Path part : WRITTEN.stream().map(root::resolve).filter(Files::exists).toList()) {
-      // old logs may belong to whoever has rotated them
-      try (Stream<Path> paths = Files.walk(part, part.endsWith("logs") ? 0 : Integer.MAX_VALUE)) {
-        Optional<Path> closed =
+    for (Path entry : WRITTEN_ENTRIES.stream().map(root::resolve).filter(Files::exists).toList()) {
+      // Old log files may belong to the user who rotated them.
+      try (Stream<Path> paths = Files.walk(entry, entry.endsWith("logs") ? 0 : Integer.MAX_VALUE)) {
+        Optional<Path> unwritablePath =
             paths.filter(path -> !isWritable.test(path) && Files.exists(path)).findFirst();
-        if (closed.isPresent()) {
-          return closed;
+        if (unwritablePath.isPresent()) {
+          return unwritablePath;
         }
       } catch (UncheckedIOException e) {
-        // a node that runs here may delete a file meanwhile
+        // A node that runs in this folder may delete a file during the walk.
         if (!(e.getCause() instanceof NoSuchFileException)) {
           throw e.getCause();
         }
@@ -69,39 +71,38 @@ final class DataFolderCheck {
     return Optional.empty();
   }
 
-  /** The sentence for a folder that cannot be read or written. */
-  static String unusable(Settings settings, String reason) {
+  static String notWritableMessage(Settings settings, String reason) {
     return "JUSTONCE_DATA_DIR is '%s', but must be a folder that this account can write to (%s)"
         .formatted(settings.dataFolder(), reason);
   }
 
-  /** All in the folder that forbids a start with these settings. Writes nothing. */
-  static List<String> faults(Settings settings) throws IOException {
+  /** Returns the errors in the folder's content: database kind, {@code wlp} and configuration. */
+  static List<String> errors(Settings settings) throws IOException {
     Path root = settings.dataFolder();
-    List<String> faults = new ArrayList<>();
-    otherDatabase(settings).ifPresent(faults::add);
-    foreignServer(root).ifPresent(faults::add);
-    for (Path file : DataFolder.ownConfiguration(root)) {
-      brokenXml(file).ifPresent(faults::add);
+    List<String> errors = new ArrayList<>();
+    changedDatabaseError(settings).ifPresent(errors::add);
+    foreignLibertyError(root).ifPresent(errors::add);
+    for (Path file : DataFolder.operatorConfiguration(root)) {
+      malformedXmlError(file).ifPresent(errors::add);
     }
-    return faults;
+    return errors;
   }
 
-  /** A forgotten variable would open an empty database, in which every key is new. */
-  private static Optional<String> otherDatabase(Settings settings) throws IOException {
+  /** A forgotten variable would open an empty database, in which every idempotency key is new. */
+  private static Optional<String> changedDatabaseError(Settings settings) throws IOException {
     String kind = settings.databaseKind();
-    return DataFolder.read(DataFolder.kindFile(settings.dataFolder()))
-        .filter(before -> !before.equals(kind) && settings.get("db.kind").isEmpty())
+    return DataFolder.read(DataFolder.databaseKindFile(settings.dataFolder()))
+        .filter(previousKind -> !previousKind.equals(kind) && settings.get("db.kind").isEmpty())
         .map(
-            before ->
+            previousKind ->
                 ("the JUSTONCE_DB settings choose %1$s, but '%2$s' was last used with %3$s. Set them as"
                         + " before, or set JUSTONCE_DB_KIND=%1$s to go on without the orders in %3$s")
-                    .formatted(kind, settings.dataFolder(), before));
+                    .formatted(kind, settings.dataFolder(), previousKind));
   }
 
-  static Optional<String> foreignServer(Path root) {
-    return Files.exists(root.resolve(DataFolder.UNPACKED))
-            && !Files.exists(root.resolve(DataFolder.STAMP))
+  static Optional<String> foreignLibertyError(Path root) {
+    return Files.exists(root.resolve(DataFolder.LIBERTY_FOLDER))
+            && !Files.exists(root.resolve(DataFolder.STAMP_FILE))
         ? Optional.of(
             "JUSTONCE_DATA_DIR is '"
                 + root
@@ -109,8 +110,8 @@ final class DataFolderCheck {
         : Optional.empty();
   }
 
-  /** Open Liberty would start without a file that it cannot read. */
-  private static Optional<String> brokenXml(Path file) {
+  /** Open Liberty would skip a configuration file that it cannot parse, and start anyway. */
+  private static Optional<String> malformedXmlError(Path file) {
     XMLInputFactory parsers = XMLInputFactory.newDefaultFactory();
     parsers.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     try (InputStream in = Files.newInputStream(file)) {

@@ -5,7 +5,7 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Runs the server until it is told to stop. A start that fails says why in its last line. */
+/** The main class of the executable jar. If the start fails, the last line of output says why. */
 public final class Launcher {
 
   private static final String USAGE =
@@ -28,15 +28,14 @@ public final class Launcher {
   private Launcher() {}
 
   /**
-   * Ends with 78 for wrong settings, with 1 when the server does not start otherwise, and else with
-   * the server's status.
+   * Exits with 78 for wrong settings, 1 for another failure to start, or the server's exit status.
    */
   public static void main(String[] arguments) throws InterruptedException, URISyntaxException {
     String command = String.join(" ", arguments);
     Path jar = Path.of(Launcher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     try {
       Settings settings = Settings.of(System.getenv(), System.getProperties());
-      SettingRules.unknown(settings)
+      SettingRules.unknownVariables(settings)
           .forEach(name -> System.err.println("Justonce does not know the setting " + name));
       switch (command) {
         case "" -> System.exit(run(jar, settings));
@@ -59,7 +58,7 @@ public final class Launcher {
     } catch (StartFailure e) {
       System.err.println(
           "Justonce did not " + (command.isEmpty() ? "start: " : "migrate: ") + e.getMessage());
-      System.exit(e.status());
+      System.exit(e.exitStatus());
     }
   }
 
@@ -67,23 +66,23 @@ public final class Launcher {
 
     StartCheck.require(settings);
     try (DataFolder folder = DataFolder.open(settings)) {
-      String ready = ready(settings, folder);
+      String readyMessage = readyMessage(settings, folder);
       folder.unpack(jar);
       System.err.println(NAME + " is starting");
       ServerProcess server = ServerProcess.start(jar, folder, settings, System.out);
       if (server.awaitStart()) {
-        folder.noteDatabase();
-        folder.closeStores();
-        System.err.println(ready);
+        folder.recordDatabaseKind();
+        folder.restrictStorePermissions();
+        System.err.println(readyMessage);
       }
-      return server.awaitEnd();
+      return server.awaitExit();
     } catch (IOException e) {
-      throw new StartFailure(DataFolderCheck.unusable(settings, e.toString()));
+      throw new StartFailure(DataFolderCheck.notWritableMessage(settings, e.toString()));
     }
   }
 
-  private static String ready(Settings settings, DataFolder folder) {
-    String ready =
+  private static String readyMessage(Settings settings, DataFolder folder) {
+    String readyMessage =
         "Justonce is ready at %s; database: %s, broker: %s, data and logs: %s"
             .formatted(
                 settings.address(),
@@ -94,7 +93,7 @@ public final class Launcher {
             && settings.get("oidc.issuer").isEmpty()
             && settings.get("bootstrap.ops-key").isEmpty()
             && settings.get("dev-data").filter(Boolean::parseBoolean).isEmpty()
-        ? ready + ". A new database lets nobody in: start with JUSTONCE_BOOTSTRAP_OPS_KEY"
-        : ready;
+        ? readyMessage + ". A new database lets nobody in: start with JUSTONCE_BOOTSTRAP_OPS_KEY"
+        : readyMessage;
   }
 }

@@ -16,28 +16,28 @@ import java.util.List;
  */
 final class Migration {
 
-  private static final String OF_SERVER =
+  private static final String SERVER_JAR_ENTRIES =
       "wlp/dev/api/.*\\.jar|.*/lib/jdbc/postgres.*\\.jar|.*/apps/justonce\\.war";
-  private static final String OF_APPLICATION = "WEB-INF/(classes/.*|lib/(flyway|jackson).*)";
+  private static final String WAR_ENTRIES = "WEB-INF/(classes/.*|lib/(flyway|jackson).*)";
 
   private Migration() {}
 
-  /** Returns what to print. */
+  /** Migrates the database, or only generates the SQL, and returns the text to print. */
   static String run(Path jar, Settings settings, boolean printsSql) throws StartFailure {
-    List<String> faults = SettingRules.faults(settings);
+    List<String> errors = SettingRules.errors(settings);
     if (settings.get("db.kind").filter("derby"::equals).isPresent()) {
-      faults.add("it is for PostgreSQL; Derby is upgraded at each start");
-    } else if (faults.isEmpty() && settings.get("db.password").isEmpty()) {
-      faults.add("JUSTONCE_DB_PASSWORD is not set, but must be the password for PostgreSQL");
+      errors.add("it is for PostgreSQL; Derby is upgraded at each start");
+    } else if (errors.isEmpty() && settings.get("db.password").isEmpty()) {
+      errors.add("JUSTONCE_DB_PASSWORD is not set, but must be the password for PostgreSQL");
     }
-    if (!faults.isEmpty()) {
-      throw StartFailure.ofSettings(faults);
+    if (!errors.isEmpty()) {
+      throw StartFailure.ofSettings(errors);
     }
     try {
       Path folder = Files.createTempDirectory("justonce-migrate");
-      try (URLClassLoader application = new URLClassLoader(unpack(jar, folder))) {
-        Thread.currentThread().setContextClassLoader(application);
-        return runIn(application, settings, printsSql);
+      try (URLClassLoader classLoader = new URLClassLoader(unpack(jar, folder))) {
+        Thread.currentThread().setContextClassLoader(classLoader);
+        return runIn(classLoader, settings, printsSql);
       } finally {
         DataFolder.delete(folder);
       }
@@ -47,12 +47,12 @@ final class Migration {
     }
   }
 
-  /** A failure is read here, while its classes can still be loaded. */
-  private static String runIn(ClassLoader application, Settings settings, boolean printsSql)
+  /** Reads the message of a failure here, while the class loader is still open. */
+  private static String runIn(ClassLoader classLoader, Settings settings, boolean printsSql)
       throws ReflectiveOperationException, StartFailure {
     try {
       return (String)
-          application
+          classLoader
               .loadClass("org.justonce.application.schema.MigrateCommand")
               .getMethod("run", String.class, String.class, String.class, boolean.class)
               .invoke(
@@ -66,7 +66,7 @@ final class Migration {
     }
   }
 
-  /** With the defaults of liberty/db-postgres.xml. */
+  /** Builds the JDBC URL, with the same defaults as liberty/db-postgres.xml. */
   private static String url(Settings settings) {
     return "jdbc:postgresql://%s:%s/%s?ApplicationName=justonce&targetServerType=primary&sslmode=%s%s"
         .formatted(
@@ -81,10 +81,10 @@ final class Migration {
   }
 
   private static URL[] unpack(Path jar, Path folder) throws IOException {
-    List<Path> files = new ArrayList<>(DataFolder.extract(jar, OF_SERVER, folder));
+    List<Path> files = new ArrayList<>(DataFolder.extract(jar, SERVER_JAR_ENTRIES, folder));
     files.addAll(
         DataFolder.extract(
-            folder.resolve("wlp/usr/servers/justonce/apps/justonce.war"), OF_APPLICATION, folder));
+            folder.resolve("wlp/usr/servers/justonce/apps/justonce.war"), WAR_ENTRIES, folder));
     List<URL> classPath =
         new ArrayList<>(List.of(folder.resolve("WEB-INF/classes").toUri().toURL()));
     for (Path file : files) {

@@ -14,19 +14,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Open Liberty in a JVM of its own, since it needs options that {@code java -jar} does not give. It
- * ends with this process.
+ * Runs Open Liberty in a child JVM, since it needs JVM options that {@code java -jar} does not set.
+ * The child ends when the launcher does.
  */
 final class ServerProcess {
 
-  /** Longer than Open Liberty lets requests end, and the application its own work. */
-  private static final int STOP_SECONDS = 60;
+  /** Exceeds the time that Open Liberty and the application take to finish their running work. */
+  private static final int STOP_TIMEOUT_SECONDS = 60;
 
   private final Process process;
   private final BufferedReader lines;
   private final PrintStream out;
   private final Path logs;
-  private volatile boolean isToldToStop;
+  private volatile boolean stopRequested;
 
   private ServerProcess(Process process, PrintStream out, Path logs) {
     this.process = process;
@@ -35,9 +35,7 @@ final class ServerProcess {
     this.logs = logs;
   }
 
-  /**
-   * Starts it, and does not wait. Secrets go by its environment, which other accounts cannot read.
-   */
+  /** Starts the server without waiting. Secrets go in its environment, hidden from other users. */
   static ServerProcess start(Path jar, DataFolder folder, Settings settings, PrintStream out)
       throws IOException {
     ProcessBuilder builder =
@@ -51,18 +49,19 @@ final class ServerProcess {
             name ->
                 Settings.isSetting(name)
                     || name.matches("WLP_(USER_DIR|OUTPUT_DIR|LOGGING_CONSOLE_LOGLEVEL)"));
-    environment.putAll(settings.forServer());
-    OptionalParts.choose(folder.server(), settings, environment);
-    // the C library would keep much freed memory for each of hundreds of threads
+    environment.putAll(settings.serverEnvironment());
+    OptionalFeatures.configure(folder.server(), settings, environment);
+    // Otherwise glibc would retain much freed memory for the hundreds of threads.
     environment.putIfAbsent("MALLOC_ARENA_MAX", "2");
     environment.put("LOG_DIR", folder.logs().toString());
     environment.put("keystore_password", folder.keystorePassword());
     ServerProcess server = new ServerProcess(builder.start(), out, folder.logs());
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> server.stop(settings.drain())));
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> server.drainAndStop(settings.drainTime())));
     return server;
   }
 
-  /** As Open Liberty's own script makes it, which needs a shell. */
+  /** Builds the same command as Open Liberty's start script, which would need a shell. */
   private static List<String> command(Path jar, DataFolder folder, Settings settings)
       throws IOException {
     Path tools = folder.liberty().resolve("bin/tools");
@@ -75,7 +74,7 @@ final class ServerProcess {
     command.addAll(options(folder.liberty().resolve("lib/platform/java/java9.options")));
     command.addAll(options(folder.server().resolve("jvm.options")));
     if (System.getProperty("os.name").equals("Linux")) {
-      // it knows all of these, so an unknown one is a mistake in JVM_ARGS
+      // On Linux the JVM knows all options above, so an unknown one is a mistake in JVM_ARGS.
       command.add("-XX:-IgnoreUnrecognizedVMOptions");
     }
     Pattern.compile("\\S+")
@@ -85,7 +84,8 @@ final class ServerProcess {
     command.add("-Djustonce.http.kind=" + settings.httpKind());
     command.add("-Djustonce.db.kind=" + settings.databaseKind());
     command.add("-Djustonce.broker.kind=" + settings.brokerKind());
-    command.addAll(List.of("-jar", tools.resolve("ws-server.jar").toString(), DataFolder.SERVER));
+    command.addAll(
+        List.of("-jar", tools.resolve("ws-server.jar").toString(), DataFolder.SERVER_NAME));
     return command;
   }
 
@@ -97,62 +97,64 @@ final class ServerProcess {
   }
 
   /**
-   * Shows what the server says until the application serves.
+   * Prints the server's output until the application has started.
    *
-   * @return false when it was told to stop before that
-   * @throws StartFailure when it does not start; it has ended then
+   * @return false if a stop was requested before that
+   * @throws StartFailure if the start fails; the process has exited by then
    */
   boolean awaitStart() throws IOException, StartFailure {
     StartLog log = new StartLog();
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       boolean hadFailed = log.hasFailed();
-      if (log.take(line)) {
-        show(line);
+      if (log.accept(line)) {
+        print(line);
       }
       if (log.hasStarted()) {
-        return !isToldToStop;
+        return !stopRequested;
       }
       if (log.hasFailed() && !hadFailed) {
-        new Thread(this::end).start();
+        new Thread(this::terminate).start();
       }
     }
-    if (isToldToStop) {
+    if (stopRequested) {
       return false;
     }
     throw new StartFailure(log.reason() + " (more in " + logs.resolve("messages.log") + ")");
   }
 
-  /** Shows what the server says until it has ended, and gives its status. */
-  int awaitEnd() throws InterruptedException {
-    lines.lines().forEach(this::show);
+  /** Prints the server's output until it exits, and returns its exit status. */
+  int awaitExit() throws InterruptedException {
+    lines.lines().forEach(this::print);
     return process.waitFor();
   }
 
-  /** In UTF-8 whatever the locale, which a service often lacks. */
-  private void show(String line) {
+  /** Prints in UTF-8, because a system service often has no locale. */
+  private void print(String line) {
     out.writeBytes((line + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));
     out.flush();
   }
 
-  private void stop(Duration drain) {
-    isToldToStop = true;
+  private void drainAndStop(Duration drainTime) {
+    stopRequested = true;
     try {
       process.getOutputStream().write(1);
       process.getOutputStream().flush();
-      process.waitFor(drain.toMillis(), TimeUnit.MILLISECONDS);
+      process.waitFor(drainTime.toMillis(), TimeUnit.MILLISECONDS);
     } catch (IOException e) {
-      // it has ended already
+      // The server has already exited.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    end();
+    terminate();
   }
 
-  /** By its handle, which leaves its streams open for its last words. */
-  private void end() {
+  /**
+   * Uses the process handle, because {@link Process#destroy} would cut off the remaining output.
+   */
+  private void terminate() {
     process.toHandle().destroy();
     try {
-      if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.toHandle().destroyForcibly();
       }
     } catch (InterruptedException e) {

@@ -6,42 +6,46 @@ import java.util.Optional;
 import org.justonce.setting.Rule;
 import org.justonce.setting.Setting;
 
-/** Checks what the operator has set, so that all wrong values are named before a server starts. */
+/** Validates the operator's settings, so that all wrong values are reported before the start. */
 final class SettingRules {
 
   private SettingRules() {}
 
-  private static Optional<Rule> of(String variable) {
+  private static Optional<Rule> ruleOf(String variable) {
     return Setting.ofVariable(variable).map(Setting::rule);
   }
 
-  static boolean knows(String variable) {
-    return of(variable).isPresent();
+  static boolean isKnown(String variable) {
+    return ruleOf(variable).isPresent();
   }
 
-  /** One sentence for each setting whose value is not allowed. */
-  static List<String> faults(Settings settings) {
-    List<String> faults = new ArrayList<>(settings.faults());
+  /** Returns an error message for each invalid setting. */
+  static List<String> errors(Settings settings) {
+    List<String> errors = new ArrayList<>(settings.errors());
     settings
-        .given()
+        .variables()
         .forEach(
             (variable, value) ->
-                of(variable).flatMap(rule -> fault(rule, variable, value)).ifPresent(faults::add));
-    return faults;
+                ruleOf(variable)
+                    .flatMap(rule -> validate(rule, variable, value))
+                    .ifPresent(errors::add));
+    return errors;
   }
 
-  /** A file from Windows leaves an unseen character in each value, also in passwords and paths. */
-  private static Optional<String> fault(Rule rule, String variable, String value) {
+  /** An environment file with Windows line ends adds an invisible character to each value. */
+  private static Optional<String> validate(Rule rule, String variable, String value) {
     return value.endsWith("\r")
         ? Optional.of(variable + " ends with a carriage return, but must have a Unix line end")
         : rule.fault(variable, value);
   }
 
   /**
-   * Probably misspelt. They stop no start, since Kubernetes makes such variables for a service of
-   * this name.
+   * Returns the variables that name no setting, and are probably misspelt. They do not prevent a
+   * start, since Kubernetes defines {@code JUSTONCE_*} variables for a service named justonce.
    */
-  static List<String> unknown(Settings settings) {
-    return settings.given().keySet().stream().filter(variable -> of(variable).isEmpty()).toList();
+  static List<String> unknownVariables(Settings settings) {
+    return settings.variables().keySet().stream()
+        .filter(variable -> ruleOf(variable).isEmpty())
+        .toList();
   }
 }

@@ -18,82 +18,84 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * What the operator has set, and the parts that follow from it. Names are given without {@code
- * justonce.}; an empty value counts as none.
+ * The operator's settings, and the values derived from them. Methods take a setting's name without
+ * {@code justonce.}. An empty value counts as not set.
  */
 final class Settings {
 
   static final String PREFIX = "JUSTONCE_";
-  static final String DATA = "data.dir";
+  static final String DATA_DIR = "data.dir";
 
-  /** The only ones whose empty value means something else than their default. */
+  /** The only settings for which an empty value differs from the default. */
   private static final Set<String> MAY_BE_EMPTY =
       Set.of(variable("outbox.async-factory"), variable("outbox.transacted-factory"));
 
   private final Map<String, String> byVariable = new TreeMap<>();
 
-  private final List<String> faults = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
 
   private Settings() {}
 
   /** Options such as {@code -Djustonce.http.port=} win over the environment. */
   static Settings of(Map<String, String> environment, Properties options) {
     Settings settings = new Settings();
-    environment.forEach(settings::take);
-    options.stringPropertyNames().forEach(name -> settings.take(name, options.getProperty(name)));
+    environment.forEach(settings::putIfSetting);
+    options
+        .stringPropertyNames()
+        .forEach(name -> settings.putIfSetting(name, options.getProperty(name)));
     List.copyOf(settings.byVariable.keySet()).forEach(settings::readIfFile);
     return settings;
   }
 
-  /** Any setting may stand in the file that its variable with {@code _FILE} names. */
+  /** Resolves a variable such as {@code JUSTONCE_DB_PASSWORD_FILE} to the content of its file. */
   private void readIfFile(String variable) {
-    String plain = variable.replaceFirst("_FILE$", "");
-    if (plain.equals(variable) || !SettingRules.knows(plain)) {
+    String baseVariable = variable.replaceFirst("_FILE$", "");
+    if (baseVariable.equals(variable) || !SettingRules.isKnown(baseVariable)) {
       return;
     }
     String file = byVariable.remove(variable);
     try {
       String value = Files.readString(Path.of(file)).replaceFirst("[\\r\\n]+\\z", "");
       if (value.isBlank() || value.contains("\0")) {
-        faults.add(variable + " is '" + file + "', but that file has no text");
-      } else if (byVariable.put(plain, value) != null) {
-        faults.add(plain + " and " + variable + " are both set, but only one may be");
+        errors.add(variable + " is '" + file + "', but that file has no text");
+      } else if (byVariable.put(baseVariable, value) != null) {
+        errors.add(baseVariable + " and " + variable + " are both set, but only one may be");
       }
     } catch (IOException | InvalidPathException e) {
-      faults.add(variable + " is '" + file + "', but must be a readable file in UTF-8");
+      errors.add(variable + " is '" + file + "', but must be a readable file in UTF-8");
     }
   }
 
-  /** Of the files that were named. */
-  List<String> faults() {
-    return faults;
+  /** The errors from reading the files that {@code _FILE} variables name. */
+  List<String> errors() {
+    return errors;
   }
 
   /**
-   * How long a node serves on after it was told to stop. One on Derby has no other to hand over to.
+   * How long a node keeps serving after a stop request. With Derby, no other node can take over.
    */
-  Duration drain() {
+  Duration drainTime() {
     return Duration.parse(
         get("http.drain").orElse(databaseKind().equals("derby") ? "PT0S" : "PT5S"));
   }
 
-  private void take(String name, String value) {
-    if (isSetting(name) && (!value.isBlank() || MAY_BE_EMPTY.contains(inCapitals(name)))) {
-      byVariable.put(inCapitals(name), value);
+  private void putIfSetting(String name, String value) {
+    if (isSetting(name) && (!value.isBlank() || MAY_BE_EMPTY.contains(toVariableName(name)))) {
+      byVariable.put(toVariableName(name), value);
     }
   }
 
-  /** Whether a variable or option is meant for this product. */
+  /** Whether an environment variable or system property has Justonce's prefix. */
   static boolean isSetting(String name) {
-    return inCapitals(name).startsWith(PREFIX);
+    return toVariableName(name).startsWith(PREFIX);
   }
 
   /** The environment variable of a setting. */
   static String variable(String name) {
-    return PREFIX + inCapitals(name);
+    return PREFIX + toVariableName(name);
   }
 
-  private static String inCapitals(String name) {
+  private static String toVariableName(String name) {
     return name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
   }
 
@@ -101,8 +103,8 @@ final class Settings {
     return Optional.ofNullable(byVariable.get(variable(name)));
   }
 
-  /** All that is set, by the names of the variables. */
-  Map<String, String> given() {
+  /** All values that are set, by the name of their environment variable. */
+  Map<String, String> variables() {
     return Collections.unmodifiableMap(byVariable);
   }
 
@@ -149,22 +151,22 @@ final class Settings {
   }
 
   Path dataFolder() {
-    return Path.of(get(DATA).orElse("justonce-data")).toAbsolutePath().normalize();
+    return Path.of(get(DATA_DIR).orElse("justonce-data")).toAbsolutePath().normalize();
   }
 
   /**
-   * The variables for the server, which works in another folder. A broker that nobody else can
-   * reach gets a login that nobody else knows.
+   * The settings for the server process. Paths become absolute, because it has another working
+   * directory. If no broker password is set, the embedded broker gets a random one.
    */
-  Map<String, String> forServer() {
-    Map<String, String> all = new TreeMap<>(byVariable);
-    all.put(variable(DATA), dataFolder().toString());
+  Map<String, String> serverEnvironment() {
+    Map<String, String> environment = new TreeMap<>(byVariable);
+    environment.put(variable(DATA_DIR), dataFolder().toString());
     for (String file : List.of("http.keystore", "db.ssl-root-cert")) {
-      all.computeIfPresent(
+      environment.computeIfPresent(
           variable(file), (name, path) -> Path.of(path).toAbsolutePath().toString());
     }
-    all.putIfAbsent(variable("broker.user"), "justonce");
-    all.putIfAbsent(variable("broker.password"), UUID.randomUUID().toString());
-    return all;
+    environment.putIfAbsent(variable("broker.user"), "justonce");
+    environment.putIfAbsent(variable("broker.password"), UUID.randomUUID().toString());
+    return environment;
   }
 }

@@ -18,107 +18,110 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.setting.Rule;
 
-/** Finds all that would keep the server from starting and can be known without it. */
+/** Checks the preconditions of a start before the server is launched. */
 final class StartCheck {
 
   private final Settings settings;
-  private final List<String> faults;
+  private final List<String> errors;
 
-  /** What may pass without a change of the settings. */
-  private final List<String> obstacles = new ArrayList<>();
+  /** Errors that may go away without a change of the settings, such as a port in use. */
+  private final List<String> temporaryErrors = new ArrayList<>();
 
   private StartCheck(Settings settings) {
     this.settings = settings;
-    this.faults = new ArrayList<>(SettingRules.faults(settings));
+    this.errors = new ArrayList<>(SettingRules.errors(settings));
   }
 
   /**
    * Checks the settings, the files that they name, the data folder, and the ports.
    *
-   * @throws StartFailure with all that is wrong
+   * @throws StartFailure with all errors found
    */
   static void require(Settings settings) throws StartFailure {
     StartCheck check = new StartCheck(settings);
-    check.logins();
-    check.webhookSecrets();
-    check.keystore();
-    check.databaseCertificates();
-    check.dataFolder();
-    check.ports();
-    if (!check.faults.isEmpty()) {
-      check.faults.addAll(check.obstacles);
-      throw StartFailure.ofSettings(check.faults);
+    check.checkCredentials();
+    check.checkWebhookSecrets();
+    check.checkKeystore();
+    check.checkDatabaseCertificates();
+    check.checkDataFolder();
+    check.checkPorts();
+    if (!check.errors.isEmpty()) {
+      check.errors.addAll(check.temporaryErrors);
+      throw StartFailure.ofSettings(check.errors);
     }
-    if (!check.obstacles.isEmpty()) {
-      throw new StartFailure(String.join("; ", check.obstacles));
+    if (!check.temporaryErrors.isEmpty()) {
+      throw new StartFailure(String.join("; ", check.temporaryErrors));
     }
   }
 
-  private void logins() {
+  private void checkCredentials() {
     if (settings.databaseKind().equals("postgres")) {
-      needed("db.password", "the password for PostgreSQL");
+      requireSetting("db.password", "the password for PostgreSQL");
     }
     if (settings.brokerKind().equals("remote") || settings.get("broker.acceptor").isPresent()) {
-      needed("broker.user", "the user at the broker");
-      needed("broker.password", "the password at the broker");
+      requireSetting("broker.user", "the user at the broker");
+      requireSetting("broker.password", "the password at the broker");
     } else if (settings.get("broker.kind").isEmpty()
         && settings.get("broker.password").isPresent()) {
-      // events would go to an embedded broker, which no subscriber can reach
-      needed(
+      // Without a host, events would go to an embedded broker that no subscriber can reach.
+      requireSetting(
           "broker.host",
           "the broker that JUSTONCE_BROKER_PASSWORD is for (or set JUSTONCE_BROKER_KIND=embedded)");
     }
   }
 
-  private Optional<String> needed(String name, String what) {
+  private Optional<String> requireSetting(String name, String requirement) {
     Optional<String> value = settings.get(name);
     if (value.isEmpty()) {
-      faults.add(Settings.variable(name) + " is not set, but must be " + what);
+      errors.add(Settings.variable(name) + " is not set, but must be " + requirement);
     }
     return value;
   }
 
-  /** Of the providers that surely speak our own protocol; another has secrets of its own form. */
-  private void webhookSecrets() {
-    String one = " *whsec_[A-Za-z0-9+/]{32,86}={0,2} *";
+  /** Checks only providers of the generic protocol, since others have their own secret formats. */
+  private void checkWebhookSecrets() {
+    String secretRegex = " *whsec_[A-Za-z0-9+/]{32,86}={0,2} *";
     Rule rule =
-        Rule.matching(one + "(," + one + ")*", "whsec_ and 24 to 64 bytes in base64").secret();
-    Pattern ofProvider = Pattern.compile("JUSTONCE_(PAYMENT_PROVIDERS_\\w+)_WEBHOOK_SECRETS");
+        Rule.matching(
+                secretRegex + "(," + secretRegex + ")*", "whsec_ and 24 to 64 bytes in base64")
+            .secret();
+    Pattern secretsVariable = Pattern.compile("JUSTONCE_(PAYMENT_PROVIDERS_\\w+)_WEBHOOK_SECRETS");
     settings
-        .given()
+        .variables()
         .forEach(
             (variable, value) -> {
-              Matcher provider = ofProvider.matcher(variable);
+              Matcher provider = secretsVariable.matcher(variable);
               if (provider.matches() && isGeneric(provider.group(1))) {
-                rule.fault(variable, value).ifPresent(faults::add);
+                rule.fault(variable, value).ifPresent(errors::add);
               }
             });
   }
 
   private boolean isGeneric(String provider) {
-    boolean hasOnlyAKey =
+    boolean hasApiKeyButNoUrl =
         settings.get(provider + ".url").isEmpty()
             && settings.get(provider + ".api-key").isPresent();
-    return settings.get(provider + ".type").map("generic"::equals).orElse(!hasOnlyAKey);
+    return settings.get(provider + ".type").map("generic"::equals).orElse(!hasApiKeyButNoUrl);
   }
 
-  private void keystore() {
+  private void checkKeystore() {
     if (!settings.hasTls()) {
       return;
     }
-    String what = "a readable PKCS 12 file with the server's certificate and key";
-    Optional<String> file = needed("http.keystore", what);
-    Optional<String> password = needed("http.keystore.password", "the password of the keystore");
+    String requirement = "a readable PKCS 12 file with the server's certificate and key";
+    Optional<String> file = requireSetting("http.keystore", requirement);
+    Optional<String> password =
+        requireSetting("http.keystore.password", "the password of the keystore");
     if (file.isEmpty() || password.isEmpty()) {
       return;
     }
-    String wrongFile = "JUSTONCE_HTTP_KEYSTORE is '" + file.get() + "', but must be " + what;
+    String wrongFile = "JUSTONCE_HTTP_KEYSTORE is '" + file.get() + "', but must be " + requirement;
     try {
       if (!hasKey(Path.of(file.get()), password.get())) {
-        faults.add(wrongFile);
+        errors.add(wrongFile);
       }
     } catch (IOException | GeneralSecurityException e) {
-      faults.add(
+      errors.add(
           e.getCause() instanceof UnrecoverableKeyException
               ? "JUSTONCE_HTTP_KEYSTORE_PASSWORD does not open '" + file.get() + "'"
               : wrongFile);
@@ -139,7 +142,7 @@ final class StartCheck {
     return false;
   }
 
-  private void databaseCertificates() {
+  private void checkDatabaseCertificates() {
     if (settings.databaseKind().equals("postgres")
         && settings.get("db.ssl-mode").orElse("").startsWith("verify-")) {
       Rule readable =
@@ -150,36 +153,40 @@ final class StartCheck {
       settings
           .get("db.ssl-root-cert")
           .flatMap(file -> readable.fault("JUSTONCE_DB_SSL_ROOT_CERT", file))
-          .ifPresent(faults::add);
+          .ifPresent(errors::add);
     }
   }
 
-  /** A folder that cannot be written may be a volume that is not mounted yet. */
-  private void dataFolder() {
-    Optional<String> obstacle = DataFolderCheck.obstacle(settings);
+  /** An unwritable folder is a temporary error, since its volume may not be mounted yet. */
+  private void checkDataFolder() {
+    Optional<String> accessError = DataFolderCheck.accessError(settings);
     try {
-      faults.addAll(DataFolderCheck.faults(settings));
+      errors.addAll(DataFolderCheck.errors(settings));
     } catch (IOException e) {
-      obstacle = obstacle.or(() -> Optional.of(DataFolderCheck.unusable(settings, e.toString())));
+      accessError =
+          accessError.or(
+              () -> Optional.of(DataFolderCheck.notWritableMessage(settings, e.toString())));
     }
-    obstacle.ifPresent(obstacles::add);
+    accessError.ifPresent(temporaryErrors::add);
   }
 
-  private void ports() {
-    listen("JUSTONCE_HTTP_HOST and JUSTONCE_HTTP_PORT say", settings.host(), settings.port());
+  private void checkPorts() {
+    checkPortIsFree(
+        "JUSTONCE_HTTP_HOST and JUSTONCE_HTTP_PORT say", settings.host(), settings.port());
     settings
         .get("http.management.port")
-        .ifPresent(port -> listen("JUSTONCE_HTTP_MANAGEMENT_PORT says", settings.host(), port));
+        .ifPresent(
+            port -> checkPortIsFree("JUSTONCE_HTTP_MANAGEMENT_PORT says", settings.host(), port));
     Matcher acceptor =
         Pattern.compile("tcp://([^?]+):([0-9]+).*")
             .matcher(settings.get("broker.acceptor").orElse(""));
     if (settings.brokerKind().equals("embedded") && acceptor.matches()) {
-      listen("JUSTONCE_BROKER_ACCEPTOR says", acceptor.group(1), acceptor.group(2));
+      checkPortIsFree("JUSTONCE_BROKER_ACCEPTOR says", acceptor.group(1), acceptor.group(2));
     }
   }
 
-  private void listen(String who, String host, String port) {
-    if (Rule.number(1, 65535).fault(who, port).isPresent()) {
+  private void checkPortIsFree(String messagePrefix, String host, String port) {
+    if (Rule.number(1, 65535).fault(messagePrefix, port).isPresent()) {
       return;
     }
     try (ServerSocket socket = new ServerSocket()) {
@@ -187,9 +194,9 @@ final class StartCheck {
           new InetSocketAddress(
               host.equals("*") ? null : InetAddress.getByName(host), Integer.parseInt(port)));
     } catch (IOException e) {
-      obstacles.add(
+      temporaryErrors.add(
           "%s %s:%s, which must be a free port of this machine (%s)"
-              .formatted(who, host, port, e.getMessage()));
+              .formatted(messagePrefix, host, port, e.getMessage()));
     }
   }
 }

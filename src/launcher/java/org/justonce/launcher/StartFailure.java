@@ -2,32 +2,31 @@ package org.justonce.launcher;
 
 import java.util.List;
 
-/** Why the server does not start, in one line for its operator. */
+/** Thrown when the server cannot start. The message is one line for the operator. */
 final class StartFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** A setting is wrong, so another try is of no use: {@code EX_CONFIG} of sysexits.h. */
+  /** The exit status for a wrong setting, where a restart does not help: {@code EX_CONFIG}. */
   static final int WRONG_SETTINGS = 78;
 
-  private final int status;
+  private final int exitStatus;
 
-  private StartFailure(String reason, int status) {
+  private StartFailure(String reason, int exitStatus) {
     super(reason.replaceAll("\\p{Cntrl}+", " "));
-    this.status = status;
+    this.exitStatus = exitStatus;
   }
 
-  /** For a reason that may pass. */
+  /** Creates a failure that may be temporary, with exit status 1. */
   StartFailure(String reason) {
     this(reason, 1);
   }
 
-  /** Names all faults at once. */
-  static StartFailure ofSettings(List<String> faults) {
-    return new StartFailure(String.join("; ", faults), WRONG_SETTINGS);
+  /** Creates a failure that lists all errors in the settings. */
+  static StartFailure ofSettings(List<String> errors) {
+    return new StartFailure(String.join("; ", errors), WRONG_SETTINGS);
   }
 
-  /** With which the process ends. */
-  int status() {
-    return status;
+  int exitStatus() {
+    return exitStatus;
   }
 }

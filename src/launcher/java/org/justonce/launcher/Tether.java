@@ -3,18 +3,18 @@ package org.justonce.launcher;
 import java.io.IOException;
 
 /**
- * An agent in the server's JVM that stops it when the launcher is gone, also by SIGKILL: its
- * standard input ends then. A byte on it says that the node is draining.
+ * A Java agent that stops the server's JVM when its standard input closes, which means that the
+ * launcher has ended, even by SIGKILL. The launcher writes a byte to that input when the node
+ * starts to drain.
  */
 public final class Tether {
 
   private Tether() {}
 
-  /** For the JVM. */
   public static void premain(String arguments) {
-    Thread watch = new Thread(Tether::stopWithTheLauncher, "justonce-tether");
-    watch.setDaemon(true);
-    watch.start();
+    Thread watcher = new Thread(Tether::stopWithTheLauncher, "justonce-tether");
+    watcher.setDaemon(true);
+    watcher.start();
   }
 
   private static void stopWithTheLauncher() {
@@ -23,7 +23,7 @@ public final class Tether {
         System.setProperty("org.justonce.draining", "true");
       }
     } catch (IOException e) {
-      // a broken pipe says the same as its end
+      // A broken pipe also means that the launcher has ended.
     }
     System.exit(1);
   }

@@ -1,5 +1,5 @@
 /**
- * What {@code java -jar justonce-server.jar} runs: checks the settings, unpacks Open Liberty with
- * the application, and runs it. Uses only {@code setting}, and is no part of the archive.
+ * The launcher of {@code justonce-server.jar}. It checks the settings, unpacks Open Liberty with
+ * the application, and runs it. It uses only {@code setting}, and is not in the WAR.
  */
 package org.justonce.launcher;

@@ -8,11 +8,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * What a setting may be.
+ * A validation rule for the value of a setting.
  *
- * @param demand continues "must be"
- * @param test may throw for what it cannot read
- * @param isSecret whether a wrong value must not be shown
+ * @param demand the words after "must be" in an error message, such as "true or false"
+ * @param test accepts valid values; an exception from it also means that the value is invalid
+ * @param isSecret whether error messages must hide the value
  */
 public record Rule(String demand, Predicate<String> test, boolean isSecret) {
 
@@ -21,9 +21,9 @@ public record Rule(String demand, Predicate<String> test, boolean isSecret) {
       " *([0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+)(/[0-9]{1,3})? *";
 
   static final Rule TEXT = matching("(?s).*", "a text");
-  static final Rule TRUTH = oneOf("true", "false");
+  static final Rule BOOLEAN = oneOf("true", "false");
   static final Rule PORT = number(1, 65535);
-  static final Rule POSITIVE = duration("PT0.001S");
+  static final Rule POSITIVE_DURATION = duration("PT0.001S");
   static final Rule RETENTION = duration("PT1S", "P3650D");
   static final Rule HOST = matching("[^\\s/@]+", "a host name or address, not a URL").secret();
   static final Rule URL =
@@ -53,19 +53,19 @@ public record Rule(String demand, Predicate<String> test, boolean isSecret) {
     return new Rule(String.join(" or ", values), List.of(values)::contains, false);
   }
 
-  public static Rule number(long least, long most) {
+  public static Rule number(long min, long max) {
     return new Rule(
-        "a whole number from " + least + " to " + most,
-        text -> Long.parseLong(text) >= least && Long.parseLong(text) <= most,
+        "a whole number from " + min + " to " + max,
+        text -> Long.parseLong(text) >= min && Long.parseLong(text) <= max,
         false);
   }
 
-  static Rule atLeast(int least) {
+  static Rule atLeast(int min) {
     return new Rule(
-        "a whole number, " + least + " or more", text -> Integer.parseInt(text) >= least, false);
+        "a whole number, " + min + " or more", text -> Integer.parseInt(text) >= min, false);
   }
 
-  /** The limits are in ISO 8601, and allowed themselves. */
+  /** Both limits are inclusive, and in ISO 8601. */
   static Rule duration(String shortest, String longest) {
     return new Rule(
         "an ISO 8601 duration from " + shortest + " to " + longest,
@@ -93,14 +93,14 @@ public record Rule(String demand, Predicate<String> test, boolean isSecret) {
     return new Rule(demand, test, true);
   }
 
-  /** Which setting, what it is, and what it must be; empty when the value is right. */
+  /** Returns an error message that names the setting; empty if the value is valid. */
   public Optional<String> fault(String variable, String value) {
     if (allows(value)) {
       return Optional.empty();
     }
-    String is =
+    String actual =
         isSecret ? "has another form (" + value.length() + " characters)" : "is '" + value + "'";
-    return Optional.of(variable + " " + is + ", but must be " + demand);
+    return Optional.of(variable + " " + actual + ", but must be " + demand);
   }
 
   private boolean allows(String value) {

@@ -1,16 +1,16 @@
 package org.justonce.setting;
 
+import static org.justonce.setting.Rule.BOOLEAN;
 import static org.justonce.setting.Rule.HEADER_NAME;
 import static org.justonce.setting.Rule.HEADER_NAMES;
 import static org.justonce.setting.Rule.HOST;
 import static org.justonce.setting.Rule.LIBERTY_DURATION;
 import static org.justonce.setting.Rule.NETWORKS;
 import static org.justonce.setting.Rule.PORT;
-import static org.justonce.setting.Rule.POSITIVE;
+import static org.justonce.setting.Rule.POSITIVE_DURATION;
 import static org.justonce.setting.Rule.RETENTION;
 import static org.justonce.setting.Rule.TEXT;
 import static org.justonce.setting.Rule.TOKEN;
-import static org.justonce.setting.Rule.TRUTH;
 import static org.justonce.setting.Rule.URL;
 import static org.justonce.setting.Rule.ZONE;
 import static org.justonce.setting.Rule.atLeast;
@@ -27,9 +27,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Each setting: its name, its default, and what it may be. The launcher checks by this table, and
- * the application reads by it. The libraries and {@code liberty/*.xml} cannot, and repeat their own
- * defaults; {@code SettingTest} holds them and the manual's tables to it.
+ * The table of all settings, each with its key, default and validation rule. The launcher and the
+ * application use it. The libraries and {@code liberty/*.xml} cannot, and repeat the defaults;
+ * {@code SettingTest} checks that they and the manual agree with this table.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the predicate of a rule has no state
 public enum Setting {
@@ -46,7 +46,7 @@ public enum Setting {
   MAX_REQUEST_BYTES("justonce.http.max-request-bytes", "1048576", atLeast(1)),
   LOGIN_MAX_FAILURES("justonce.login.max-failures", "20", atLeast(1)),
   LOGIN_FAILURE_WINDOW("justonce.login.failure-window", "PT1M", duration("PT1S", "P1D")),
-  LOGIN_KEYS("justonce.login.keys", "true", TRUTH),
+  LOGIN_KEYS("justonce.login.keys", "true", BOOLEAN),
   BOOTSTRAP_OPS_KEY(
       "justonce.bootstrap.ops-key",
       null,
@@ -54,7 +54,7 @@ public enum Setting {
           .secret()),
   NODE_NAME("justonce.node-name", null, TEXT),
   LOG_FORMAT("justonce.log.format", "simple", oneOf("simple", "json")),
-  DEV_DATA("justonce.dev-data", "false", TRUTH),
+  DEV_DATA("justonce.dev-data", "false", BOOLEAN),
   PROXY_URL(
       "justonce.proxy.url",
       null,
@@ -132,28 +132,28 @@ public enum Setting {
   PULL_FACTORY("justonce.messages.pull-factory", null, TEXT),
   INBOX_RETENTION("justonce.messages.inbox-retention", "P30D", RETENTION),
   FAILURE_RETENTION("justonce.messages.failure-retention", "P90D", RETENTION),
-  MESSAGES_PURGE_INTERVAL("justonce.messages.purge-interval", "PT10M", POSITIVE),
+  MESSAGES_PURGE_INTERVAL("justonce.messages.purge-interval", "PT10M", POSITIVE_DURATION),
   MESSAGES_STORE_WAIT("justonce.messages.store-wait", null, duration("PT0S")),
   OUTBOX_TOPIC("justonce.outbox.topic", "justonce.order-events", TEXT),
   DUPLICATE_ID_PROPERTY("justonce.outbox.duplicate-id-property", "_AMQ_DUPL_ID", TEXT),
-  OUTBOX_POLL_INTERVAL("justonce.outbox.poll-interval", "PT1S", POSITIVE),
+  OUTBOX_POLL_INTERVAL("justonce.outbox.poll-interval", "PT1S", POSITIVE_DURATION),
   OUTBOX_CLAIM("justonce.outbox.claim", "PT10S", duration("PT1S")),
   OUTBOX_BATCH("justonce.outbox.batch", "200", atLeast(1)),
   OUTBOX_TRANSACTED_FACTORY("justonce.outbox.transacted-factory", null, TEXT),
   OUTBOX_RETENTION("justonce.outbox.retention", "P7D", RETENTION),
 
-  // accepted, without an effect
+  // obsolete settings, which are accepted and ignored
   OUTBOX_ASYNC_FACTORY("justonce.outbox.async-factory", null, TEXT),
   OUTBOX_SENDERS("justonce.outbox.senders", null, TEXT),
 
   // idempotency keys
   KEY_HEADERS("justonce.idempotency.header-names", "Idempotency-Key", HEADER_NAMES),
-  KEY_REQUIRED("justonce.idempotency.key-required", "false", TRUTH),
+  KEY_REQUIRED("justonce.idempotency.key-required", "false", BOOLEAN),
   REUSED_STATUS("justonce.idempotency.reused-status", "409", oneOf("409", "422")),
   KEY_RETENTION("justonce.idempotency.retention", "PT24H", RETENTION.inWholeSeconds()),
   TOMBSTONES("justonce.idempotency.tombstones", null, RETENTION.inWholeSeconds()),
-  KEEP_REQUESTS("justonce.idempotency.keep-requests", "true", TRUTH),
-  EFFECTS_IN_TRANSACTIONS("justonce.idempotency.effects-in-transactions", "true", TRUTH),
+  KEEP_REQUESTS("justonce.idempotency.keep-requests", "true", BOOLEAN),
+  EFFECTS_IN_TRANSACTIONS("justonce.idempotency.effects-in-transactions", "true", BOOLEAN),
   LEASE("justonce.idempotency.lease", "PT30S", duration("PT3S", "P1D").inWholeSeconds()),
   CLAIM_WAIT("justonce.idempotency.claim-wait", "PT0.1S", duration("PT0.001S", "PT10S")),
   MAX_CONCURRENT("justonce.idempotency.max-concurrent", "18", atLeast(1)),
@@ -182,16 +182,16 @@ public enum Setting {
   ROUTE_AUTH_HEADER(ofRoute(".auth-header"), "Justonce-Client", HEADER_NAME),
   ROUTE_SECRET(ofRoute(".secret"), null, TOKEN),
   ROUTE_TIMEOUT(ofRoute(".timeout"), "PT30S", duration("PT0.001S", "PT10M")),
-  ROUTE_KEY_REQUIRED(ofRoute(".key-required"), "false", TRUTH),
+  ROUTE_KEY_REQUIRED(ofRoute(".key-required"), "false", BOOLEAN),
   ROUTE_MAX_CONCURRENT(ofRoute(".max-concurrent"), "32", atLeast(1)),
-  /** Not 408, which some proxies give when the service is slow. */
+  /** The default omits 408, because some proxies send it while a slow service is still working. */
   ROUTE_HARMLESS_STATUSES(
       ofRoute(".harmless-statuses"),
       "401,403,425,429",
       listOf(" *(none|[45][0-9]{2}) *", "none, or statuses from 400 to 599, separated by commas")),
   ROUTE_FINGERPRINT_HEADERS(ofRoute(".fingerprint-headers"), null, TEXT),
   ROUTE_OPEN_PATHS(ofRoute(".open-paths"), null, TEXT),
-  ROUTE_REPLAY_COOKIES(ofRoute(".replay-cookies"), "false", TRUTH),
+  ROUTE_REPLAY_COOKIES(ofRoute(".replay-cookies"), "false", BOOLEAN),
   ROUTE_MAX_REQUEST_BYTES(ofRoute(".max-request-bytes"), "104857600", atLeast(1)),
   GATEWAY_MAX_STREAMS("justonce.gateway.max-streams", "64", atLeast(1)),
   GATEWAY_STORE("justonce.gateway.store", "database", oneOf("database", "redis")),
@@ -201,7 +201,7 @@ public enum Setting {
       matching("rediss?(-sentinel|-cluster)?://\\S+", "a URL such as redis://127.0.0.1:6379")
           .secret()),
   REDIS_REPLICAS("justonce.gateway.redis.replicas", "0", atLeast(0)),
-  REDIS_CHECK_PERSISTENCE("justonce.gateway.redis.check-persistence", "true", TRUTH),
+  REDIS_CHECK_PERSISTENCE("justonce.gateway.redis.check-persistence", "true", BOOLEAN),
   REDIS_SENTINEL_PASSWORD("justonce.gateway.redis.sentinel-password", null, TEXT),
 
   // webhook endpoints
@@ -212,18 +212,18 @@ public enum Setting {
   ENDPOINTS_MAX_CONCURRENT("justonce.endpoints.max-concurrent", "16", number(2, 256)),
 
   // orders
-  ORDER_RESERVATION("justonce.order.reservation", "PT30M", POSITIVE),
+  ORDER_RESERVATION("justonce.order.reservation", "PT30M", POSITIVE_DURATION),
   ORDER_LONGEST_RESERVATION("justonce.order.longest-reservation", "P14D", duration("PT0S")),
-  ORDER_PAYMENT_TERM("justonce.order.payment-term", "P90D", POSITIVE),
+  ORDER_PAYMENT_TERM("justonce.order.payment-term", "P90D", POSITIVE_DURATION),
   ORDER_SEARCHABLE_METADATA(
       "justonce.order.searchable-metadata",
       "email",
       listOf(" *[^,\\s][^,]{0,63} *", "none, or metadata keys, separated by commas")),
   TIME_ZONE("justonce.time-zone", "UTC", ZONE),
-  ORDER_EXPIRY_INTERVAL("justonce.order.expiry-interval", "PT5S", POSITIVE),
-  ORDER_RECOVERY_HOLD("justonce.order.recovery-hold", "P1D", POSITIVE),
+  ORDER_EXPIRY_INTERVAL("justonce.order.expiry-interval", "PT5S", POSITIVE_DURATION),
+  ORDER_RECOVERY_HOLD("justonce.order.recovery-hold", "P1D", POSITIVE_DURATION),
   HISTORY_RETENTION("justonce.order.history-retention", "P90D", duration("PT1S")),
-  HISTORY_PURGE_INTERVAL("justonce.order.history-purge-interval", "PT10M", POSITIVE),
+  HISTORY_PURGE_INTERVAL("justonce.order.history-purge-interval", "PT10M", POSITIVE_DURATION),
 
   // payment providers
   PROVIDER_TYPE(ofProvider(".type"), null, TEXT),
@@ -232,10 +232,10 @@ public enum Setting {
   PROVIDER_TIMEOUT(
       ofProvider(".timeout"), "PT10S", duration("PT0.001S", Setting.LONGEST_PROVIDER_TIMEOUT)),
   PROVIDER_KEY_LENGTH(ofProvider(".key-length"), "250", number(16, 250)),
-  PROVIDER_KEY_QUOTED(ofProvider(".key-quoted"), "false", TRUTH),
+  PROVIDER_KEY_QUOTED(ofProvider(".key-quoted"), "false", BOOLEAN),
   PROVIDER_KEY_LIFETIME(ofProvider(".key-lifetime"), "PT24H", duration("PT0.001S", "P365D")),
   PROVIDER_WEBHOOK_SECRETS(ofProvider(".webhook-secrets"), null, TEXT),
-  PROVIDER_LOOKUPS(ofProvider(".lookups"), "false", TRUTH),
+  PROVIDER_LOOKUPS(ofProvider(".lookups"), "false", BOOLEAN),
   PROVIDER_POLL_INTERVAL(ofProvider(".poll-interval"), "PT2M", duration("PT0.001S", "P1D")),
   PROVIDER_TENANTS(ofProvider(".tenants"), null, TEXT),
   PROVIDER_ACCOUNT(ofProvider(".account"), null, TEXT),
@@ -243,11 +243,11 @@ public enum Setting {
   WEBHOOK_TOLERANCE("justonce.payment.webhook-tolerance", "PT5M", duration("PT1S", "PT24H")),
   WEBHOOK_MAX_CONCURRENT("justonce.payment.webhook-max-concurrent", "8", atLeast(1));
 
-  /** With the waits for locks before and after it, it stays within the transaction's timeout. */
+  /** Leaves time within the transaction timeout for the lock waits around a provider call. */
   public static final String LONGEST_PROVIDER_TIMEOUT = "PT20S";
 
-  /** In a key, the name of a provider or route. */
-  private static final String PART = "<name>";
+  /** Stands for the name of a provider or route in a key. */
+  private static final String NAME_PLACEHOLDER = "<name>";
 
   private final String key;
   private final String defaultValue;
@@ -259,19 +259,19 @@ public enum Setting {
     this.rule = rule;
   }
 
-  private static String ofProvider(String end) {
-    return "justonce.payment.providers." + PART + end;
+  private static String ofProvider(String suffix) {
+    return "justonce.payment.providers." + NAME_PLACEHOLDER + suffix;
   }
 
-  private static String ofRoute(String end) {
-    return "justonce.gateway.routes." + PART + end;
+  private static String ofRoute(String suffix) {
+    return "justonce.gateway.routes." + NAME_PLACEHOLDER + suffix;
   }
 
   /** The setting that an environment variable names. */
   public static Optional<Setting> ofVariable(String variable) {
     return Stream.of(values())
         .filter(setting -> variable.matches(setting.variablePattern()))
-        // of a route's two, .auth-url is meant rather than .url
+        // The longest key wins: a route's _AUTH_URL variable also matches its .url setting.
         .max(Comparator.comparingInt(setting -> setting.key.length()));
   }
 
@@ -283,12 +283,12 @@ public enum Setting {
     return key;
   }
 
-  /** For the provider or route with this name. */
+  /** The key for the provider or route with this name. */
   public String key(String name) {
-    return key.replace(PART, name);
+    return key.replace(NAME_PLACEHOLDER, name);
   }
 
-  /** Null when there is none, or it depends on other settings. */
+  /** Returns null if there is no default, or if it depends on other settings. */
   public String defaultValue() {
     return defaultValue;
   }
@@ -298,22 +298,22 @@ public enum Setting {
   }
 
   /**
-   * The value, else the default.
+   * Returns the configured value, or else the default.
    *
-   * @throws IllegalArgumentException when it is not allowed; the message names the setting
+   * @throws IllegalArgumentException if the value is invalid; the message names the setting
    */
   public String read(Function<String, Optional<String>> values) {
-    return read(values, PART);
+    return read(values, NAME_PLACEHOLDER);
   }
 
   /** As {@link #read(Function)}, for the provider or route with this name. */
   public String read(Function<String, Optional<String>> values, String name) {
-    String own = key(name);
-    Optional<String> given = values.apply(own).map(String::strip);
-    Optional<String> fault = given.flatMap(value -> rule.fault(own, value));
-    if (fault.isPresent()) {
-      throw new IllegalArgumentException(fault.get());
+    String fullKey = key(name);
+    Optional<String> configuredValue = values.apply(fullKey).map(String::strip);
+    Optional<String> error = configuredValue.flatMap(value -> rule.fault(fullKey, value));
+    if (error.isPresent()) {
+      throw new IllegalArgumentException(error.get());
     }
-    return given.orElse(defaultValue);
+    return configuredValue.orElse(defaultValue);
   }
 }

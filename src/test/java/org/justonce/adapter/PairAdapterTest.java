@@ -25,13 +25,13 @@ class PairAdapterTest {
     adapter.setConnectionParameters("host=" + hosts + ";port=61616;sslEnabled=true");
 
     assertThat(adapter.getProperties().getParsedConnectionParameters())
-        .allMatch(one -> one.get("sslEnabled").equals("true"))
-        .extracting(one -> one.get("host") + " " + one.get("port"))
+        .allMatch(connector -> connector.get("sslEnabled").equals("true"))
+        .extracting(connector -> connector.get("host") + " " + connector.get("port"))
         .containsExactly(connectors.split(", "));
   }
 
   @Test
-  void anEmptyHostIsNamed() {
+  void anEmptyHostIsRejected() {
     assertThatThrownBy(() -> new PairAdapter().setConnectionParameters("host=mq1,;port=1"))
         .hasMessageContaining("justonce.broker.host");
   }

@@ -33,91 +33,97 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the client sends, and what it refuses to send. */
+/** Tests the requests that the client sends, and the arguments that it rejects. */
 @Timeout(60)
 class JustonceClientTest {
 
-  @AutoClose private final Bench bench = new Bench();
+  @AutoClose private final ClientFixture fixture = new ClientFixture();
 
   @ParameterizedTest
   @ValueSource(strings = {"POST", "PUT", "PATCH", "DELETE"})
-  void everyTrySendsTheSameEvenIfTheBodyCanBeReadOnlyOnce(String method) {
-    InputStream once = new ByteArrayInputStream(Bench.BODY.getBytes(UTF_8));
-    bench.server.play(hangUp(), overloaded(), created());
+  void everyAttemptSendsTheSameRequestEvenIfTheBodyCanBeReadOnlyOnce(String method) {
+    InputStream singleUseBody = new ByteArrayInputStream(ClientFixture.BODY.getBytes(UTF_8));
+    fixture.server.play(hangUp(), overloaded(), created());
     HttpRequest request =
-        bench
+        fixture
             .post()
-            .method(method, BodyPublishers.ofInputStream(() -> once))
+            .method(method, BodyPublishers.ofInputStream(() -> singleUseBody))
             .header("X-Two", "a")
             .header("X-Two", "b")
             .build();
-    Outcome outcome = bench.client().build().send(request);
-    assertThat(bench.server.seen())
+    Outcome outcome = fixture.client().build().send(request);
+    assertThat(fixture.server.seen())
         .hasSize(3)
         .allSatisfy(
-            seen -> {
-              assertThat(seen.method()).isEqualTo(method);
-              assertThat(seen.uri()).hasToString("/orders?a=%20b");
-              assertThat(seen.body()).isEqualTo(Bench.BODY);
-              assertThat(seen.headers().get("X-Two")).containsExactly("a", "b");
-              assertThat(seen.headers().get("Idempotency-Key"))
+            received -> {
+              assertThat(received.method()).isEqualTo(method);
+              assertThat(received.uri()).hasToString("/orders?a=%20b");
+              assertThat(received.body()).isEqualTo(ClientFixture.BODY);
+              assertThat(received.headers().get("X-Two")).containsExactly("a", "b");
+              assertThat(received.headers().get("Idempotency-Key"))
                   .containsExactly(outcome.key().orElseThrow());
             });
   }
 
   @Test
   void nothingIsSentIfTheBodyCannotBeRead() {
-    JustonceClient client = bench.client().build();
-    HttpRequest request = bench.post().POST(BodyPublishers.ofInputStream(() -> null)).build();
+    JustonceClient client = fixture.client().build();
+    HttpRequest request = fixture.post().POST(BodyPublishers.ofInputStream(() -> null)).build();
     assertThat(client.send(request).kind()).isEqualTo(Outcome.Kind.NOT_DONE);
     assertThat(client.send(request, "sent-before").kind()).isEqualTo(Outcome.Kind.UNKNOWN);
-    assertThat(bench.server.seen()).isEmpty();
+    assertThat(fixture.server.seen()).isEmpty();
   }
 
   @Test
-  void theDeadlineEndsABodyThatNeverComes() {
-    HttpRequest request = bench.post().POST(BodyPublishers.fromPublisher(subscriber -> {})).build();
-    Outcome outcome = bench.client().deadline(Duration.ofMillis(10)).build().send(request);
+  void theDeadlineEndsTheWaitForTheRequestBody() {
+    HttpRequest request =
+        fixture.post().POST(BodyPublishers.fromPublisher(subscriber -> {})).build();
+    Outcome outcome = fixture.client().deadline(Duration.ofMillis(10)).build().send(request);
     assertThat(outcome.kind()).isEqualTo(Outcome.Kind.NOT_DONE);
     assertThat(outcome.failure()).containsInstanceOf(TimeoutException.class);
   }
 
   @Test
-  void itAsksForNoCompression() {
-    bench.server.play(created());
-    bench.client().build().send(bench.post().header("accept-encoding", "gzip").build());
-    assertThat(bench.server.seen().get(0).headers().get("Accept-Encoding")).isNull();
+  void theClientAsksForNoCompression() {
+    fixture.server.play(created());
+    fixture.client().build().send(fixture.post().header("accept-encoding", "gzip").build());
+    assertThat(fixture.server.seen().get(0).headers().get("Accept-Encoding")).isNull();
   }
 
   @Test
   void theKeyCanHaveAnotherHeader() {
-    bench.server.play(hangUp(), created());
-    JustonceClient client = bench.client().keyHeader("X-Request-ID").build();
-    String made = client.send(bench.post().build()).key().orElseThrow();
-    client.send(bench.post().header("X-Request-ID", "mine").build());
-    assertThat(bench.server.seen())
-        .extracting(seen -> seen.headers().getFirst("X-Request-ID"))
-        .containsExactly(made, made, "mine");
-    assertThat(bench.keys()).containsOnlyNulls();
+    fixture.server.play(hangUp(), created());
+    JustonceClient client = fixture.client().keyHeader("X-Request-ID").build();
+    String generatedKey = client.send(fixture.post().build()).key().orElseThrow();
+    client.send(fixture.post().header("X-Request-ID", "mine").build());
+    assertThat(fixture.server.seen())
+        .extracting(received -> received.headers().getFirst("X-Request-ID"))
+        .containsExactly(generatedKey, generatedKey, "mine");
+    assertThat(fixture.keys()).containsOnlyNulls();
   }
 
   @Test
-  void callsAtTheSameTimeShareNeitherKeyNorDoubt() throws Exception {
+  void concurrentCallsHaveIndependentKeysAndOutcomes() throws Exception {
     int callers = 8;
-    Set<String> known = ConcurrentHashMap.newKeySet();
-    bench.server.play(
+    Set<String> receivedKeys = ConcurrentHashMap.newKeySet();
+    fixture.server.play(
         (request, exchange) -> {
-          boolean first = known.add(request.key());
-          boolean loses = Integer.parseInt(request.body()) % 2 == 0;
-          (first ? (loses ? hangUp() : overloaded()) : answer(403, "text/plain", request.key()))
+          boolean first = receivedKeys.add(request.key());
+          boolean losesResponse = Integer.parseInt(request.body()) % 2 == 0;
+          (first
+                  ? (losesResponse ? hangUp() : overloaded())
+                  : answer(403, "text/plain", request.key()))
               .answer(request, exchange);
         });
-    CyclicBarrier allPause = new CyclicBarrier(callers);
+    CyclicBarrier allInBackoff = new CyclicBarrier(callers);
     JustonceClient client =
-        bench.client().time(() -> bench.now, pause -> meet(allPause), () -> 1).build();
+        fixture
+            .client()
+            .time(() -> fixture.now, pause -> awaitBarrier(allInBackoff), () -> 1)
+            .build();
     List<Callable<Outcome>> calls = new ArrayList<>();
     for (int i = 0; i < callers; i++) {
-      HttpRequest request = bench.post().POST(BodyPublishers.ofString(String.valueOf(i))).build();
+      HttpRequest request = fixture.post().POST(BodyPublishers.ofString(String.valueOf(i))).build();
       calls.add(() -> client.send(request));
     }
     ExecutorService threads = Executors.newFixedThreadPool(callers);
@@ -132,10 +138,10 @@ class JustonceClientTest {
     } finally {
       threads.shutdownNow();
     }
-    assertThat(known).hasSize(callers);
+    assertThat(receivedKeys).hasSize(callers);
   }
 
-  private static void meet(CyclicBarrier barrier) throws InterruptedException {
+  private static void awaitBarrier(CyclicBarrier barrier) throws InterruptedException {
     try {
       barrier.await();
     } catch (BrokenBarrierException e) {
@@ -144,28 +150,29 @@ class JustonceClientTest {
   }
 
   @Test
-  void aKeyThatTheServerWouldNotTakeIsNotSent() {
-    JustonceClient client = bench.client().build();
-    HttpRequest request = bench.post().build();
+  void anInvalidKeyIsNotSent() {
+    JustonceClient client = fixture.client().build();
+    HttpRequest request = fixture.post().build();
     for (String key : List.of("", "a b", "a,b", "a;b", "a\"b", "ä", "k".repeat(256))) {
       assertThatIllegalArgumentException().isThrownBy(() -> client.send(request, key));
       assertThatIllegalArgumentException().isThrownBy(() -> client.sendFirst(request, key));
     }
-    HttpRequest.Builder keyed = bench.post().header("Idempotency-Key", "one");
-    assertThatIllegalArgumentException().isThrownBy(() -> client.send(keyed.build(), "two"));
+    HttpRequest.Builder requestWithKey = fixture.post().header("Idempotency-Key", "one");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> client.send(keyed.header("Idempotency-Key", "two").build()));
-    assertThat(bench.server.seen()).isEmpty();
-    bench.server.play(created());
+        .isThrownBy(() -> client.send(requestWithKey.build(), "two"));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> client.send(requestWithKey.header("Idempotency-Key", "two").build()));
+    assertThat(fixture.server.seen()).isEmpty();
+    fixture.server.play(created());
     assertThat(client.send(request, "k".repeat(255)).kind()).isEqualTo(Outcome.Kind.DONE);
   }
 
   @Test
-  void wrongSettingsAreRefused() {
+  void invalidSettingsAreRejected() {
     JustonceClient.Builder builder = JustonceClient.builder();
-    HttpClient following =
+    HttpClient redirectingClient =
         HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
-    assertThatIllegalArgumentException().isThrownBy(() -> builder.http(following));
+    assertThatIllegalArgumentException().isThrownBy(() -> builder.http(redirectingClient));
     assertThatIllegalArgumentException().isThrownBy(() -> builder.deadline(Duration.ZERO));
     assertThatIllegalArgumentException().isThrownBy(() -> builder.tryTimeout(Duration.ofHours(25)));
     assertThatIllegalArgumentException()

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.client.Outcome.Kind;
 import org.justonce.client.ScriptedServer.Step;
 
-/** What the client says after a series of answers, and how often it tries. */
+/** Tests the outcome and the number of attempts for each sequence of responses. */
 class OutcomeTest {
 
   private static final Map<String, Step> STEPS =
@@ -72,17 +72,17 @@ class OutcomeTest {
           Map.entry("page-502", page(502)),
           Map.entry("cut-problem", answer(503, "application/problem+json", "{\"code\":\"busy\"")));
 
-  @AutoClose private final Bench bench = new Bench();
+  @AutoClose private final ClientFixture fixture = new ClientFixture();
 
   private static Step[] script(String names) {
     return Arrays.stream(names.split(" ", -1)).map(STEPS::get).toArray(Step[]::new);
   }
 
-  private void assertEnds(String answers, Kind kind, int tries) {
-    Outcome outcome = bench.send(script(answers));
+  private void assertOutcome(String responses, Kind kind, int attempts) {
+    Outcome outcome = fixture.send(script(responses));
     assertThat(outcome.kind()).isEqualTo(kind);
-    assertThat(outcome.tries()).isEqualTo(tries);
-    assertThat(bench.keys()).hasSize(tries).containsOnly(outcome.key().orElseThrow());
+    assertThat(outcome.tries()).isEqualTo(attempts);
+    assertThat(fixture.keys()).hasSize(attempts).containsOnly(outcome.key().orElseThrow());
   }
 
   @ParameterizedTest
@@ -94,8 +94,8 @@ class OutcomeTest {
     "page-404 page-429 created, 3",
     "page-303 replayed-303, 2"
   })
-  void aSuccessSettlesEverything(String answers, int tries) {
-    assertEnds(answers, DONE, tries);
+  void aSuccessIsDoneWhateverCameBefore(String responses, int attempts) {
+    assertOutcome(responses, DONE, attempts);
   }
 
   @ParameterizedTest
@@ -111,20 +111,20 @@ class OutcomeTest {
     "page-404 replayed-404, 2",
     "replayed-later, 1"
   })
-  void aRefusalEndsTheCallAndNoNewKeyIsSent(String answers, int tries) {
-    assertEnds(answers, REFUSED, tries);
+  void aRejectionEndsTheCallAndNoNewKeyIsSent(String responses, int attempts) {
+    assertOutcome(responses, REFUSED, attempts);
   }
 
   @ParameterizedTest
   @CsvSource({"lost no-stock", "outcome-unknown no-stock", "running no-stock", "lost replayed-422"})
-  void aStoredRefusalSettlesEarlierTries(String answers) {
-    assertEnds(answers, REFUSED, 2);
+  void aStoredRejectionProvesThatEarlierAttemptsHadNoEffect(String responses) {
+    assertOutcome(responses, REFUSED, 2);
   }
 
   @ParameterizedTest
   @CsvSource({"overloaded", "unreachable", "unchecked", "408", "429", "page-429", "page-404"})
-  void itIsNotDoneIfNoTryCanHaveHadAnEffect(String answer) {
-    assertEnds(answer, NOT_DONE, 4);
+  void theOutcomeIsNotDoneIfNoAttemptCanHaveHadAnEffect(String response) {
+    assertOutcome(response, NOT_DONE, 4);
   }
 
   @ParameterizedTest
@@ -144,33 +144,33 @@ class OutcomeTest {
     "service-failed",
     "service-timeout"
   })
-  void oneTryThatMayHaveArrivedOutweighsLaterOnesThatDidNothing(String answer) {
-    assertEnds(answer + " overloaded 429 page-404", UNKNOWN, 4);
+  void oneAttemptWithAPossibleEffectMakesTheOutcomeUnknown(String response) {
+    assertOutcome(response + " overloaded 429 page-404", UNKNOWN, 4);
   }
 
   @ParameterizedTest
   @CsvSource({"401", "page-413", "reused", "reused-422", "service-422"})
-  void aRefusalThatIsNotTheAnswerOfTheKeySettlesNothing(String answer) {
-    assertEnds("lost " + answer, UNKNOWN, 2);
+  void aRejectionThatIsNotStoredLeavesTheOutcomeUnknown(String response) {
+    assertOutcome("lost " + response, UNKNOWN, 2);
   }
 
   @ParameterizedTest
   @CsvSource({"service-timeout replayed-422", "service-failed no-stock"})
-  void aRefusalDoesNotDisproveThatAServiceActedBefore(String answers) {
-    assertEnds(answers, UNKNOWN, 2);
+  void aRejectionDoesNotDisproveThatAnUpstreamServiceActed(String responses) {
+    assertOutcome(responses, UNKNOWN, 2);
   }
 
   @ParameterizedTest
   @CsvSource({"effect-unknown", "expired", "too-large"})
-  void someAnswersLeaveItUnknownAndForbidARetry(String answer) {
-    assertEnds(answer, UNKNOWN, 1);
+  void someResponsesLeaveTheOutcomeUnknownAndForbidARetry(String response) {
+    assertOutcome(response, UNKNOWN, 1);
   }
 
   @Test
-  void itIsNotDoneIfNoConnectionWasMade() {
-    HttpRequest request = bench.post().build();
-    bench.server.close();
-    Outcome outcome = bench.client().build().send(request);
+  void theOutcomeIsNotDoneIfNoConnectionWasMade() {
+    HttpRequest request = fixture.post().build();
+    fixture.server.close();
+    Outcome outcome = fixture.client().build().send(request);
     assertThat(outcome.kind()).isEqualTo(NOT_DONE);
     assertThat(outcome.tries()).isEqualTo(4);
     assertThat(outcome.failure()).containsInstanceOf(ConnectException.class);
@@ -178,9 +178,9 @@ class OutcomeTest {
   }
 
   @Test
-  void itIsUnknownIfTheServerDiesAfterATryHasArrived() {
-    bench.duringPause = pause -> bench.server.close();
-    Outcome outcome = bench.send(hangUp());
+  void theOutcomeIsUnknownIfTheServerDiesAfterAnAttemptHasArrived() {
+    fixture.duringBackoff = pause -> fixture.server.close();
+    Outcome outcome = fixture.send(hangUp());
     assertThat(outcome.kind()).isEqualTo(UNKNOWN);
     assertThat(outcome.failure()).containsInstanceOf(ConnectException.class);
   }
@@ -190,7 +190,7 @@ class OutcomeTest {
     assertThat(Verdict.ofFailure(new HttpConnectTimeoutException("")).evidence())
         .isEqualTo(Verdict.Evidence.NO_EFFECT);
     assertThat(Verdict.ofFailure(new HttpTimeoutException("")).evidence())
-        .isEqualTo(Verdict.Evidence.DOUBT);
+        .isEqualTo(Verdict.Evidence.POSSIBLE_EFFECT);
   }
 
   @ParameterizedTest
@@ -201,14 +201,14 @@ class OutcomeTest {
     "no-stock, REFUSED, REFUSED",
     "created, DONE, DONE"
   })
-  void aCallersKeyMayHaveBeenSentBefore(String answer, Kind again, Kind first) {
-    bench.server.play(script(answer));
-    JustonceClient client = bench.client().build();
-    assertThat(client.send(bench.post().build(), "mine").kind()).isEqualTo(again);
-    assertThat(client.send(bench.post().header("idempotency-key", "mine").build()).kind())
-        .isEqualTo(again);
-    assertThat(client.sendFirst(bench.post().build(), "mine").kind()).isEqualTo(first);
-    assertThat(bench.keys()).containsOnly("mine");
+  void aCallersKeyMayHaveBeenSentBefore(String response, Kind ifSentBefore, Kind first) {
+    fixture.server.play(script(response));
+    JustonceClient client = fixture.client().build();
+    assertThat(client.send(fixture.post().build(), "mine").kind()).isEqualTo(ifSentBefore);
+    assertThat(client.send(fixture.post().header("idempotency-key", "mine").build()).kind())
+        .isEqualTo(ifSentBefore);
+    assertThat(client.sendFirst(fixture.post().build(), "mine").kind()).isEqualTo(first);
+    assertThat(fixture.keys()).containsOnly("mine");
   }
 
   @ParameterizedTest
@@ -219,25 +219,26 @@ class OutcomeTest {
     "GET, effect-unknown, NOT_DONE, 1",
     "GET, page-404, REFUSED, 1"
   })
-  void aSafeMethodHasNoKeyAndIsNeverUnknown(String method, String answers, Kind kind, int tries) {
-    bench.server.play(script(answers));
+  void aSafeMethodHasNoKeyAndIsNeverUnknown(
+      String method, String responses, Kind kind, int attempts) {
+    fixture.server.play(script(responses));
     Outcome outcome =
-        bench
+        fixture
             .client()
             .build()
-            .send(bench.post().method(method, HttpRequest.BodyPublishers.noBody()).build());
+            .send(fixture.post().method(method, HttpRequest.BodyPublishers.noBody()).build());
     assertThat(outcome.kind()).isEqualTo(kind);
     assertThat(outcome.key()).isEmpty();
-    assertThat(bench.keys()).hasSize(tries).containsOnlyNulls();
+    assertThat(fixture.keys()).hasSize(attempts).containsOnlyNulls();
   }
 
   @Test
-  void itShowsTheLastAnswerAndWhetherItIsAReplay() {
-    Outcome first = bench.send(created());
+  void theOutcomeHasTheLastResponseAndSaysWhetherItIsAReplay() {
+    Outcome first = fixture.send(created());
     assertThat(first.replayed()).isFalse();
     assertThat(first.text()).isEqualTo("{\"id\":\"o-1\"}");
     assertThat(first.problem()).isEmpty();
-    Outcome replay = bench.send(hangUp(), STEPS.get("no-stock").replayed());
+    Outcome replay = fixture.send(hangUp(), STEPS.get("no-stock").replayed());
     assertThat(replay.replayed()).isTrue();
     assertThat(replay.failure()).isEmpty();
     assertThat(replay.problem().flatMap(Problem::keyAction)).contains(Problem.KeyAction.ROTATE);
@@ -253,7 +254,8 @@ class OutcomeTest {
     "doubted-504 replayed-422, UNKNOWN, 2",
     "doubted-422, UNKNOWN, 1"
   })
-  void onlyASuccessSettlesWhatTheGatewayDoubts(String answers, Kind kind, int tries) {
-    assertEnds(answers, kind, tries);
+  void onlyASuccessResolvesAnEffectThatTheGatewayReportsAsUnknown(
+      String responses, Kind kind, int attempts) {
+    assertOutcome(responses, kind, attempts);
   }
 }

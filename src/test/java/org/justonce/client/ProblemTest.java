@@ -11,7 +11,7 @@ import org.justonce.platform.FieldError;
 
 class ProblemTest {
 
-  private static final String WHOLE =
+  private static final String COMPLETE_PROBLEM =
       """
        { "errors" : [{"code":"inner","retryable":true,"text":"}],\\""}, [1, null]],
          "status":422, "code" : "validation-failed", "retryable" : false ,
@@ -19,8 +19,8 @@ class ProblemTest {
          "more":{"keyAction":"reuse"}}""";
 
   @Test
-  void onlyTheMembersAtTheTopCount() {
-    assertThat(Problem.parse(WHOLE))
+  void onlyTopLevelFieldsAreRead() {
+    assertThat(Problem.parse(COMPLETE_PROBLEM))
         .contains(
             new Problem(
                 "validation-failed",
@@ -47,16 +47,16 @@ class ProblemTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[]", "null", "\"none\"", "{\"field\":\"a\"}", "[1, \"a\", [{}], {}]"})
-  void errorsOfAnotherShapeAreNone(String errors) {
+  void errorsOfAnotherShapeAreIgnored(String errors) {
     String json = "{\"errors\":" + errors + ",\"code\":\"busy\",\"retryable\":true}";
 
     assertThat(Problem.parse(json)).contains(new Problem("busy", "", true, Optional.empty()));
   }
 
   @Test
-  void aProblemThatIsCutAnywhereIsNone() {
-    for (int length = 0; length < WHOLE.length(); length++) {
-      assertThat(Problem.parse(WHOLE.substring(0, length))).isEmpty();
+  void aTruncatedProblemIsNotParsed() {
+    for (int length = 0; length < COMPLETE_PROBLEM.length(); length++) {
+      assertThat(Problem.parse(COMPLETE_PROBLEM.substring(0, length))).isEmpty();
     }
   }
 
@@ -73,7 +73,7 @@ class ProblemTest {
         "{\"code\":\"\\u00zz\",\"retryable\":true}",
         "{\"code\":\"busy\",\"retryable\":true} more"
       })
-  void otherTextIsNoProblem(String text) {
+  void otherTextIsNotParsedAsAProblem(String text) {
     assertThat(Problem.parse(text)).isEmpty();
   }
 

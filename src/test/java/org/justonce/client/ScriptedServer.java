@@ -16,7 +16,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A server on loopback that answers each request by the next step. The last step repeats. */
+/**
+ * An HTTP server that handles each request with the next step of a script. The last step repeats.
+ */
 public final class ScriptedServer implements AutoCloseable {
 
   /** A request as it arrived. */
@@ -65,7 +67,7 @@ public final class ScriptedServer implements AutoCloseable {
     server.start();
   }
 
-  /** Forgets what it has seen, and begins with the first of these steps. */
+  /** Forgets the received requests, and starts a new script. */
   public synchronized void play(Step... script) {
     steps = List.of(script);
     seen.clear();
@@ -134,12 +136,12 @@ public final class ScriptedServer implements AutoCloseable {
     return answer(status, "text/html", "<html><h1>Sorry</h1></html>");
   }
 
-  /** Closes the connection without an answer. */
+  /** Closes the connection without a response. */
   public static Step hangUp() {
     return (request, exchange) -> exchange.close();
   }
 
-  /** Says nothing until the server is closed. */
+  /** Sends no response until the server is closed. */
   public static Step silence() {
     return (request, exchange) -> new CountDownLatch(1).await();
   }

@@ -32,61 +32,67 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pauses, timeouts, the deadline and interrupts. */
+/** Tests the client's backoff, timeouts, deadline and handling of interrupts. */
 @Timeout(60)
 class TimingTest {
 
   private static final Duration NEVER = Duration.ofHours(1);
 
-  private final Bench bench = new Bench();
+  private final ClientFixture fixture = new ClientFixture();
 
   @AfterEach
-  void end() {
+  void tearDown() {
     Thread.interrupted();
-    bench.close();
+    fixture.close();
   }
 
   @ParameterizedTest
   @CsvSource({"1, 1000", "0, 500", "0.5, 750"})
-  void pausesDoubleUpToTheLongestAndHaveJitter(double random, long firstMillis) {
-    bench.random = random;
-    bench.server.play(overloaded(), overloaded(), overloaded(), overloaded(), created());
-    bench.client().backoff(ofSeconds(1), ofSeconds(5)).build().send(bench.post().build());
+  void theBackoffDoublesUpToItsMaximumAndHasJitter(double random, long firstMillis) {
+    fixture.random = random;
+    fixture.server.play(overloaded(), overloaded(), overloaded(), overloaded(), created());
+    fixture.client().backoff(ofSeconds(1), ofSeconds(5)).build().send(fixture.post().build());
     Duration first = ofMillis(firstMillis);
-    assertThat(bench.pauses)
+    assertThat(fixture.backoffs)
         .containsExactly(
             first, first.multipliedBy(2), first.multipliedBy(4), first.multipliedBy(5));
   }
 
   @Test
   void theDoublingDoesNotOverflow() {
-    Schedule schedule =
-        new Schedule(
-            NEVER, ofSeconds(1), ofMillis(1), ofSeconds(5), () -> bench.now, pause -> {}, () -> 1);
-    assertThat(schedule.pause(5_000, Duration.ZERO, NEVER)).contains(ofSeconds(5));
+    RetrySchedule schedule =
+        new RetrySchedule(
+            NEVER,
+            ofSeconds(1),
+            ofMillis(1),
+            ofSeconds(5),
+            () -> fixture.now,
+            backoff -> {},
+            () -> 1);
+    assertThat(schedule.backoff(5_000, Duration.ZERO, NEVER)).contains(ofSeconds(5));
   }
 
   @Test
-  void theLastPauseIsCutSoThatTheLastTryHasTime() {
-    bench.server.play(overloaded());
-    bench.client().backoff(ofSeconds(70), ofSeconds(70)).build().send(bench.post().build());
-    assertThat(bench.pauses).containsExactly(ofSeconds(70), ofSeconds(20));
+  void theLastBackoffIsShortenedSoThatTheLastAttemptHasTime() {
+    fixture.server.play(overloaded());
+    fixture.client().backoff(ofSeconds(70), ofSeconds(70)).build().send(fixture.post().build());
+    assertThat(fixture.backoffs).containsExactly(ofSeconds(70), ofSeconds(20));
   }
 
   @Test
   void jitterComesOnTopOfRetryAfter() {
-    Outcome outcome = bench.send(overloaded().with("Retry-After", "7"), created());
+    Outcome outcome = fixture.send(overloaded().with("Retry-After", "7"), created());
     assertThat(outcome.kind()).isEqualTo(DONE);
-    assertThat(bench.pauses).containsExactly(ofSeconds(37));
+    assertThat(fixture.backoffs).containsExactly(ofSeconds(37));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"91", "99999999999999999999999", "Fri, 31 Dec 9999 23:59:59 GMT"})
   void aRetryAfterBeyondTheDeadlineEndsTheCallAtOnce(String value) {
-    Outcome outcome = bench.send(overloaded().with("Retry-After", value), created());
+    Outcome outcome = fixture.send(overloaded().with("Retry-After", value), created());
     assertThat(outcome.kind()).isEqualTo(NOT_DONE);
     assertThat(outcome.retryAfter().orElseThrow()).isGreaterThan(ofSeconds(90));
-    assertThat(bench.pauses).isEmpty();
+    assertThat(fixture.backoffs).isEmpty();
   }
 
   @ParameterizedTest
@@ -104,13 +110,13 @@ class TimingTest {
     HttpHeaders headers =
         HttpHeaders.of(
             Map.of("Retry-After", List.of(value), "Date", List.of(date)), (a, b) -> true);
-    assertThat(RetryAfter.of(headers, bench.now).orElse(null)).isEqualTo(expected);
+    assertThat(RetryAfter.of(headers, fixture.now).orElse(null)).isEqualTo(expected);
   }
 
   @Test
-  void noTryStartsAfterAPauseThatOverranTheDeadline() {
-    bench.duringPause = pause -> bench.now = bench.now.plus(Bench.DEADLINE);
-    Outcome outcome = bench.send(overloaded(), created());
+  void noAttemptStartsAfterABackoffThatOverranTheDeadline() {
+    fixture.duringBackoff = backoff -> fixture.now = fixture.now.plus(ClientFixture.DEADLINE);
+    Outcome outcome = fixture.send(overloaded(), created());
     assertThat(outcome.kind()).isEqualTo(NOT_DONE);
     assertThat(outcome.tries()).isEqualTo(1);
   }
@@ -118,35 +124,35 @@ class TimingTest {
   @ParameterizedTest
   @ValueSource(strings = {"try", "request", "deadline"})
   void eachTimeoutEndsABodyThatStalls(String limit) {
-    bench.server.play(halfAnAnswer(silence()));
+    fixture.server.play(halfAnAnswer(silence()));
     JustonceClient.Builder client =
-        bench.client().deadline(NEVER).tryTimeout(NEVER).backoff(NEVER, NEVER);
-    HttpRequest.Builder request = bench.post();
+        fixture.client().deadline(NEVER).tryTimeout(NEVER).backoff(NEVER, NEVER);
+    HttpRequest.Builder request = fixture.post();
     switch (limit) {
       case "try" -> client.tryTimeout(ofMillis(200));
       case "request" -> request.timeout(ofMillis(200));
       default -> client.deadline(ofMillis(200));
     }
-    bench.duringPause = pause -> bench.now = bench.now.plus(NEVER);
+    fixture.duringBackoff = backoff -> fixture.now = fixture.now.plus(NEVER);
     Outcome outcome = client.build().send(request.build());
     assertThat(outcome.kind()).isEqualTo(UNKNOWN);
     assertThat(outcome.failure()).containsInstanceOf(HttpTimeoutException.class);
   }
 
   @Test
-  void aTryThatTimedOutClosesItsConnection() throws Exception {
+  void anAttemptThatTimedOutClosesItsConnection() throws Exception {
     try (ServerSocket listener =
         new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
       URI uri = URI.create("http://127.0.0.1:" + listener.getLocalPort());
-      bench.duringPause = pause -> bench.now = bench.now.plus(NEVER);
-      JustonceClient client = bench.client().tryTimeout(ofSeconds(8)).build();
+      fixture.duringBackoff = backoff -> fixture.now = fixture.now.plus(NEVER);
+      JustonceClient client = fixture.client().tryTimeout(ofSeconds(8)).build();
       CompletableFuture<Outcome> outcome =
-          CompletableFuture.supplyAsync(() -> client.send(bench.post().uri(uri).build()));
+          CompletableFuture.supplyAsync(() -> client.send(fixture.post().uri(uri).build()));
       listener.setSoTimeout(30_000);
       try (Socket connection = listener.accept()) {
         connection.setSoTimeout(30_000);
         assertThat(new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-            .endsWith(Bench.BODY);
+            .endsWith(ClientFixture.BODY);
       }
       assertThat(outcome.get().kind()).isEqualTo(UNKNOWN);
     }
@@ -154,20 +160,20 @@ class TimingTest {
 
   @Test
   void anInterruptedThreadSendsNothing() {
-    bench.server.play(created());
-    JustonceClient client = bench.client().build();
+    fixture.server.play(created());
+    JustonceClient client = fixture.client().build();
     Thread.currentThread().interrupt();
-    Outcome outcome = client.send(bench.post().build());
+    Outcome outcome = client.send(fixture.post().build());
     assertThat(Thread.interrupted()).isTrue();
     assertThat(outcome.kind()).isEqualTo(NOT_DONE);
     assertThat(outcome.tries()).isZero();
   }
 
   @Test
-  void anInterruptDuringATryLeavesItUnknown() {
+  void anInterruptDuringAnAttemptLeavesTheOutcomeUnknown() {
     Thread caller = Thread.currentThread();
     Outcome outcome =
-        bench.send(
+        fixture.send(
             (request, exchange) -> {
               caller.interrupt();
               silence().answer(request, exchange);
@@ -175,27 +181,31 @@ class TimingTest {
     assertThat(Thread.interrupted()).isTrue();
     assertThat(outcome.kind()).isEqualTo(UNKNOWN);
     assertThat(outcome.failure()).containsInstanceOf(InterruptedException.class);
-    assertThat(bench.keys()).containsExactly(outcome.key().orElseThrow());
-    assertThat(bench.pauses).isEmpty();
+    assertThat(fixture.keys()).containsExactly(outcome.key().orElseThrow());
+    assertThat(fixture.backoffs).isEmpty();
   }
 
   @Test
-  void anInterruptDuringAPauseKeepsWhatIsKnown() {
-    bench.duringPause =
-        pause -> {
+  void anInterruptDuringABackoffReturnsTheOutcomeSoFar() {
+    fixture.duringBackoff =
+        backoff -> {
           throw new InterruptedException();
         };
-    assertThat(bench.send(overloaded(), created()).kind()).isEqualTo(NOT_DONE);
+    assertThat(fixture.send(overloaded(), created()).kind()).isEqualTo(NOT_DONE);
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(bench.send(hangUp(), created()).kind()).isEqualTo(UNKNOWN);
+    assertThat(fixture.send(hangUp(), created()).kind()).isEqualTo(UNKNOWN);
     assertThat(Thread.interrupted()).isTrue();
   }
 
   @Test
   void theListenerIsToldOfEachRetryAndNotOfTheEnd() {
-    List<Outcome.Kind> told = new ArrayList<>();
-    bench.server.play(overloaded(), hangUp());
-    bench.client().onRetry(soFar -> told.add(soFar.kind())).build().send(bench.post().build());
-    assertThat(told).containsExactly(NOT_DONE, UNKNOWN, UNKNOWN);
+    List<Outcome.Kind> reportedKinds = new ArrayList<>();
+    fixture.server.play(overloaded(), hangUp());
+    fixture
+        .client()
+        .onRetry(outcome -> reportedKinds.add(outcome.kind()))
+        .build()
+        .send(fixture.post().build());
+    assertThat(reportedKinds).containsExactly(NOT_DONE, UNKNOWN, UNKNOWN);
   }
 }

@@ -11,11 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.platform.OnPostgres;
 
-/** What the server's configuration says to each new connection. */
+/** Tests the SQL that liberty/db-postgres.xml runs on each new connection. */
 @OnPostgres
 class PostgresSessionTest {
 
-  /** As the server reads them, and as PostgreSQL does. */
+  /** Each row has a duration as it is configured, and as PostgreSQL then shows it. */
   @ParameterizedTest
   @CsvSource({
     "5s, 5s",

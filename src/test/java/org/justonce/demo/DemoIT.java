@@ -18,13 +18,15 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The demo against the shared server. Whichever test comes second runs it again. */
+/**
+ * Runs the demo against the shared server. Two tests run it, which shows that it can be repeated.
+ */
 @ExtendWith(TestBedExtension.class)
 class DemoIT {
 
   private final Site site;
   private final Map<String, String> environment = new HashMap<>();
-  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
   DemoIT(TestBed bed) {
     site = bed.onPostgres();
@@ -35,26 +37,26 @@ class DemoIT {
   }
 
   private int run() {
-    return Demo.run(environment, new PrintStream(printed, true, UTF_8));
+    return Demo.run(environment, new PrintStream(output, true, UTF_8));
   }
 
-  private static List<String> withoutReferences(String output) {
-    return output.lines().map(line -> line.replaceAll("^([A-Z]+)-\\d+ +", "$1 ")).toList();
+  private static List<String> withoutReferences(String text) {
+    return text.lines().map(line -> line.replaceAll("^([A-Z]+)-\\d+ +", "$1 ")).toList();
   }
 
   @Test
-  void theBooksAgreeAndItPrintsWhatTheReadmeShows() throws IOException {
-    assertThat(run()).as(printed.toString(UTF_8)).isEqualTo(Demo.AGREED);
+  void theBooksAgreeAndTheOutputMatchesTheReadme() throws IOException {
+    assertThat(run()).as(output.toString(UTF_8)).isEqualTo(Demo.AGREED);
 
-    assertThat(printed.toString(UTF_8)).contains("The books agree.");
+    assertThat(output.toString(UTF_8)).contains("The books agree.");
     assertThat(withoutReferences(Files.readString(Path.of("README.md"))))
-        .containsSequence(withoutReferences(printed.toString(UTF_8)));
+        .containsSequence(withoutReferences(output.toString(UTF_8)));
   }
 
   @Test
-  void anEffectThatItDidNotAskForMakesItFail() {
-    PrintStream meddling =
-        new PrintStream(printed, true, UTF_8) {
+  void anUnexpectedEffectMakesTheDemoFail() {
+    PrintStream outputThatPlacesAnOrder =
+        new PrintStream(output, true, UTF_8) {
           @Override
           public PrintStream printf(String format, Object... values) {
             if (List.of(values).contains("order by JMS, resent")) {
@@ -64,25 +66,25 @@ class DemoIT {
           }
         };
 
-    assertThat(Demo.run(environment, meddling))
-        .as(printed.toString(UTF_8))
+    assertThat(Demo.run(environment, outputThatPlacesAnOrder))
+        .as(output.toString(UTF_8))
         .isEqualTo(Demo.DISAGREED);
-    assertThat(printed.toString(UTF_8).lines().filter(line -> line.contains("WRONG")))
+    assertThat(output.toString(UTF_8).lines().filter(line -> line.contains("WRONG")))
         .singleElement()
         .asString()
         .matches("units taken from stock +16 +17 +WRONG");
   }
 
   @Test
-  void itSaysWhichPartIsMissing() {
+  void theDemoExplainsWhyItCannotConnect() {
     environment.put("JUSTONCE_BROKER_PASSWORD", "another");
-    assertThat(run()).isEqualTo(Demo.NOT_PLAYED);
+    assertThat(run()).isEqualTo(Demo.ABORTED);
     environment.put("JUSTONCE_HTTP_PORT", environment.get("DEMO_PROVIDER_PORT"));
-    assertThat(run()).isEqualTo(Demo.NOT_PLAYED);
+    assertThat(run()).isEqualTo(Demo.ABORTED);
     environment.put("JUSTONCE_HTTP_PORT", "http");
-    assertThat(run()).isEqualTo(Demo.NOT_PLAYED);
+    assertThat(run()).isEqualTo(Demo.ABORTED);
 
-    assertThat(printed.toString(UTF_8))
+    assertThat(output.toString(UTF_8))
         .containsSubsequence(
             "cannot log in to the broker",
             "Start it with ./mvnw liberty:run",

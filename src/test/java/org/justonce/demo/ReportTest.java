@@ -19,12 +19,14 @@ class ReportTest {
     "API, API, false",
     "EFFECT, DOMAIN, false"
   })
-  void aStepIsRightOnlyWithOneEffectAndTheExpectedLayer(Fate first, Fate second, boolean isRight) {
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    Report report = new Report(new PrintStream(printed, true, UTF_8));
-    report.step("W-1", "order, retried", List.of(first, second), Fate.EFFECT, Fate.API);
+  void aStepIsRightOnlyWithOneEffectAndTheExpectedLayer(
+      Disposition first, Disposition second, boolean isRight) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    Report report = new Report(new PrintStream(output, true, UTF_8));
+    report.printStep(
+        "W-1", "order, retried", List.of(first, second), Disposition.EFFECT, Disposition.API);
 
-    assertThat(report.close(List.of(Books.Figure.count("orders", 1, 1)))).isEqualTo(isRight);
-    assertThat(printed.toString(UTF_8).contains("WRONG")).isNotEqualTo(isRight);
+    assertThat(report.printSummary(List.of(Books.Figure.count("orders", 1, 1)))).isEqualTo(isRight);
+    assertThat(output.toString(UTF_8).contains("WRONG")).isNotEqualTo(isRight);
   }
 }

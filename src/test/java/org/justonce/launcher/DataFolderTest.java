@@ -33,41 +33,41 @@ class DataFolderTest {
   @Test
   void anotherReleaseReplacesTheServerAndNothingElse() throws Exception {
     unpack("wlp/old.jar");
-    Path workedOut = Files.createFile(root.resolve("wlp/workarea"));
+    Path workArea = Files.createFile(root.resolve("wlp/workarea"));
     Path data = Files.createFile(root.resolve("derby"));
     unpack("wlp/old.jar");
-    assertThat(workedOut).exists();
+    assertThat(workArea).exists();
 
     unpack("wlp/new.jar", "other.class");
 
     assertThat(List.of(root.resolve("wlp/new.jar"), data)).allMatch(Files::exists);
-    assertThat(List.of(root.resolve("wlp/old.jar"), root.resolve("other.class"), workedOut))
+    assertThat(List.of(root.resolve("wlp/old.jar"), root.resolve("other.class"), workArea))
         .noneMatch(Files::exists);
   }
 
   @Test
-  void anOpenLibertyThatSomebodyHasInstalledThereStays() throws IOException {
-    Path theirs = Files.createDirectories(root.resolve("wlp/usr"));
+  void aForeignOpenLibertyInstallationIsNotDeleted() throws IOException {
+    Path foreignFolder = Files.createDirectories(root.resolve("wlp/usr"));
     assertThatThrownBy(() -> unpack("wlp/new.jar")).isInstanceOf(StartFailure.class);
-    assertThat(theirs).exists();
+    assertThat(foreignFolder).exists();
   }
 
   @Test
-  void theOperatorsFilesCountForAsLongAsTheyAreThere() throws Exception {
-    Path own =
+  void theOperatorsConfigurationAppliesUntilItIsDeleted() throws Exception {
+    Path operatorFile =
         Files.writeString(
             Files.createDirectory(root.resolve("config")).resolve("proxy.xml"), "<server/>");
-    Path used = root.resolve("wlp/usr/servers/justonce/configDropins/overrides/proxy.xml");
+    Path deployedCopy = root.resolve("wlp/usr/servers/justonce/configDropins/overrides/proxy.xml");
     unpack("wlp/a.jar");
-    assertThat(used).hasContent("<server/>");
+    assertThat(deployedCopy).hasContent("<server/>");
 
-    Files.delete(own);
+    Files.delete(operatorFile);
     unpack("wlp/a.jar");
-    assertThat(used).doesNotExist();
+    assertThat(deployedCopy).doesNotExist();
   }
 
   @Test
-  void noOtherAccountReadsTheServerInAFolderThatIsOpen() throws Exception {
+  void eachStartRestrictsTheServerFolderToItsOwner() throws Exception {
     unpack("wlp/a.jar");
     Files.setPosixFilePermissions(
         root.resolve("wlp"), PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -88,7 +88,7 @@ class DataFolderTest {
 
     try (DataFolder folder =
         DataFolder.open(StartCheckTest.settings("data.dir", root.toString()))) {
-      folder.closeStores();
+      folder.restrictStorePermissions();
     }
 
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(derby)))

@@ -18,7 +18,7 @@ class SettingFilesTest {
   }
 
   @Test
-  void aFileGivesItsTextWithoutTheLineEnd() throws IOException {
+  void aSettingIsReadFromItsFileWithoutTheLineEnd() throws IOException {
     Settings settings =
         StartCheckTest.settings(
             "db.password.file",
@@ -26,7 +26,7 @@ class SettingFilesTest {
             "payment.providers.stripe.api-key.file",
             file("stripe", "sk_1"));
 
-    assertThat(settings.given())
+    assertThat(settings.variables())
         .isEqualTo(
             Map.of(
                 "JUSTONCE_DB_PASSWORD",
@@ -37,7 +37,7 @@ class SettingFilesTest {
   }
 
   @Test
-  void aMissingOrEmptyFileAndTwoValuesStopTheStart() throws IOException {
+  void aMissingFileAnEmptyFileAndASettingGivenTwiceAreErrors() throws IOException {
     Settings settings =
         StartCheckTest.settings(
             "db.password.file",
@@ -49,8 +49,8 @@ class SettingFilesTest {
             "broker.password.file",
             file("broker", "hunter2"));
 
-    assertThat(SettingRules.faults(settings))
+    assertThat(SettingRules.errors(settings))
         .hasSize(3)
-        .allMatch(fault -> fault.contains("_FILE") && !fault.contains("hunter"));
+        .allMatch(error -> error.contains("_FILE") && !error.contains("hunter"));
   }
 }

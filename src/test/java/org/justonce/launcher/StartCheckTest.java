@@ -37,7 +37,8 @@ class StartCheckTest {
     "broker.host, a, plain derby remote",
     "http.keystore, a, tls derby embedded"
   })
-  void thePartsFollowFromWhatIsSet(String name, String value, String kinds) {
+  void theKindsOfHttpDatabaseAndBrokerFollowFromTheSettings(
+      String name, String value, String kinds) {
     Settings settings = settings(name, value);
     assertThat(
             String.join(" ", settings.httpKind(), settings.databaseKind(), settings.brokerKind()))
@@ -49,16 +50,16 @@ class StartCheckTest {
   void anEmptyFactoryReachesTheServerUnlikeOtherEmptySettings(String name) {
     Settings settings = settings(name, "", "outbox.topic", "");
 
-    assertThat(SettingRules.faults(settings)).isEmpty();
-    assertThat(settings.forServer())
+    assertThat(SettingRules.errors(settings)).isEmpty();
+    assertThat(settings.serverEnvironment())
         .containsEntry(Settings.variable(name), "")
         .doesNotContainKey(Settings.variable("outbox.topic"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"5/s", "0", "2.5", "acme", "acme=", "100,", "100;200", "1000000"})
-  void aRateLimitOfAnotherFormIsNamed(String limit) {
-    assertThat(SettingRules.faults(settings("idempotency.rate-limit", limit)))
+  void aMalformedRateLimitIsReported(String limit) {
+    assertThat(SettingRules.errors(settings("idempotency.rate-limit", limit)))
         .singleElement()
         .asString()
         .startsWith("JUSTONCE_IDEMPOTENCY_RATE_LIMIT is '" + limit + "', but must be");
@@ -67,7 +68,7 @@ class StartCheckTest {
   @ParameterizedTest
   @ValueSource(strings = {"100", "acme=500", "100, acme=500,a=b=1", "999999"})
   void aRateLimitIsForAllTenantsOrForNamedOnes(String limit) {
-    assertThat(SettingRules.faults(settings("idempotency.rate-limit", limit))).isEmpty();
+    assertThat(SettingRules.errors(settings("idempotency.rate-limit", limit))).isEmpty();
   }
 
   @Test
@@ -78,7 +79,7 @@ class StartCheckTest {
   }
 
   @Test
-  void allFaultsAreOneLineThatShowsNoSecret() {
+  void allErrorsAreReportedInOneLineWithoutSecrets() {
     Settings settings =
         settings(
             "http.port",
@@ -117,18 +118,18 @@ class StartCheckTest {
   }
 
   @Test
-  void aTakenPortIsWorthAnotherTry() throws IOException {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Settings settings = settings("http.port", String.valueOf(taken.getLocalPort()));
+  void aPortInUseIsATemporaryFailure() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Settings settings = settings("http.port", String.valueOf(socket.getLocalPort()));
       assertThatThrownBy(() -> StartCheck.require(settings))
-          .hasMessageContaining(taken.getLocalPort() + ", which must be a free port")
+          .hasMessageContaining(socket.getLocalPort() + ", which must be a free port")
           .isInstanceOfSatisfying(
-              StartFailure.class, failure -> assertThat(failure.status()).isOne());
+              StartFailure.class, failure -> assertThat(failure.exitStatus()).isOne());
     }
   }
 
-  /** With one wrong setting more, so that no port is tried. */
-  private static AbstractThrowableAssert<?, ?> assertThatStart(String... namesAndValues) {
+  /** Adds an invalid HTTP port, so that the check always fails and binds no port. */
+  private static AbstractThrowableAssert<?, ?> assertThatStartFailure(String... namesAndValues) {
     Settings settings =
         settings(
             Stream.concat(Stream.of("http.port", "x"), Stream.of(namesAndValues))
@@ -138,55 +139,58 @@ class StartCheckTest {
   }
 
   @Test
-  void aFolderThatCannotBeMadeIsNamedWithTheOtherFaults() {
-    assertThatStart("data.dir", "pom.xml/data")
+  void aFolderThatCannotBeCreatedIsReportedWithTheOtherErrors() {
+    assertThatStartFailure("data.dir", "pom.xml/data")
         .hasMessageContainingAll("JUSTONCE_DATA_DIR is '", "pom.xml is no folder");
   }
 
   @Test
-  void dataThatThisAccountCannotWriteIsNamed(@TempDir Path folder) throws IOException {
+  void anUnwritableDataFileIsReported(@TempDir Path folder) throws IOException {
     Path table = Files.createFile(Files.createDirectory(folder.resolve("derby")).resolve("c1.dat"));
     Settings settings = settings("data.dir", folder.toString());
 
-    assertThat(DataFolderCheck.obstacle(settings)).isEmpty();
-    assertThat(DataFolderCheck.obstacle(settings, path -> !path.equals(table)).orElseThrow())
+    assertThat(DataFolderCheck.accessError(settings)).isEmpty();
+    assertThat(DataFolderCheck.accessError(settings, path -> !path.equals(table)).orElseThrow())
         .contains("no permission for " + table);
   }
 
   @Test
-  void allThatIsWrongInTheFolderIsNamedWithTheOtherFaults(@TempDir Path folder) throws IOException {
+  void allErrorsInTheDataFolderAreReportedTogether(@TempDir Path folder) throws IOException {
     Files.writeString(folder.resolve("database-kind"), "postgres");
     Files.createDirectory(folder.resolve("wlp"));
-    Path own = Files.createDirectory(folder.resolve("config")).resolve("proxy.xml");
-    Files.writeString(own, "<server><cut");
+    Path operatorFile = Files.createDirectory(folder.resolve("config")).resolve("proxy.xml");
+    Files.writeString(operatorFile, "<server><cut");
 
-    assertThatStart("data.dir", folder.toString())
-        .hasMessageContainingAll("last used with postgres", "no folder wlp", own + " must be XML");
+    assertThatStartFailure("data.dir", folder.toString())
+        .hasMessageContainingAll(
+            "last used with postgres", "no folder wlp", operatorFile + " must be XML");
   }
 
   @Test
-  void missingCertificatesOfTheDatabaseAreNamed() {
-    assertThatStart("db.password", "a", "db.ssl-mode", "verify-full", "db.ssl-root-cert", "no.pem")
+  void missingDatabaseCertificatesAreReported() {
+    assertThatStartFailure(
+            "db.password", "a", "db.ssl-mode", "verify-full", "db.ssl-root-cert", "no.pem")
         .hasMessageContaining("JUSTONCE_DB_SSL_ROOT_CERT is 'no.pem'");
   }
 
   @Test
-  void aLineEndOfWindowsIsNamedEvenInAPassword() {
-    assertThatStart("db.password", "hush\r")
+  void aWindowsLineEndIsReportedEvenInAPassword() {
+    assertThatStartFailure("db.password", "hush\r")
         .hasMessageContaining("JUSTONCE_DB_PASSWORD ends with a carriage return")
         .hasMessageNotContaining("hush");
   }
 
   @Test
   void aPasswordForABrokerNeedsItsHostUnlessTheEmbeddedOneIsMeant() {
-    assertThatStart("broker.password", "a").hasMessageContaining("JUSTONCE_BROKER_HOST is not set");
-    assertThatStart("broker.password", "a", "broker.kind", "embedded")
+    assertThatStartFailure("broker.password", "a")
+        .hasMessageContaining("JUSTONCE_BROKER_HOST is not set");
+    assertThatStartFailure("broker.password", "a", "broker.kind", "embedded")
         .hasMessageNotContaining("BROKER");
   }
 
   @Test
-  void aMisspeltSettingIsNamed() {
-    assertThat(SettingRules.unknown(settings("db.hots", "a", "db.host", "a")))
+  void aMisspeltSettingIsReported() {
+    assertThat(SettingRules.unknownVariables(settings("db.hots", "a", "db.host", "a")))
         .containsExactly("JUSTONCE_DB_HOTS");
   }
 }

@@ -14,12 +14,12 @@ class StartLogTest {
         "[12/25/26, 1:00:00:000 UTC] 28 a.B E CWOWB2001E: threw: java.lang.IllegalArgumentException: justonce.a: is \"b\"",
         "{\"message\":\"CWOWB2001E: threw: java.lang.IllegalArgumentException: justonce.a: is \\\"b\\\"\\n\\tat a.B\\nCaused by: java.lang.IllegalArgumentException: is\",\"loglevel\":\"ERROR\"}"
       })
-  void theReasonIsWhatTheApplicationHasSaid(String line) {
+  void theReasonIsTheMessageOfTheApplicationsException(String line) {
     StartLog log = new StartLog();
-    log.take(line);
-    assertThat(log.take("\tat a.B.c(B.java:1)")).as("shown").isFalse();
-    log.take("[ERROR   ] CWWKZ0002E: An exception occurred while starting the application");
-    log.take("[AUDIT   ] CWWKF0011I: The justonce server is ready");
+    log.accept(line);
+    assertThat(log.accept("\tat a.B.c(B.java:1)")).as("shown").isFalse();
+    log.accept("[ERROR   ] CWWKZ0002E: An exception occurred while starting the application");
+    log.accept("[AUDIT   ] CWWKF0011I: The justonce server is ready");
 
     assertThat(List.of(log.hasStarted(), log.hasFailed())).containsExactly(false, true);
     assertThat(log.reason()).isEqualTo("justonce.a: is \"b\"");

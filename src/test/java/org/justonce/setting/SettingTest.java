@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.justonce.it.rig.ProductSources;
 
-/** The table of settings, and all that must follow it. */
+/** Tests the table of settings, and that the manual, the libraries and the server agree with it. */
 class SettingTest {
 
-  private static final Set<Setting> UNLISTED =
+  private static final Set<Setting> UNDOCUMENTED =
       Set.of(Setting.OUTBOX_ASYNC_FACTORY, Setting.OUTBOX_SENDERS, Setting.EFFECTS_IN_TRANSACTIONS);
 
   private final Map<String, Setting> byKey =
@@ -34,7 +34,7 @@ class SettingTest {
 
   @ParameterizedTest
   @EnumSource
-  void itsVariableNamesItAndItsDefaultIsAllowed(Setting setting) {
+  void eachSettingIsFoundByItsVariableAndHasAValidDefault(Setting setting) {
     String variable =
         setting.key().replace("<name>", "my-bank").toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
 
@@ -76,9 +76,9 @@ class SettingTest {
         .hasMessageStartingWith(setting.key() + " is '" + wrong + "', but must be ");
   }
 
-  /** A cell may say more behind what the table has. */
+  /** A cell of the manual may have more text after the default or the limits. */
   @Test
-  void theManualHasOneRowForEachWithItsDefaultAndLimits() throws IOException {
+  void theManualListsEachSettingWithItsDefaultAndLimits() throws IOException {
     List<MatchResult> rows =
         find(
             "(?m)^\\| `(justonce[^`]+)`[ ◆]*\\|[^|\\n]*\\|([^|\\n]*)\\|([^|\\n]*)\\|$",
@@ -86,7 +86,7 @@ class SettingTest {
 
     assertThat(rows)
         .extracting(row -> byKey.get(row.group(1)))
-        .containsExactlyInAnyOrderElementsOf(EnumSet.complementOf(EnumSet.copyOf(UNLISTED)));
+        .containsExactlyInAnyOrderElementsOf(EnumSet.complementOf(EnumSet.copyOf(UNDOCUMENTED)));
     assertThat(rows)
         .allSatisfy(
             row -> {
@@ -110,37 +110,39 @@ class SettingTest {
 
   /** The WAR changes some defaults of the libraries in its own properties. */
   @Test
-  void theLibrariesAndTheServerRepeatItsDefaults() throws IOException {
-    List<MatchResult> ofWar =
+  void theLibrariesAndTheServerHaveTheSameDefaults() throws IOException {
+    List<MatchResult> warDefaults =
         find("(?m)^(justonce[^=]+)=(.*)", Path.of("src/main/resources/META-INF"));
-    List<MatchResult> repeated = new ArrayList<>();
+    List<MatchResult> defaults = new ArrayList<>();
     for (Path folder : ProductSources.JAVA_FOLDERS) {
-      repeated.addAll(find("name = \"(justonce[^\"]+)\",\\s+defaultValue = \"([^\"]*)\"", folder));
+      defaults.addAll(find("name = \"(justonce[^\"]+)\",\\s+defaultValue = \"([^\"]*)\"", folder));
     }
-    repeated.removeIf(one -> ofWar.stream().anyMatch(own -> own.group(1).equals(one.group(1))));
-    repeated.removeIf(one -> one.group(1).equals("justonce.idempotency.anonymous-keys"));
-    repeated.addAll(ofWar);
-    repeated.addAll(
+    defaults.removeIf(
+        match ->
+            warDefaults.stream().anyMatch(override -> override.group(1).equals(match.group(1))));
+    defaults.removeIf(match -> match.group(1).equals("justonce.idempotency.anonymous-keys"));
+    defaults.addAll(warDefaults);
+    defaults.addAll(
         find("name=\"(justonce[^\"]+)\" defaultValue=\"([^\"]*)\"", Path.of("liberty")));
 
-    assertThat(repeated)
+    assertThat(defaults)
         .hasSizeGreaterThan(50)
         .allSatisfy(
-            one -> {
-              assertThat(byKey).containsKey(one.group(1));
-              assertThat(byKey.get(one.group(1)).defaultValue())
-                  .as(one.group(1))
-                  .isIn(null, one.group(2));
+            match -> {
+              assertThat(byKey).containsKey(match.group(1));
+              assertThat(byKey.get(match.group(1)).defaultValue())
+                  .as(match.group(1))
+                  .isIn(null, match.group(2));
             });
   }
 
   private static List<MatchResult> find(String regex, Path root) throws IOException {
-    List<MatchResult> found = new ArrayList<>();
+    List<MatchResult> matches = new ArrayList<>();
     try (Stream<Path> files = Files.walk(root)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Pattern.compile(regex).matcher(Files.readString(file)).results().forEach(found::add);
+        Pattern.compile(regex).matcher(Files.readString(file)).results().forEach(matches::add);
       }
     }
-    return found;
+    return matches;
   }
 }

@@ -1,9 +1,9 @@
 package org.justonce.demo;
 
-import static org.justonce.demo.Fate.API;
-import static org.justonce.demo.Fate.DOMAIN;
-import static org.justonce.demo.Fate.EFFECT;
-import static org.justonce.demo.Fate.MESSAGE;
+import static org.justonce.demo.Disposition.API;
+import static org.justonce.demo.Disposition.DOMAIN;
+import static org.justonce.demo.Disposition.EFFECT;
+import static org.justonce.demo.Disposition.MESSAGE;
 import static org.justonce.demo.Product.ESPRESSO;
 import static org.justonce.demo.Product.GRINDER;
 import static org.justonce.demo.Product.KETTLE;
@@ -17,81 +17,87 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * A coffee roaster's morning, in which everybody repeats themselves. Each step reports what the
- * server said, and tells the {@link Books} what it meant to happen.
+ * The demo's script: a coffee roaster's orders, payments and refunds, sent with duplicates. Each
+ * step reports the server's responses, and adds its intended effect to the {@link Books}.
  */
-final class Morning {
+final class Scenario {
 
   private static final long POSTAGE_MINOR = 490;
 
   private final Api api;
   private final Broker broker;
-  private final CardProvider cards;
+  private final CardProvider cardProvider;
   private final Books books;
   private final Report report;
-  private final List<String> paidByCard = new ArrayList<>();
+  private final List<String> cardOrderIds = new ArrayList<>();
 
-  Morning(Api api, Broker broker, CardProvider cards, Books books, Report report) {
+  Scenario(Api api, Broker broker, CardProvider cardProvider, Books books, Report report) {
     this.api = api;
     this.broker = broker;
-    this.cards = cards;
+    this.cardProvider = cardProvider;
     this.books = books;
     this.report = report;
   }
 
   void play() {
-    int number = 10_390 + 10 * takeDelivery();
-    books.countStock();
-    report.open();
+    int number = 10_390 + 10 * restock();
+    books.recordInitialStock();
+    report.printHeader();
     retriedOrderAndRepeatedWebhook("W-" + (number + 1));
     doubleClickAndTwoChannels("W-" + (number + 2));
     wholesaleOrderByJms("PO-" + (number + 3));
-    shortPayment("INV-" + (number + 4));
-    // else the server would go on asking a provider that has ended with the demo
-    paidByCard.forEach(this::awaitReconciliation);
+    underpaidInvoice("INV-" + (number + 4));
+    // Otherwise the server would keep polling the provider, which stops with the demo.
+    cardOrderIds.forEach(this::awaitReconciliation);
   }
 
-  /** Returns the number of this morning, from 1: that of the first delivery note that is new. */
-  private int takeDelivery() {
+  /**
+   * Adds stock under the first unused delivery note, and returns the number of this run, from 1.
+   */
+  private int restock() {
     for (Product product : Product.values()) {
-      api.asOperator(
+      api.sendAsOperator(
           "PUT",
           product.path(),
           """
           {"name":"%s","currency":"EUR","priceMinor":%s}"""
               .formatted(product.title, product.priceMinor));
     }
-    int morning = 1;
-    while (deliver(ESPRESSO, morning) != EFFECT) {
-      morning++;
+    int run = 1;
+    while (deliver(ESPRESSO, run) != EFFECT) {
+      run++;
     }
     for (Product product : List.of(YIRGACHEFFE, GRINDER, KETTLE)) {
-      deliver(product, morning);
+      deliver(product, run);
     }
-    return morning;
+    return run;
   }
 
-  private Fate deliver(Product product, int morning) {
-    String body = "{\"quantity\":24,\"reference\":\"DN-%s\"}".formatted(2200 + morning);
-    return api.asOperator("POST", product.path() + "/stock-movements", body).fate();
+  private Disposition deliver(Product product, int run) {
+    String body = "{\"quantity\":24,\"reference\":\"DN-%s\"}".formatted(2200 + run);
+    return api.sendAsOperator("POST", product.path() + "/stock-movements", body).disposition();
   }
 
   private void retriedOrderAndRepeatedWebhook(String reference) {
     String key = newId();
     String body = webOrder(reference, "ann@example.org", YIRGACHEFFE.line(2), GRINDER.line(1));
-    List<Response> placed = Stream.generate(() -> api.post("orders", key, body)).limit(3).toList();
-    report.step(reference, "order, retried twice with its key", fates(placed), EFFECT, API, API);
+    List<Response> responses =
+        Stream.generate(() -> api.post("orders", key, body)).limit(3).toList();
+    report.printStep(
+        reference, "order, retried twice with its key", dispositions(responses), EFFECT, API, API);
     books.expectOrder(reference);
 
-    String payment = openCardPayment(placed.get(0).id());
-    report.step(
+    String paymentId = openCardPayment(responses.get(0).id());
+    report.printStep(
         reference,
         "card payment, webhook delivered twice",
-        List.of(cards.payAndDeliverWebhook(payment), cards.payAndDeliverWebhook(payment)),
+        List.of(
+            cardProvider.payAndDeliverWebhook(paymentId),
+            cardProvider.payAndDeliverWebhook(paymentId)),
         EFFECT,
         MESSAGE);
     books.expectCardPayment(
-        payment, 2 * YIRGACHEFFE.priceMinor + GRINDER.priceMinor + POSTAGE_MINOR);
+        paymentId, 2 * YIRGACHEFFE.priceMinor + GRINDER.priceMinor + POSTAGE_MINOR);
     books.expectSold(3);
   }
 
@@ -100,44 +106,50 @@ final class Morning {
     String body = webOrder(reference, "ben@example.org", ESPRESSO.line(1), KETTLE.line(1));
     CompletableFuture<Response> secondClick =
         CompletableFuture.supplyAsync(() -> api.post("orders", key, body));
-    List<Response> placed =
+    List<Response> responses =
         List.of(api.post("orders", key, body), secondClick.join(), api.post("orders", body));
-    report.step(
-        reference, "order, double click, then a new key", fates(placed), EFFECT, API, DOMAIN);
+    report.printStep(
+        reference,
+        "order, double click, then a new key",
+        dispositions(responses),
+        EFFECT,
+        API,
+        DOMAIN);
     books.expectOrder(reference);
 
-    String order = placed.get(0).id();
+    String orderId = responses.get(0).id();
     long totalMinor = ESPRESSO.priceMinor + KETTLE.priceMinor + POSTAGE_MINOR;
-    String payment = openCardPayment(order);
-    Fate byWebhook = cards.payAndDeliverWebhook(payment);
+    String paymentId = openCardPayment(orderId);
+    Disposition byWebhook = cardProvider.payAndDeliverWebhook(paymentId);
     Response byShop =
         api.post(
-            "orders/" + order + "/payments",
+            "orders/" + orderId + "/payments",
             """
             {"provider":"%s","providerRef":"%s","amountMinor":%s,"currency":"EUR"}"""
-                .formatted(CardProvider.NAME, payment, totalMinor));
-    report.step(
+                .formatted(CardProvider.NAME, paymentId, totalMinor));
+    report.printStep(
         reference,
         "card payment, by webhook and by the shop",
-        List.of(byWebhook, byShop.fate()),
+        List.of(byWebhook, byShop.disposition()),
         EFFECT,
         DOMAIN);
-    books.expectCardPayment(payment, totalMinor);
+    books.expectCardPayment(paymentId, totalMinor);
     books.expectSold(2);
 
-    returnTheKettle(reference, order);
+    returnTheKettle(reference, orderId);
   }
 
-  private void returnTheKettle(String reference, String order) {
+  private void returnTheKettle(String reference, String orderId) {
     String key = newId();
-    String path = "orders/" + order + "/refunds";
+    String path = "orders/" + orderId + "/refunds";
     String body =
         """
         {"amountMinor":%s,"reason":"ordered by mistake","reference":"R-%s","returnLines":[%s]}"""
             .formatted(KETTLE.priceMinor, reference, KETTLE.line(1));
-    List<Response> asked =
+    List<Response> responses =
         List.of(api.post(path, key, body), api.post(path, key, body), api.post(path, body));
-    report.step(reference, "refund, retried, then a new key", fates(asked), EFFECT, API, DOMAIN);
+    report.printStep(
+        reference, "refund, retried, then a new key", dispositions(responses), EFFECT, API, DOMAIN);
     books.expectRefund(KETTLE.priceMinor);
     books.expectSold(-1);
     Wait.until(
@@ -154,19 +166,23 @@ final class Morning {
         {"tenant":"%s","reference":"%s","currency":"EUR","lines":[%s],
          "metadata":{"email":"purchasing@example.com","company":"Example Cafés"}}"""
             .formatted(Books.TENANT, reference, ESPRESSO.line(12));
-    Response first = broker.order(id, body);
-    Response resent = broker.order(id, body);
-    // only the inbox repeats a 201; the domain would reply with 200
-    Fate ofResent = resent.equals(first) ? MESSAGE : resent.fate();
-    report.step(
-        reference, "order by JMS, resent", List.of(first.fate(), ofResent), EFFECT, MESSAGE);
+    Response firstReply = broker.placeOrder(id, body);
+    Response secondReply = broker.placeOrder(id, body);
+    // Only the inbox repeats a 201; the domain layer would reply with 200.
+    Disposition resendResult = secondReply.equals(firstReply) ? MESSAGE : secondReply.disposition();
+    report.printStep(
+        reference,
+        "order by JMS, resent",
+        List.of(firstReply.disposition(), resendResult),
+        EFFECT,
+        MESSAGE);
     books.expectOrder(reference);
 
     long totalMinor = 12 * ESPRESSO.priceMinor;
-    report.step(
+    report.printStep(
         reference,
         "bank transfer by JMS, resent, then a new id",
-        transfer(first.id(), reference, totalMinor, "pay-" + id, "pay-" + id, newId()),
+        reportTransfer(firstReply.id(), reference, totalMinor, "pay-" + id, "pay-" + id, newId()),
         EFFECT,
         MESSAGE,
         DOMAIN);
@@ -174,8 +190,8 @@ final class Morning {
     books.expectSold(12);
   }
 
-  /** The payment fits no order, so it waits for an operator: once. */
-  private void shortPayment(String reference) {
+  /** A payment below the order's total is kept for an operator, once despite the duplicate. */
+  private void underpaidInvoice(String reference) {
     Response invoice =
         api.post(
             "orders",
@@ -183,18 +199,18 @@ final class Morning {
             {"currency":"EUR","reference":"%s","metadata":{"email":"ben@example.org"},
              "lines":[{"name":"Barista training, half day","quantity":2,"unitPriceMinor":14000}]}"""
                 .formatted(reference));
-    report.step(reference, "invoice of 280.00", List.of(invoice.fate()), EFFECT);
+    report.printStep(reference, "invoice of 280.00", List.of(invoice.disposition()), EFFECT);
     books.expectOrder(reference);
 
     String id = newId();
-    long shortMinor = 26_500;
-    report.step(
+    long paidMinor = 26_500;
+    report.printStep(
         reference,
         "transfer by JMS, 15.00 short, resent",
-        transfer(invoice.id(), reference, shortMinor, id, id),
+        reportTransfer(invoice.id(), reference, paidMinor, id, id),
         EFFECT,
         MESSAGE);
-    books.expectUnapplied(shortMinor);
+    books.expectUnapplied(paidMinor);
   }
 
   private static String webOrder(String reference, String email, String... lines) {
@@ -205,38 +221,39 @@ final class Morning {
   }
 
   /** Returns the provider's id of the payment. */
-  private String openCardPayment(String order) {
-    paidByCard.add(order);
+  private String openCardPayment(String orderId) {
+    cardOrderIds.add(orderId);
     return api.post(
-            "orders/" + order + "/payment-requests", "{\"provider\":\"" + CardProvider.NAME + "\"}")
+            "orders/" + orderId + "/payment-requests",
+            "{\"provider\":\"" + CardProvider.NAME + "\"}")
         .json()
         .getString("providerPaymentId");
   }
 
-  /** Reports one transfer under each message id. There is no reply: the order's history tells. */
-  private List<Fate> transfer(
-      String order, String reference, long amountMinor, String... messageIds) {
+  /** Reports the transfer under each message id, and reads the results from the order's history. */
+  private List<Disposition> reportTransfer(
+      String orderId, String reference, long amountMinor, String... messageIds) {
     String body =
         """
         {"type":"payment.settled","data":{"provider":"bank","orderId":"%s",\
         "providerRef":"SEPA-%s","amountMinor":%s,"currency":"EUR"}}"""
-            .formatted(order, reference, amountMinor);
+            .formatted(orderId, reference, amountMinor);
     for (int i = 0; i < messageIds.length; i++) {
       int sent = i + 1;
       broker.reportPayment(messageIds[i], body);
-      Wait.until("a payment result of " + reference, () -> queuedPayments(order).size() >= sent);
+      Wait.until("a payment result of " + reference, () -> queuedPayments(orderId).size() >= sent);
     }
-    return queuedPayments(order).stream().map(Morning::fate).toList();
+    return queuedPayments(orderId).stream().map(Scenario::disposition).toList();
   }
 
-  private List<JsonObject> queuedPayments(String order) {
-    return api.list("admin/orders/" + order + "/history").stream()
+  private List<JsonObject> queuedPayments(String orderId) {
+    return api.list("admin/orders/" + orderId + "/history").stream()
         .filter(entry -> entry.getString("door", "").equals("QUEUE"))
         .toList();
   }
 
   /** A payment that is kept for an operator has had its effect, although it paid no order. */
-  private static Fate fate(JsonObject historyEntry) {
+  private static Disposition disposition(JsonObject historyEntry) {
     if (historyEntry.getString("reason", "").equals("amount-mismatch")
         && historyEntry.getString("outcome").equals("UNAPPLIED")) {
       return EFFECT;
@@ -248,16 +265,16 @@ final class Morning {
     };
   }
 
-  private void awaitReconciliation(String order) {
+  private void awaitReconciliation(String orderId) {
     Wait.until(
         "the server to look a payment up at its provider",
         () ->
-            api.list("admin/orders/" + order + "/payment-requests").stream()
+            api.list("admin/orders/" + orderId + "/payment-requests").stream()
                 .noneMatch(attempt -> attempt.isNull("endedAt")));
   }
 
-  private static List<Fate> fates(List<Response> responses) {
-    return responses.stream().map(Response::fate).toList();
+  private static List<Disposition> dispositions(List<Response> responses) {
+    return responses.stream().map(Response::disposition).toList();
   }
 
   private static String newId() {

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The code in the manual is that of the shop which the integration tests run. */
-class ManualTest {
+/** Checks that the examples in client.md are code of the shop that the integration tests run. */
+class ClientDocumentationTest {
 
   private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 

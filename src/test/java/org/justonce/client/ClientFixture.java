@@ -8,24 +8,24 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.justonce.client.ScriptedServer.Step;
 
-/** A scripted server, and clients whose clock moves only when they pause. */
-final class Bench implements AutoCloseable {
+/** A scripted server, and clients whose clock advances only during a backoff. */
+final class ClientFixture implements AutoCloseable {
 
   static final String BODY = "{\"name\":\"Grüner Tee\"}";
 
-  /** Long, since each try really waits for a tenth of it at least. */
+  /** A tenth of the deadline is the real timeout of the last attempt, so the deadline is long. */
   static final Duration DEADLINE = Duration.ofSeconds(100);
 
   final ScriptedServer server = new ScriptedServer();
-  final List<Duration> pauses = new CopyOnWriteArrayList<>();
+  final List<Duration> backoffs = new CopyOnWriteArrayList<>();
   volatile Instant now = Instant.parse("2030-01-01T00:00:00Z");
   volatile double random = 1;
-  volatile Schedule.Sleeper duringPause = pause -> {};
+  volatile RetrySchedule.Sleeper duringBackoff = pause -> {};
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  /** Makes four tries at most: at 0, 30, 60 and 90 s. */
+  /** Makes four attempts at most: at 0, 30, 60 and 90 s. */
   JustonceClient.Builder client() {
     return JustonceClient.builder()
         .http(http)
@@ -35,9 +35,9 @@ final class Bench implements AutoCloseable {
   }
 
   private synchronized void sleep(Duration pause) throws InterruptedException {
-    pauses.add(pause);
+    backoffs.add(pause);
     now = now.plus(pause);
-    duringPause.sleep(pause);
+    duringBackoff.sleep(pause);
   }
 
   HttpRequest.Builder post() {

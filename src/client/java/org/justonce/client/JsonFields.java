@@ -7,70 +7,72 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the strings and booleans at the top of a JSON object (RFC 8259). It keeps other values as
+ * Reads the top-level strings and booleans of a JSON object (RFC 8259). It keeps other values as
  * unchecked text. The JDK has no parser, and the library has no dependencies.
  */
-final class JsonMembers {
+final class JsonFields {
 
-  private record Unread(String json) {}
+  private record RawJson(String json) {}
 
   private final String json;
   private int position;
 
-  private JsonMembers(String json) {
+  private JsonFields(String json) {
     this.json = json;
   }
 
-  /** The members by name; none if the text is not one whole object. */
+  /** Returns the fields by name; empty if the text is not exactly one JSON object. */
   static Map<String, Object> of(String json) {
     try {
-      return new JsonMembers(json).object();
+      return new JsonFields(json).readObject();
     } catch (IllegalArgumentException malformed) {
       return Map.of();
     }
   }
 
-  /** The members of each element, if the member of an object is an array. */
-  static List<Map<String, Object>> ofEach(Object member) {
+  /**
+   * Returns the fields of each element of an array value from {@link #of}; empty for other values.
+   */
+  static List<Map<String, Object>> ofElements(Object value) {
     try {
-      return member instanceof Unread unread ? new JsonMembers(unread.json()).array() : List.of();
+      return value instanceof RawJson raw ? new JsonFields(raw.json()).readArray() : List.of();
     } catch (IllegalArgumentException noArray) {
       return List.of();
     }
   }
 
-  private List<Map<String, Object>> array() {
+  private List<Map<String, Object>> readArray() {
     List<Map<String, Object>> elements = new ArrayList<>();
     expect('[');
     do {
-      elements.add(value() instanceof Unread element ? of(element.json()) : Map.of());
+      elements.add(readValue() instanceof RawJson element ? of(element.json()) : Map.of());
     } while (accept(','));
     expect(']');
     return elements;
   }
 
-  private Map<String, Object> object() {
-    Map<String, Object> members = new HashMap<>();
+  private Map<String, Object> readObject() {
+    Map<String, Object> fields = new HashMap<>();
     expect('{');
     do {
-      String name = string();
+      String name = readString();
       expect(':');
-      members.put(name, value());
+      fields.put(name, readValue());
     } while (accept(','));
     expect('}');
     require(json.substring(position).isBlank());
-    return members;
+    return fields;
   }
 
-  private Object value() {
+  private Object readValue() {
     if (peek() == '"') {
-      return string();
+      return readString();
     }
     int start = position;
     int depth = 0;
     for (char c = peek(); depth > 0 || (c != ',' && c != '}' && c != ']'); c = peek()) {
       if (c == '"') {
-        string();
+        readString();
         continue;
       }
       if (c == '{' || c == '[') {
@@ -84,20 +86,20 @@ final class JsonMembers {
     return switch (text) {
       case "true" -> true;
       case "false" -> false;
-      default -> new Unread(text);
+      default -> new RawJson(text);
     };
   }
 
-  private String string() {
+  private String readString() {
     expect('"');
     StringBuilder text = new StringBuilder();
     for (char c = next(); c != '"'; c = next()) {
-      text.append(c == '\\' ? escaped() : c);
+      text.append(c == '\\' ? readEscape() : c);
     }
     return text.toString();
   }
 
-  private char escaped() {
+  private char readEscape() {
     char c = next();
     if (c == 'u') {
       return (char)
@@ -120,7 +122,7 @@ final class JsonMembers {
     return found;
   }
 
-  /** Skips white space, and returns the next character without taking it. */
+  /** Skips white space, and returns the next character without consuming it. */
   private char peek() {
     char c = next();
     while (c == ' ' || c == '\t' || c == '\n' || c == '\r') {

@@ -1,7 +1,7 @@
 package org.justonce.demo;
 
-/** What the server says of one request or message: it took effect, or this layer stopped it. */
-enum Fate {
+/** What became of a request or message: it took effect, or a layer stopped it as a duplicate. */
+enum Disposition {
   EFFECT("took effect"),
   API("API"),
   DOMAIN("domain"),
@@ -9,7 +9,7 @@ enum Fate {
 
   final String label;
 
-  Fate(String label) {
+  Disposition(String label) {
     this.label = label;
   }
 }
