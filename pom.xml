@@ -321,6 +321,7 @@
             <goals><goal>compile</goal></goals>
             <configuration>
               <fork>true</fork>
+              <executable>${java.home}/bin/javac</executable>
               <compilerArgs combine.children="append">
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>src/adapter/java/org/justonce/adapter/ConfiguredConnectors.java</arg>
