@@ -5,13 +5,13 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import org.justonce.platform.StoredInstant;
 
-/** The time zone of the console, daily totals and exports. What is stored stays in UTC. */
+/** The time zone of the console, daily totals and exports. Stored times stay in UTC. */
 public final class BusinessTime {
   private static volatile ZoneId zone = ZoneId.of("UTC");
 
   private BusinessTime() {}
 
-  /** Takes the value of {@code justonce.time-zone}. */
+  /** Sets the zone, from the value of {@code justonce.time-zone}. */
   public static void use(String name) {
     zone = ZoneId.of(name);
   }
@@ -24,17 +24,17 @@ public final class BusinessTime {
     return LocalDate.ofInstant(StoredInstant.now(), zone);
   }
 
-  /** A day lasts until the start of the next, which may be 23 or 25 hours later. */
+  /** The first instant of the day. The next day may start 23 or 25 hours later. */
   public static Instant start(LocalDate day) {
     return day.atStartOfDay(zone).toInstant();
   }
 
-  /** For example "Created (Europe/Berlin)". */
+  /** Appends the zone to a column title, as in "Created (Europe/Berlin)". */
   public static String titled(String title) {
     return title + " (" + zone + ")";
   }
 
-  /** A cell of an export: an instant gets the offset of the zone, all else stays as it is. */
+  /** Converts a value for an export: instants get the zone's offset, others are unchanged. */
   public static Object cell(Object value) {
     return value instanceof Instant time ? time.atZone(zone).toOffsetDateTime() : value;
   }

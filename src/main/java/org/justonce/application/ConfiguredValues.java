@@ -20,43 +20,43 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.setting.Setting;
 
 /**
- * Gives the values for {@link Configured}. Before the first, which startup beans ask for, it names
- * all that are wrong. That includes the libraries' numbers and durations, in whose place Payara
- * would inject the default without a word.
+ * Produces the values for {@link Configured}. When a startup bean first uses it, it validates all
+ * injected settings and reports every invalid one. That includes the libraries' numbers and
+ * durations, for which Payara would silently inject the default.
  */
 @ApplicationScoped
 class ConfiguredValues {
 
-  private record Form(String demand, Consumer<String> parser) {}
+  private record Format(String description, Consumer<String> parser) {}
 
-  private static final Form WHOLE = new Form("a whole number", Integer::valueOf);
-  private static final Map<Type, Form> FORMS =
+  private static final Format INTEGER = new Format("a whole number", Integer::valueOf);
+  private static final Map<Type, Format> FORMATS =
       Map.of(
-          int.class, WHOLE,
-          Integer.class, WHOLE,
-          long.class, new Form("a whole number", Long::valueOf),
-          double.class, new Form("a number", Double::valueOf),
-          Duration.class, new Form("an ISO 8601 duration, such as PT30M", Duration::parse));
+          int.class, INTEGER,
+          Integer.class, INTEGER,
+          long.class, new Format("a whole number", Long::valueOf),
+          double.class, new Format("a number", Double::valueOf),
+          Duration.class, new Format("an ISO 8601 duration, such as PT30M", Duration::parse));
 
   @Inject private BeanManager beans;
   @Inject private Config config;
 
   @PostConstruct
   void check() {
-    Set<String> faults = new TreeSet<>();
+    Set<String> errors = new TreeSet<>();
     beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
         .flatMap(bean -> bean.getInjectionPoints().stream())
-        .forEach(point -> fault(point).ifPresent(faults::add));
-    if (!faults.isEmpty()) {
-      throw new IllegalArgumentException(String.join("; ", faults));
+        .forEach(point -> validate(point).ifPresent(errors::add));
+    if (!errors.isEmpty()) {
+      throw new IllegalArgumentException(String.join("; ", errors));
     }
   }
 
-  /** The producers serve every setting: the one in their qualifier does not bind. */
+  /** Each producer serves every setting, because the qualifier's value is non-binding. */
   @Produces
   @Configured(Setting.NODE_NAME)
   String text(InjectionPoint point) {
-    return setting(point).orElseThrow().read(this::given);
+    return setting(point).orElseThrow().read(this::rawValue);
   }
 
   @Produces
@@ -71,7 +71,7 @@ class ConfiguredValues {
     return Integer.parseInt(text(point));
   }
 
-  private Optional<String> given(String key) {
+  private Optional<String> rawValue(String key) {
     return config.getOptionalValue(key, String.class).map(String::strip);
   }
 
@@ -82,33 +82,34 @@ class ConfiguredValues {
         .findFirst();
   }
 
-  private Optional<String> fault(InjectionPoint point) {
-    Optional<Setting> own = setting(point);
-    if (own.isPresent()) {
-      String key = own.get().key();
-      return given(key).flatMap(value -> own.get().rule().fault(key, value));
+  private Optional<String> validate(InjectionPoint point) {
+    Optional<Setting> setting = setting(point);
+    if (setting.isPresent()) {
+      String key = setting.get().key();
+      return rawValue(key).flatMap(value -> setting.get().rule().fault(key, value));
     }
-    Form form =
-        FORMS.get(
+    Format format =
+        FORMATS.get(
             point.getType() instanceof ParameterizedType optional
                     && optional.getRawType().equals(Optional.class)
                 ? optional.getActualTypeArguments()[0]
                 : point.getType());
     return point.getQualifiers().stream()
-        .filter(qualifier -> form != null && qualifier instanceof ConfigProperty)
+        .filter(qualifier -> format != null && qualifier instanceof ConfigProperty)
         .map(qualifier -> ((ConfigProperty) qualifier).name())
         .filter(name -> name.startsWith("justonce."))
         .findFirst()
-        .flatMap(name -> fault(name, form));
+        .flatMap(name -> validate(name, format));
   }
 
-  private Optional<String> fault(String name, Form form) {
-    Optional<String> given = given(name);
+  private Optional<String> validate(String name, Format format) {
+    Optional<String> rawValue = rawValue(name);
     try {
-      given.ifPresent(form.parser());
+      rawValue.ifPresent(format.parser());
       return Optional.empty();
     } catch (RuntimeException e) {
-      return given.map(text -> "%s is '%s', but must be %s".formatted(name, text, form.demand()));
+      return rawValue.map(
+          text -> "%s is '%s', but must be %s".formatted(name, text, format.description()));
     }
   }
 }

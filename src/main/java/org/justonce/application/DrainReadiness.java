@@ -6,8 +6,8 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * A node that was told to stop is not ready, and serves on until load balancers have seen that. The
- * launcher's {@code Tether} says when.
+ * Reports a stopping node as not ready, so that load balancers drain it while it still serves. The
+ * launcher sets the system property.
  */
 @Readiness
 @ApplicationScoped

@@ -3,21 +3,21 @@ package org.justonce.application;
 import java.util.Optional;
 
 /**
- * Whose rows a call may see: one tenant's, or all.
+ * The tenants whose rows a call may see: one tenant, or all.
  *
- * @param only empty for all
+ * @param only the single tenant; empty for all tenants
  */
 public record TenantScope(Optional<String> only) {
 
-  /** For operators, providers and background work. */
+  /** The scope of operators, providers and background jobs. */
   public static final TenantScope ALL = new TenantScope(Optional.empty());
 
-  /** One tenant. Null is a failure, never all. */
+  /** The scope of one tenant. A null tenant throws, and never means all tenants. */
   public static TenantScope of(String tenant) {
     return new TenantScope(Optional.of(tenant));
   }
 
-  /** What an operator's filter asks for; null when it was left empty. */
+  /** The scope of an operator's tenant filter, where null means all tenants. */
   public static TenantScope ofFilter(String tenant) {
     return new TenantScope(Optional.ofNullable(tenant));
   }

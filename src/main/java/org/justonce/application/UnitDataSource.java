@@ -6,7 +6,7 @@ import jakarta.enterprise.inject.Produces;
 import javax.sql.DataSource;
 import org.justonce.platform.LayersUnit;
 
-/** Lets the API layer read a stored response without a transaction. */
+/** Produces the data source on which stored responses are read without a transaction. */
 @Dependent
 class UnitDataSource {
 

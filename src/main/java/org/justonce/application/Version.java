@@ -10,19 +10,19 @@ import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
 
-/** The version of this build, in log and metrics. */
+/** Publishes the version of this build in the log and as a metric. */
 @Singleton
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)
 public class Version {
 
-  /** That of the pom; a test compares them. */
+  /** The version in pom.xml; a test checks that they are equal. */
   public static final String NUMBER = "1.2.0";
 
   @Inject private Figures figures;
 
   @PostConstruct
-  void show() {
+  void publish() {
     Log.of(Version.class).info("Justonce " + NUMBER);
     figures.show(
         "justonce_version",

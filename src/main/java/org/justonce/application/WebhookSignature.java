@@ -7,16 +7,16 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The signature of a webhook, whether it arrives or leaves.
+ * Computes the signature of inbound and outbound webhooks.
  *
  * <p>Source: Standard Webhooks 1.0, "Signature scheme", symmetric.
  */
 public final class WebhookSignature {
 
-  /** What stands before a signature of this scheme. */
+  /** The prefix of a signature of this scheme. */
   public static final String VERSION = "v1,";
 
-  /** What stands before the base64 of a secret. */
+  /** The prefix of a base64-encoded secret. */
   public static final String SECRET_PREFIX = "whsec_";
 
   private static final String ALGORITHM = "HmacSHA256";
@@ -24,9 +24,9 @@ public final class WebhookSignature {
   private WebhookSignature() {}
 
   /**
-   * The signature, with its version.
+   * Returns the signature with its version prefix.
    *
-   * @param timestamp as its header has it
+   * @param timestamp the exact value of the timestamp header
    */
   public static String of(byte[] key, String id, String timestamp, byte[] body) {
     try {

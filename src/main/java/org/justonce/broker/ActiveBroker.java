@@ -6,16 +6,16 @@ import java.util.Optional;
 import org.justonce.platform.Log;
 
 /**
- * Keeps all consumers and senders of this node on one broker of a pair. They stay there while it
- * responds, and move when it does not and the other does.
+ * Keeps all consumers and senders of this node on one broker of a primary/backup pair. They move
+ * only when the current broker stops responding and the other broker responds.
  */
 final class ActiveBroker {
 
   private static final Log LOG = Log.of(ActiveBroker.class);
 
   private final List<ArtemisPair> adapters;
-  private volatile String used;
-  private volatile boolean responds;
+  private volatile String currentAddress;
+  private volatile boolean currentResponds;
   private boolean isReleased;
 
   ActiveBroker(List<ArtemisPair> adapters) {
@@ -23,25 +23,27 @@ final class ActiveBroker {
   }
 
   boolean isUsed(BrokerProbe broker) {
-    return broker.address().equals(used);
+    return broker.address().equals(currentAddress);
   }
 
-  /** Each broker needs a thread of its own for this, since a look at one that hangs takes long. */
+  /**
+   * Probes a broker, and switches to it if needed. Use a thread per broker, as a probe may hang.
+   */
   void look(BrokerProbe broker) {
-    if (isUsed(broker) || !responds) {
-      note(broker, broker.ask());
+    if (isUsed(broker) || !currentResponds) {
+      recordPing(broker, broker.ask());
     } else {
       broker.disconnect();
     }
   }
 
-  private synchronized void note(BrokerProbe broker, Optional<Connection> open) {
+  private synchronized void recordPing(BrokerProbe broker, Optional<Connection> connection) {
     if (isUsed(broker)) {
-      responds = open.isPresent();
-    } else if (open.isPresent() && !responds && !isReleased) {
+      currentResponds = connection.isPresent();
+    } else if (connection.isPresent() && !currentResponds && !isReleased) {
       try {
         for (ArtemisPair adapter : adapters) {
-          adapter.leadTo(broker.address(), open.get());
+          adapter.leadTo(broker.address(), connection.get());
         }
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException(
@@ -50,13 +52,13 @@ final class ActiveBroker {
       LOG.info(
           "Using the broker "
               + broker.address()
-              + (used == null ? "" : ", since " + used + " does not respond"));
-      used = broker.address();
-      responds = true;
+              + (currentAddress == null ? "" : ", since " + currentAddress + " does not respond"));
+      currentAddress = broker.address();
+      currentResponds = true;
     }
   }
 
-  /** Leaves the choice to the adapter from now on. */
+  /** Leaves the choice of broker to the resource adapter from now on. */
   synchronized void release() {
     isReleased = true;
     adapters.forEach(ArtemisPair::release);

@@ -9,13 +9,13 @@ import java.util.Optional;
 
 /**
  * The consumers that Artemis' resource adapter runs for one message-driven bean. When the broker
- * closes them, the adapter neither tells nor makes new ones, and Jakarta EE has no way to ask.
+ * closes them, the adapter neither reports nor replaces them, and Jakarta EE has no API for them.
  *
- * <p>By reflection: WildFly and Payara hide the adapter's classes from applications.
+ * <p>Uses reflection, because WildFly and Payara hide the adapter's classes from applications.
  */
 record ArtemisActivation(String queue, Object activation) {
 
-  /** All of the adapter behind a factory; empty for another provider. */
+  /** All activations of the factory's resource adapter; empty if the provider is not Artemis. */
   static Optional<List<ArtemisActivation>> behind(ConnectionFactory factory)
       throws ReflectiveOperationException {
     if (!isArtemis(factory)) {
@@ -41,7 +41,7 @@ record ArtemisActivation(String queue, Object activation) {
     return (Integer) call(call(activation, "getActivationSpec"), "getMaxSession");
   }
 
-  /** Those that are connected and take messages. */
+  /** The number of consumers that are connected and receive messages. */
   int consumers() throws ReflectiveOperationException {
     int open = 0;
     for (Object handler : ((List<?>) field(activation, "handlers")).toArray()) {
@@ -55,14 +55,15 @@ record ArtemisActivation(String queue, Object activation) {
   }
 
   /**
-   * One that fails over while it is being started stays stopped, and keeps what the broker hands to
-   * it until it is closed.
+   * A consumer that fails over while starting stays stopped, and holds its messages until closed.
    */
   private static boolean takesMessages(Object consumer) throws ReflectiveOperationException {
     return !(Boolean) call(consumer, "isClosed") && !(Boolean) field(consumer, "stopped");
   }
 
-  /** Has the adapter replace them in the background, unless it is still making some. */
+  /**
+   * Makes the adapter replace the consumers in the background, unless it is still creating some.
+   */
   void restart() throws ReflectiveOperationException {
     if (progress().made() >= wanted()) {
       reconnect();
@@ -70,9 +71,9 @@ record ArtemisActivation(String queue, Object activation) {
   }
 
   /**
-   * How far the adapter has come.
+   * The progress of the adapter's current connection attempt.
    *
-   * @param factory a new one for each attempt; null between two
+   * @param factory the connection factory, which is new for each attempt; null between attempts
    */
   record Progress(Object factory, int made) {}
 
@@ -82,8 +83,8 @@ record ArtemisActivation(String queue, Object activation) {
   }
 
   /**
-   * Drops the connections of an attempt, and has another made. When a broker dies during one, the
-   * adapter waits for that broker, though its backup is active.
+   * Drops the connections of an attempt, and starts another attempt. If a broker dies during an
+   * attempt, the adapter keeps waiting for that broker although its backup is active.
    */
   void abandon(Progress attempt) throws ReflectiveOperationException {
     if (attempt.factory() != null) {

@@ -15,13 +15,15 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The brokers that Artemis' resource adapter was given, and the means to make it use one of them.
+ * The pair of brokers that Artemis' resource adapter is configured with. It can force the adapter
+ * to use one of them.
  *
- * <p>The adapter gets past a broker that rejects connections, but not past one that hangs and still
- * accepts them. A connection that fails over tries its own broker first, without end. New ones take
- * the brokers in turn, and a listener starts only if all its connections succeed.
+ * <p>The adapter skips a broker that rejects connections, but not a broker that hangs and still
+ * accepts them. A connection that fails over retries its own broker first, indefinitely. New
+ * connections alternate between the brokers, and a listener starts only if all its connections
+ * succeed.
  *
- * <p>By reflection, as {@link ArtemisActivation}.
+ * <p>Uses reflection, like {@link ArtemisActivation}.
  */
 final class ArtemisPair {
 
@@ -32,20 +34,20 @@ final class ArtemisPair {
   /** The parameters of the adapter's connectors. Each connection attempt reads these very maps. */
   private final List<Map<String, Object>> connectors;
 
-  private final Map<String, Map<String, Object>> configured = new LinkedHashMap<>();
-  private final List<Map<String, Object>> original = new ArrayList<>();
+  private final Map<String, Map<String, Object>> parametersByAddress = new LinkedHashMap<>();
+  private final List<Map<String, Object>> originalParameters = new ArrayList<>();
 
   private ArtemisPair(Object adapter, List<Map<String, Object>> connectors) {
     this.adapter = adapter;
     this.connectors = connectors;
     for (Map<String, Object> connector : connectors) {
       Map<String, Object> copy = new HashMap<>(connector);
-      original.add(copy);
-      configured.put(copy.get("host") + ":" + copy.getOrDefault("port", 61616), copy);
+      originalParameters.add(copy);
+      parametersByAddress.put(copy.get("host") + ":" + copy.getOrDefault("port", 61616), copy);
     }
   }
 
-  /** Empty for a single broker, and for another provider. */
+  /** The pair of the factory's adapter; empty for a single broker, or another JMS provider. */
   @SuppressWarnings("unchecked")
   static Optional<ArtemisPair> behind(ConnectionFactory factory)
       throws ReflectiveOperationException {
@@ -56,19 +58,21 @@ final class ArtemisPair {
     Object connectors = call(call(adapter, "getProperties"), "getParsedConnectionParameters");
     return Optional.ofNullable((List<Map<String, Object>>) connectors)
         .map(all -> new ArtemisPair(adapter, all))
-        .filter(pair -> pair.configured.size() > 1);
+        .filter(pair -> pair.parametersByAddress.size() > 1);
   }
 
   /**
-   * This, and the adapter of the other factory if that is another one for the same brokers. WildFly
-   * gives each factory an adapter of its own.
+   * Returns this pair, plus the other factory's pair if that has a separate adapter for the same
+   * brokers. WildFly gives each factory its own adapter.
    */
   List<ArtemisPair> withAdapterOf(ConnectionFactory other) throws ReflectiveOperationException {
     return behind(other)
-        // adapters with the same properties are equal
-        .filter(twin -> twin.adapter != adapter)
-        .filter(twin -> twin.configured.keySet().equals(configured.keySet()))
-        .map(twin -> List.of(this, twin))
+        // Compare by identity, because adapters with the same properties are equal.
+        .filter(otherPair -> otherPair.adapter != adapter)
+        .filter(
+            otherPair ->
+                otherPair.parametersByAddress.keySet().equals(parametersByAddress.keySet()))
+        .map(otherPair -> List.of(this, otherPair))
         .orElse(List.of(this));
   }
 
@@ -77,7 +81,7 @@ final class ArtemisPair {
     String user = (String) call(adapter, "getUserName");
     String password = (String) call(adapter, "getPassword");
     List<BrokerProbe> probes = new ArrayList<>();
-    for (Map.Entry<String, Map<String, Object>> broker : configured.entrySet()) {
+    for (Map.Entry<String, Map<String, Object>> broker : parametersByAddress.entrySet()) {
       ConnectionFactory factory = factoryOf(broker.getValue());
       probes.add(new BrokerProbe(broker.getKey(), () -> factory.createConnection(user, password)));
     }
@@ -86,14 +90,14 @@ final class ArtemisPair {
 
   private ConnectionFactory factoryOf(Map<String, Object> connector)
       throws ReflectiveOperationException {
-    Object common = call(adapter, "getProperties");
-    Class<?> type = common.getClass().getSuperclass();
-    Object own = type.getConstructor().newInstance();
-    List<?> classes = (List<?>) call(common, "getParsedConnectorClassNames");
-    set(own, "setParsedConnectorClassNames", List.class, List.of(classes.get(0)));
-    set(own, "setParsedConnectionParameters", List.class, List.of(connector));
+    Object adapterProperties = call(adapter, "getProperties");
+    Class<?> type = adapterProperties.getClass().getSuperclass();
+    Object properties = type.getConstructor().newInstance();
+    List<?> classes = (List<?>) call(adapterProperties, "getParsedConnectorClassNames");
+    set(properties, "setParsedConnectorClassNames", List.class, List.of(classes.get(0)));
+    set(properties, "setParsedConnectionParameters", List.class, List.of(connector));
     Object factory =
-        adapter.getClass().getMethod("newConnectionFactory", type).invoke(adapter, own);
+        adapter.getClass().getMethod("newConnectionFactory", type).invoke(adapter, properties);
     set(factory, "setUseTopologyForLoadBalancing", boolean.class, false);
     set(factory, "setReconnectAttempts", int.class, 0);
     set(factory, "setInitialConnectAttempts", int.class, 1);
@@ -106,23 +110,27 @@ final class ArtemisPair {
    * Points all connectors at one broker, and breaks the adapter's connections to any other. The
    * adapter then recovers as if that other broker had died.
    *
-   * @param open a connection to the broker at this address
+   * @param target a connection to the broker at this address
    */
-  void leadTo(String address, Connection open) throws ReflectiveOperationException {
-    connectors.forEach(connector -> overwrite(connector, configured.get(address)));
-    Object wanted = call(field(call(open, "getSessionFactory"), "connection"), "getRemoteAddress");
+  void leadTo(String address, Connection target) throws ReflectiveOperationException {
+    connectors.forEach(connector -> overwrite(connector, parametersByAddress.get(address)));
+    Object targetAddress =
+        call(field(call(target, "getSessionFactory"), "connection"), "getRemoteAddress");
     for (Object factory : factories()) {
       Object locator = call(factory, "getServerLocator");
       for (Object sessions : ((Collection<?>) field(locator, "factories")).toArray()) {
         Object connection = sessions == null ? null : field(sessions, "connection");
-        if (connection != null && !Objects.equals(wanted, call(connection, "getRemoteAddress"))) {
+        if (connection != null
+            && !Objects.equals(targetAddress, call(connection, "getRemoteAddress"))) {
           call(call(connection, "getTransportConnection"), "forceClose");
         }
       }
     }
   }
 
-  /** Of listeners and pools. Read without the adapter's lock, which a hanging call may hold. */
+  /**
+   * The factories of listeners and pools. Avoids the adapter's lock, which a hung call may hold.
+   */
   private List<Object> factories() throws ReflectiveOperationException {
     List<Object> all = new ArrayList<>();
     for (Object activation : ((Map<?, ?>) call(adapter, "getActivations")).values().toArray()) {
@@ -139,7 +147,7 @@ final class ArtemisPair {
   /** Gives the connectors their configured addresses back: the adapter outlives the application. */
   void release() {
     for (int i = 0; i < connectors.size(); i++) {
-      overwrite(connectors.get(i), original.get(i));
+      overwrite(connectors.get(i), originalParameters.get(i));
     }
   }
 

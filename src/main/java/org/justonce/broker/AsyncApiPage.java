@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.messaging.Destinations;
 
-/** Shows the AsyncAPI document, with the destinations as this installation names them. */
+/** Serves the AsyncAPI document, with the destination names of this installation. */
 @WebServlet("/asyncapi")
 public class AsyncApiPage extends HttpServlet {
   private static final long serialVersionUID = 1L;

@@ -6,9 +6,7 @@ import jakarta.jms.Session;
 import java.util.Optional;
 import org.justonce.platform.Log;
 
-/**
- * Asks one broker of a pair whether it is active, on a connection that it keeps. For one thread.
- */
+/** Checks over a long-lived connection whether one broker of a pair is active. Not thread-safe. */
 final class BrokerProbe implements AutoCloseable {
 
   private static final Log LOG = Log.of(BrokerProbe.class);
@@ -40,8 +38,8 @@ final class BrokerProbe implements AutoCloseable {
   }
 
   /**
-   * The connection on which the broker has just responded; empty if it is passive, away or hangs.
-   * Two successes in a row prove that it was active in between, since the connection has lasted.
+   * Pings the broker and returns the connection; empty if the broker is passive, down or hung. Two
+   * successes in a row prove that it was active in between, since the connection has lasted.
    */
   Optional<Connection> ask() {
     try {
@@ -67,7 +65,7 @@ final class BrokerProbe implements AutoCloseable {
     disconnect();
   }
 
-  /** The next question connects again. */
+  /** Closes the connection. The next ping reconnects. */
   void disconnect() {
     Connection open = connection;
     connection = null;

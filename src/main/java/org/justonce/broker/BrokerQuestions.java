@@ -29,13 +29,13 @@ import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.Destinations;
 import org.justonce.platform.Log;
 
-/** What the broker says about its destinations. Transaction: none may be active. */
+/** Queries the broker about its destinations. Transaction: none may be active. */
 record BrokerQuestions(ConnectionFactory broker) {
 
   private static final Log LOG = Log.of(BrokerQuestions.class);
-  private static final long LONGEST_REPLY_MS = 5_000;
+  private static final long REPLY_TIMEOUT_MS = 5_000;
 
-  /** Why a consumer of the queue cannot be made now. */
+  /** The reason why the queue cannot be consumed now; empty if it can. */
   Optional<String> obstacle(String queue) {
     try (BrokerSession jms = BrokerSession.open(broker)) {
       jms.session().createQueue(queue);
@@ -46,8 +46,8 @@ record BrokerQuestions(ConnectionFactory broker) {
   }
 
   /**
-   * What tells the next message of a queue from others; empty if none is due. Artemis shows no
-   * message that waits for its redelivery delay. Other providers may, so they are not asked.
+   * The id and timestamp of the queue's next message; empty if none is due. Always empty for
+   * providers other than Artemis, which may also list messages that await a redelivery delay.
    */
   Optional<String> firstWaiting(String queue) throws JMSException {
     if (!ArtemisActivation.isArtemis(broker)) {
@@ -83,18 +83,16 @@ record BrokerQuestions(ConnectionFactory broker) {
     }
   }
 
-  /** How many dead letters a queue has, readable or not; empty if Artemis does not tell. */
+  /** Counts a queue's dead letters, including unreadable ones; empty if the query fails. */
   Optional<Long> countDeadLetters(ConsumedQueue queue) {
-    return ofDeadLetters(queue, "countMessages").map(Long::valueOf);
+    return queryDeadLetters(queue, "countMessages").map(Long::valueOf);
   }
 
-  /**
-   * The {@code messageID} of each by the number that it had where it died, the first ones first.
-   */
+  /** Maps each dead letter's id in its original queue to its {@code messageID}, in queue order. */
   Map<Long, String> deadLetters(ConsumedQueue queue) {
     Map<Long, String> ids = new LinkedHashMap<>();
     for (JsonObject letter :
-        json(ofDeadLetters(queue, "listMessagesAsJSON").orElse("[]"))
+        json(queryDeadLetters(queue, "listMessagesAsJSON").orElse("[]"))
             .asJsonArray()
             .getValuesAs(JsonObject.class)) {
       letter.keySet().stream()
@@ -106,8 +104,8 @@ record BrokerQuestions(ConnectionFactory broker) {
     return ids;
   }
 
-  private Optional<String> ofDeadLetters(ConsumedQueue queue, String operation) {
-    return view(
+  private Optional<String> queryDeadLetters(ConsumedQueue queue, String operation) {
+    return callManagement(
         "queue." + Destinations.configured().deadLetters(queue),
         operation,
         List.of(
@@ -115,9 +113,9 @@ record BrokerQuestions(ConnectionFactory broker) {
                 .formatted(queue.queue().replace("'", "''"))));
   }
 
-  /** Whether Artemis drops messages to a full address; empty if it does not tell. */
+  /** Whether Artemis drops messages when the address is full; empty if the query fails. */
   Optional<Boolean> drops(String address) {
-    return view("broker", "getAddressSettingsAsJSON", List.of(address))
+    return callManagement("broker", "getAddressSettingsAsJSON", List.of(address))
         .map(text -> json(text).asJsonObject())
         .map(
             settings ->
@@ -128,8 +126,9 @@ record BrokerQuestions(ConnectionFactory broker) {
                                 && settings.getString(name, "").equals("DROP")));
   }
 
-  /** The result of a management operation. Many brokers do not permit it. */
-  private Optional<String> view(String resource, String operation, List<String> arguments) {
+  /** The result of a management operation; empty if it fails. Many brokers forbid management. */
+  private Optional<String> callManagement(
+      String resource, String operation, List<String> arguments) {
     try (Connection connection = broker.createConnection()) {
       Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
       Queue management = session.createQueue("activemq.management");
@@ -143,9 +142,9 @@ record BrokerQuestions(ConnectionFactory broker) {
       try (MessageConsumer consumer = session.createConsumer(replies)) {
         session.createProducer(management).send(request);
         connection.start();
-        reply = consumer.receive(LONGEST_REPLY_MS);
+        reply = consumer.receive(REPLY_TIMEOUT_MS);
       } finally {
-        // it would last as long as the pooled connection
+        // The temporary queue would otherwise live as long as the pooled connection.
         replies.delete();
       }
       return reply != null && reply.getBooleanProperty("_AMQ_OperationSucceeded")

@@ -3,14 +3,14 @@ package org.justonce.broker;
 import java.time.Instant;
 
 /**
- * Both brokers of a pair are active.
+ * A split brain: both brokers of a primary/backup pair are active.
  *
- * @param older the address of the one that has been active for longer, and should stay
- * @param newer the address of the other
+ * @param older the address of the broker that has been active for longer, and should stay
+ * @param newer the address of the other broker
  */
 public record BrokerSplit(String older, String newer, Instant since) {
 
-  /** What an operator should do. */
+  /** The instruction for the operator. */
   public String advice() {
     return "Stop %s, which became active after %s. Events are then sent again."
         .formatted(newer, older);

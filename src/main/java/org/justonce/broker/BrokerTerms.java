@@ -15,23 +15,24 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Since when each broker of a pair is active. All nodes write here what they see, so a split is
- * found even if each node reaches only one broker, and is remembered over restarts.
+ * Stores the terms of a broker pair, that is, since when each broker has been active. All nodes
+ * record their observations here, so a split brain is found even if each node reaches only one
+ * broker, and is remembered across restarts.
  */
 @ApplicationScoped
 public class BrokerTerms {
 
-  /** A replica falls behind before it takes over, and a node may send before it notes a broker. */
-  private static final Duration MARGIN = Duration.ofMinutes(5);
+  /** A replica lags before it takes over, and a node may send before it records the new term. */
+  private static final Duration RESEND_MARGIN = Duration.ofMinutes(5);
 
   private final Database database;
-  private final Consumer<EventsInDoubt> doubts;
+  private final Consumer<EventsInDoubt> inDoubtEvents;
 
   /**
-   * The time for which a broker has been active, by the database's clock.
+   * A period in which a broker is active, by the database's clock.
    *
-   * @param seenAt it has responded to a node after this
-   * @param splitAt since when the other is known to be active too; else null
+   * @param seenAt the broker has responded to some node at or after this time
+   * @param splitAt since when the other broker is known to be active too; null without a split
    */
   record Term(String address, Instant activeSince, Instant seenAt, Instant splitAt) {}
 
@@ -41,16 +42,16 @@ public class BrokerTerms {
   }
 
   @Inject
-  BrokerTerms(Database database, Event<EventsInDoubt> doubts) {
-    this(database, (Consumer<EventsInDoubt>) doubts::fire);
+  BrokerTerms(Database database, Event<EventsInDoubt> inDoubtEvents) {
+    this(database, (Consumer<EventsInDoubt>) inDoubtEvents::fire);
   }
 
-  BrokerTerms(Database database, Consumer<EventsInDoubt> doubts) {
+  BrokerTerms(Database database, Consumer<EventsInDoubt> inDoubtEvents) {
     this.database = database;
-    this.doubts = doubts;
+    this.inDoubtEvents = inDoubtEvents;
   }
 
-  /** Those that have not ended, the oldest first. Transaction: a new one. */
+  /** The terms that have not ended, oldest first. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   List<Term> open() {
     return database.read(
@@ -64,7 +65,7 @@ public class BrokerTerms {
                     StoredInstant.of(row.getTimestamp(4)))));
   }
 
-  /** Notes that a broker has responded, which may begin its term. Transaction: a new one. */
+  /** Records that a broker has responded, which may begin its term. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void see(String address, Instant after) {
     Timestamp time = Timestamp.from(after);
@@ -78,7 +79,7 @@ public class BrokerTerms {
     }
   }
 
-  /** Notes that two brokers were active at once. Transaction: a new one. */
+  /** Records that two brokers were active at once. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void split(String one, String other, Instant at) {
     database.execute(
@@ -89,11 +90,11 @@ public class BrokerTerms {
   }
 
   /**
-   * Ends the term of a broker that has left, unless a node has seen it or ended it meanwhile. After
-   * a split, all events that were sent in that term are in doubt: nothing tells when the two
+   * Ends the term of a broker that is gone, unless another node has updated or ended the term.
+   * After a split, all events sent in that term are in doubt, because it is unknown when the
    * brokers were last in sync. Transaction: a new one.
    *
-   * @param remaining the address of the broker that is left
+   * @param remaining the address of the surviving broker
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void end(Term term, String remaining) {
@@ -105,12 +106,14 @@ public class BrokerTerms {
             term.address(),
             Timestamp.from(term.seenAt()));
     if (ended == 1 && wasSplit) {
-      oldestSentSince(term.activeSince().minus(MARGIN)).map(EventsInDoubt::new).ifPresent(doubts);
+      oldestSentSince(term.activeSince().minus(RESEND_MARGIN))
+          .map(EventsInDoubt::new)
+          .ifPresent(inDoubtEvents);
       database.execute("UPDATE broker_term SET split_at = NULL WHERE address = ?", remaining);
     }
   }
 
-  /** An event may have waited for long before it was sent. */
+  /** The earliest creation time of the events sent since then, which may have waited for long. */
   private Optional<Instant> oldestSentSince(Instant time) {
     return database
         .read(

@@ -34,15 +34,15 @@ public class DestinationWatch {
   private static final Log LOG = Log.of(DestinationWatch.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
-  private static final Duration QUESTION_INTERVAL = Duration.ofSeconds(15);
+  private static final Duration QUERY_INTERVAL = Duration.ofSeconds(15);
 
-  private static final int MOST_DOUBLINGS = 8;
+  private static final int MAX_BACKOFF_DOUBLINGS = 8;
 
-  @Inject private PulledQueues pulled;
+  @Inject private PulledQueues pulledQueues;
   @Inject @Any private Instance<QueueReader> readers;
   @Inject private ConsumerActivity activity;
   @Inject private Figures figures;
-  @Inject private UnreadableDeadLetters unreadable;
+  @Inject private UnreadableDeadLetters unreadableLetters;
 
   @Inject
   @ConfigProperty(name = "justonce.broker.kind", defaultValue = "remote")
@@ -50,8 +50,8 @@ public class DestinationWatch {
 
   private final List<Supplier<QueueState>> states = new CopyOnWriteArrayList<>();
   private volatile List<String> dropping = List.of();
-  private Instant nextQuestion = Instant.MIN;
-  private int unanswered;
+  private Instant nextQueryAt = Instant.MIN;
+  private int failedQueries;
 
   void schedule(@Observes JobSchedule jobs) {
     List<WatchedQueue> queues =
@@ -70,7 +70,7 @@ public class DestinationWatch {
                   .map(Integer::doubleValue)
                   .orElse(Double.NaN),
           new Tag("queue", name));
-      jobs.every(INTERVAL, "Watch of " + name, () -> look(queue));
+      jobs.every(INTERVAL, "Watch of " + name, () -> checkConsumers(queue));
       watchProgress(jobs, queue, name);
     }
     figures.show(
@@ -78,7 +78,7 @@ public class DestinationWatch {
         "Destinations for which the broker says that it drops messages when they are full.",
         () -> dropping.size());
     if (kind.equals("remote")) {
-      jobs.every(QUESTION_INTERVAL, "Questions to the broker", this::ask);
+      jobs.every(QUERY_INTERVAL, "Questions to the broker", this::queryBroker);
     }
   }
 
@@ -98,25 +98,23 @@ public class DestinationWatch {
         () -> progress.look(queue.state(), BrokerQuestions.ofApplication()));
   }
 
-  /** As of some seconds ago. */
+  /** The state of each consumed queue, as of the last check a few seconds ago. */
   public List<QueueState> queues() {
     return states.stream().map(Supplier::get).toList();
   }
 
-  /**
-   * Asks the broker how many messages wait in a queue, up to the limit; empty if it does not tell.
-   */
+  /** Counts the messages that wait in a queue, up to the limit; empty if browsing fails. */
   public OptionalInt depth(ConsumedQueue queue, int limit) {
     return BrokerQuestions.ofApplication().countWaiting(queue.queue(), limit);
   }
 
-  /** The destinations with the policy {@code DROP}, as far as the broker tells. */
+  /** The destinations for which the broker has reported the policy {@code DROP}. */
   public List<String> dropping() {
     return dropping;
   }
 
-  private void look(WatchedQueue queue) {
-    OptionalInt pullers = pulled.consumers(queue.state().queue());
+  private void checkConsumers(WatchedQueue queue) {
+    OptionalInt pullers = pulledQueues.consumers(queue.state().queue());
     try {
       if (pullers.isPresent()) {
         queue.lookAtPullers(pullers.getAsInt());
@@ -129,18 +127,19 @@ public class DestinationWatch {
     }
   }
 
-  private void ask() {
-    if (Instant.now().isBefore(nextQuestion)
+  private void queryBroker() {
+    if (Instant.now().isBefore(nextQueryAt)
         || queues().stream().allMatch(queue -> queue.since() != null)) {
       return;
     }
     BrokerQuestions broker = BrokerQuestions.ofApplication();
-    boolean tellsPolicies = checkPolicies(broker);
-    boolean tellsDeadLetters =
-        queues().stream().allMatch(state -> unreadable.check(state.queue(), broker));
-    // a broker that does not permit the questions may log each
-    unanswered = tellsPolicies || tellsDeadLetters ? 0 : Math.min(unanswered + 1, MOST_DOUBLINGS);
-    nextQuestion = Instant.now().plus(QUESTION_INTERVAL.multipliedBy((1L << unanswered) - 1));
+    boolean gotPolicies = checkPolicies(broker);
+    boolean gotDeadLetters =
+        queues().stream().allMatch(state -> unreadableLetters.check(state.queue(), broker));
+    // Back off, because a broker that forbids management queries may log each one.
+    failedQueries =
+        gotPolicies || gotDeadLetters ? 0 : Math.min(failedQueries + 1, MAX_BACKOFF_DOUBLINGS);
+    nextQueryAt = Instant.now().plus(QUERY_INTERVAL.multipliedBy((1L << failedQueries) - 1));
   }
 
   private boolean checkPolicies(BrokerQuestions broker) {

@@ -8,27 +8,27 @@ import java.time.Duration;
 import org.justonce.platform.Log;
 
 /**
- * The embedded broker, replaced when it has stopped by itself. Artemis stops when it cannot write,
- * for example to a full disk, and does not start again. A new broker on the same folder has all
- * that the old one had taken, and the clients of both connect to it by themselves.
+ * Runs the embedded broker, and replaces it when it has stopped by itself. Artemis stops when it
+ * cannot write, for example to a full disk, and does not restart. A new broker on the same folder
+ * has all messages of the old broker, and clients reconnect by themselves.
  */
 final class LastingBroker {
 
   private static final Log LOG = Log.of(LastingBroker.class);
 
-  /** In bytes: what the journal needs next. With less a new broker would soon stop too. */
-  private static final long LEAST_ROOM = 32L << 20;
+  /** The space that the journal needs next. With less, a new broker would soon stop too. */
+  private static final long MIN_FREE_BYTES = 32L << 20;
 
-  /** Between starts in a row: Artemis writes many lines about each. */
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
+  /** Repeated starts are spaced out, because Artemis logs many lines for each. */
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(5);
 
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
   private final EmbeddedBroker.Settings settings;
   private volatile ArtemisBroker broker;
   private boolean isClosed;
-  private Duration pause = Duration.ZERO;
-  private long startedAt = System.nanoTime();
+  private Duration backoff = Duration.ZERO;
+  private long startedAtNanos = System.nanoTime();
 
   /** Starts the broker; returns when it is ready. */
   LastingBroker(EmbeddedBroker.Settings settings) {
@@ -38,41 +38,41 @@ final class LastingBroker {
   }
 
   /**
-   * Starts a new broker if this one has stopped. Returns when one runs.
+   * Starts a new broker if the current one has stopped.
    *
-   * @throws IllegalStateException when none can run yet: the old one does not end, the disk is
-   *     full, or brokers stop again and again. The next call tries again
+   * @throws IllegalStateException when no broker can run yet: the old broker does not stop, the
+   *     disk is full, or the backoff has not elapsed. The next call retries
    */
   synchronized void keepRunning() {
     if (isClosed || broker.isRunning()) {
       return;
     }
     require(broker.stop(), "The embedded broker has failed and does not end");
-    require(usableSpace() >= LEAST_ROOM, "No room for the embedded broker: its disk is full");
-    startAfterPause();
+    require(usableSpace() >= MIN_FREE_BYTES, "No room for the embedded broker: its disk is full");
+    startIfBackoffElapsed();
     require(broker.isRunning(), "The embedded broker has not started");
     LOG.warn("The embedded broker had stopped by itself. A new one has taken over its messages");
   }
 
-  /** The pause doubles with each start in a row. */
-  private void startAfterPause() {
-    long sinceLastStart = System.nanoTime() - startedAt;
-    if (sinceLastStart > LONGEST_PAUSE.multipliedBy(2).toNanos()) {
-      pause = Duration.ZERO;
+  /** The backoff doubles with each consecutive start. */
+  private void startIfBackoffElapsed() {
+    long sinceLastStart = System.nanoTime() - startedAtNanos;
+    if (sinceLastStart > MAX_BACKOFF.multipliedBy(2).toNanos()) {
+      backoff = Duration.ZERO;
     }
-    require(sinceLastStart >= pause.toNanos(), "The embedded broker stops again and again");
-    pause = pause.isZero() ? FIRST_PAUSE : pause.multipliedBy(2);
-    if (pause.compareTo(LONGEST_PAUSE) > 0) {
-      pause = LONGEST_PAUSE;
+    require(sinceLastStart >= backoff.toNanos(), "The embedded broker stops again and again");
+    backoff = backoff.isZero() ? FIRST_BACKOFF : backoff.multipliedBy(2);
+    if (backoff.compareTo(MAX_BACKOFF) > 0) {
+      backoff = MAX_BACKOFF;
     }
-    startedAt = System.nanoTime();
+    startedAtNanos = System.nanoTime();
     broker = new ArtemisBroker(settings);
     broker.start();
   }
 
-  private static void require(boolean condition, String otherwise) {
+  private static void require(boolean condition, String message) {
     if (!condition) {
-      throw new IllegalStateException(otherwise);
+      throw new IllegalStateException(message);
     }
   }
 
@@ -84,7 +84,7 @@ final class LastingBroker {
     }
   }
 
-  /** Stops the broker for good; what it holds stays on disk. */
+  /** Stops the broker permanently. Its messages stay on disk. */
   synchronized void close() {
     isClosed = true;
     broker.stop();

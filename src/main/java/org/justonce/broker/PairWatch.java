@@ -25,15 +25,15 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
 
-/** Follows the active broker of a pair, and watches whether both are active. */
+/** Follows the active broker of a primary/backup pair, and detects a split brain (both active). */
 @ApplicationScoped
 public class PairWatch {
 
   private static final Log LOG = Log.of(PairWatch.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration SPLIT_INTERVAL = Duration.ofSeconds(3);
-  private static final long LONGEST_RECEIVE_MS = 200;
-  private static final int MESSAGES_OF_A_TURN = 500;
+  private static final long RECEIVE_TIMEOUT_MS = 200;
+  private static final int MAX_MESSAGES_PER_RUN = 500;
 
   @Inject @Any private Instance<QueueReader> readers;
   @Inject private BrokerTerms terms;
@@ -49,7 +49,7 @@ public class PairWatch {
   private Optional<String> sendersFactory;
 
   private final List<BrokerProbe> probes = new ArrayList<>();
-  private ActiveBroker active;
+  private ActiveBroker activeBroker;
   private volatile SplitDetector detector;
 
   void schedule(@Observes JobSchedule jobs) {
@@ -69,46 +69,42 @@ public class PairWatch {
     figures.show(
         "justonce_broker_split",
         "1 while both brokers of a pair are active.",
-        () -> currentSplit().isPresent() ? 1 : 0);
+        () -> split().isPresent() ? 1 : 0);
   }
 
   private void watch(JobSchedule jobs, ArtemisPair pair)
       throws ReflectiveOperationException, NamingException {
-    Map<String, BrokerProbe> ofDetector = new LinkedHashMap<>();
-    pair.probes().forEach(broker -> ofDetector.put(broker.address(), broker));
+    Map<String, BrokerProbe> detectorProbes = new LinkedHashMap<>();
+    pair.probes().forEach(broker -> detectorProbes.put(broker.address(), broker));
     detector =
         new SplitDetector(
-            List.copyOf(ofDetector.keySet()),
-            address -> ofDetector.get(address).ask().isPresent(),
+            List.copyOf(detectorProbes.keySet()),
+            address -> detectorProbes.get(address).ask().isPresent(),
             terms,
             database::time);
-    // with probes of its own: a failover must not wait for the database
-    active =
+    // Failover has its own probes, because the detector's probes wait for the database.
+    activeBroker =
         new ActiveBroker(
             sendersFactory.isPresent()
                 ? pair.withAdapterOf(InitialContext.doLookup(sendersFactory.get()))
                 : List.of(pair));
     probes.addAll(pair.probes());
     for (BrokerProbe broker : probes) {
-      jobs.every(INTERVAL, "Watch of " + broker.address(), () -> active.look(broker));
+      jobs.every(INTERVAL, "Watch of " + broker.address(), () -> activeBroker.look(broker));
       jobs.every(INTERVAL, "Reading " + broker.address(), () -> readDuringSplit(broker));
     }
-    probes.addAll(ofDetector.values());
+    probes.addAll(detectorProbes.values());
     jobs.every(SPLIT_INTERVAL, "Watch for a split of the brokers", detector::look);
   }
 
-  /** Of all nodes, as of some seconds ago. It lasts until one broker has been gone for 30 s. */
+  /** The split that any node has detected. It lasts until one broker has been gone for 30 s. */
   public Optional<BrokerSplit> split() {
-    return currentSplit();
-  }
-
-  private Optional<BrokerSplit> currentSplit() {
     return Optional.ofNullable(detector).flatMap(SplitDetector::split);
   }
 
-  /** Senders may use the broker that the listeners do not, and its data may be thrown away. */
+  /** Drains the broker that the listeners do not use: senders may use it, and it may be wiped. */
   private void readDuringSplit(BrokerProbe broker) {
-    if (currentSplit().isEmpty() || active.isUsed(broker)) {
+    if (split().isEmpty() || activeBroker.isUsed(broker)) {
       return;
     }
     try (Connection connection = broker.connect()) {
@@ -125,8 +121,8 @@ public class PairWatch {
   private static void read(QueueReader reader, Session session) throws JMSException {
     try (MessageConsumer consumer =
         session.createConsumer(session.createQueue(reader.queue().queue()))) {
-      for (int i = 0; i < MESSAGES_OF_A_TURN && !Thread.currentThread().isInterrupted(); i++) {
-        Message message = consumer.receive(LONGEST_RECEIVE_MS);
+      for (int i = 0; i < MAX_MESSAGES_PER_RUN && !Thread.currentThread().isInterrupted(); i++) {
+        Message message = consumer.receive(RECEIVE_TIMEOUT_MS);
         if (message == null) {
           return;
         }
@@ -136,8 +132,8 @@ public class PairWatch {
   }
 
   private void stop() {
-    if (active != null) {
-      active.release();
+    if (activeBroker != null) {
+      activeBroker.release();
     }
     probes.forEach(BrokerProbe::close);
   }

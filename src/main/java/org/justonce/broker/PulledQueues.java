@@ -33,13 +33,13 @@ import org.justonce.setting.Setting;
  * is set. This is for a provider whose adapter acknowledges a message although its listener has
  * thrown, as ActiveMQ Classic's does outside of XA.
  *
- * <p>Transaction: a local one of the broker for each message, committed after that of the database.
- * A crash between the two delivers again, which the inbox recognises.
+ * <p>Transaction: a local JMS transaction for each message, committed after the database's. A crash
+ * between the two commits causes a redelivery, which the inbox recognises.
  */
 @ApplicationScoped
 public class PulledQueues {
-  private static final Duration BETWEEN_CONNECTIONS = Duration.ofSeconds(1);
-  private static final long LONGEST_RECEIVE_MS = 1_000;
+  private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
+  private static final long RECEIVE_TIMEOUT_MS = 1_000;
 
   @Inject @Any private Instance<QueueReader> readers;
 
@@ -51,7 +51,7 @@ public class PulledQueues {
   @Configured(Setting.MESSAGES_SESSIONS)
   private int sessions;
 
-  private final Map<ConsumedQueue, Integer> open = new ConcurrentHashMap<>();
+  private final Map<ConsumedQueue, Integer> openConsumers = new ConcurrentHashMap<>();
   private volatile boolean isStopping;
 
   void schedule(@Observes JobSchedule jobs) {
@@ -63,21 +63,21 @@ public class PulledQueues {
       for (int i = 0; i < sessions; i++) {
         AtomicBoolean hasFailed = new AtomicBoolean();
         jobs.every(
-            BETWEEN_CONNECTIONS,
-            "Reading " + reader.queue().queue(),
-            () -> pull(reader, hasFailed));
+            RECONNECT_DELAY, "Reading " + reader.queue().queue(), () -> pull(reader, hasFailed));
       }
     }
   }
 
-  /** How many fetch from the queue now; empty where the listeners consume it. */
+  /** The number of consumers that pull from the queue; empty if message-driven beans consume it. */
   public OptionalInt consumers(ConsumedQueue queue) {
-    return factory.isEmpty() ? OptionalInt.empty() : OptionalInt.of(open.getOrDefault(queue, 0));
+    return factory.isEmpty()
+        ? OptionalInt.empty()
+        : OptionalInt.of(openConsumers.getOrDefault(queue, 0));
   }
 
   /**
-   * Until the connection breaks or the application stops. The first run that connects after a
-   * failure ends at once: the log then says that it works again, and tells of the next failure.
+   * Consumes until the connection breaks or the application stops. The first run that connects
+   * after a failure returns at once, so that the scheduler logs the recovery and the next failure.
    */
   private void pull(QueueReader reader, AtomicBoolean hasFailed) {
     try (Connection connection =
@@ -93,16 +93,16 @@ public class PulledQueues {
         return;
       }
       connection.start();
-      open.merge(reader.queue(), 1, Integer::sum);
+      openConsumers.merge(reader.queue(), 1, Integer::sum);
       try {
         while (!isStopping && !Thread.currentThread().isInterrupted()) {
-          Message message = consumer.receive(LONGEST_RECEIVE_MS);
+          Message message = consumer.receive(RECEIVE_TIMEOUT_MS);
           if (message != null) {
             deliver(message, reader, session);
           }
         }
       } finally {
-        open.merge(reader.queue(), -1, Integer::sum);
+        openConsumers.merge(reader.queue(), -1, Integer::sum);
       }
     } catch (JMSException | NamingException | RuntimeException e) {
       hasFailed.set(true);

@@ -10,8 +10,8 @@ import org.justonce.messaging.ConsumerActivity;
 import org.justonce.platform.Log;
 
 /**
- * Finds out that messages wait and none is consumed, although the consumers are open. It judges by
- * the outcome alone, so the cause does not matter. One thread looks.
+ * Detects a stalled queue: messages wait and none is consumed, although consumers are open. It
+ * looks only at progress, so it finds any cause. Only one thread may run the checks.
  */
 final class QueueProgress {
 
@@ -24,19 +24,19 @@ final class QueueProgress {
   private final ConsumedQueue queue;
   private final ConsumerActivity activity;
   private final InstantSource clock;
-  private Standstill last;
+  private Snapshot lastSnapshot;
   private Instant since;
   private volatile Stall stall;
 
   /**
-   * What a look has found. The queue stands still while looks find the same.
+   * The result of one check. The queue makes no progress while checks give equal snapshots.
    *
-   * @param ended deliveries of this node so far
-   * @param first tells the first waiting message from others
+   * @param ended the number of deliveries that this node has finished
+   * @param first identifies the first waiting message
    */
-  private record Standstill(String fault, long ended, String first) {}
+  private record Snapshot(String fault, long ended, String first) {}
 
-  private record Stall(Standstill found, Instant since) {}
+  private record Stall(Snapshot snapshot, Instant since) {}
 
   QueueProgress(ConsumedQueue queue, ConsumerActivity activity, InstantSource clock) {
     this.queue = queue;
@@ -44,33 +44,33 @@ final class QueueProgress {
     this.clock = clock;
   }
 
-  /** The state of the consumers, with the stall as its fault unless it has another. */
+  /** Returns the state with the current stall as its fault, unless it already has a fault. */
   QueueState addTo(QueueState state) {
     Stall now = stall;
-    return state.fault() != null || now == null || now.found().ended() != count().ended()
+    return state.fault() != null || now == null || now.snapshot().ended() != count().ended()
         ? state
-        : new QueueState(queue, state.consumers(), now.found().fault(), now.since());
+        : new QueueState(queue, state.consumers(), now.snapshot().fault(), now.since());
   }
 
-  /** Missing consumers are for {@link WatchedQueue} to report. */
+  /** Checks for progress. Ignores a queue without consumers, which {@link WatchedQueue} reports. */
   void look(QueueState state, BrokerQuestions broker) {
     Instant now = clock.instant();
-    Standstill found = Integer.valueOf(0).equals(state.consumers()) ? null : find(broker);
-    if (found == null || !found.equals(last)) {
+    Snapshot snapshot = Integer.valueOf(0).equals(state.consumers()) ? null : takeSnapshot(broker);
+    if (snapshot == null || !snapshot.equals(lastSnapshot)) {
       since = now;
     }
-    last = found;
-    boolean isStalled = found != null && !now.isBefore(since.plus(LONGEST_STANDSTILL));
+    lastSnapshot = snapshot;
+    boolean isStalled = snapshot != null && !now.isBefore(since.plus(LONGEST_STANDSTILL));
     if (isStalled && stall == null) {
-      LOG.warn("Queue " + queue.queue() + " is not consumed. " + found.fault());
+      LOG.warn("Queue " + queue.queue() + " is not consumed. " + snapshot.fault());
     }
-    stall = isStalled ? new Stall(found, since) : null;
+    stall = isStalled ? new Stall(snapshot, since) : null;
   }
 
-  private Standstill find(BrokerQuestions broker) {
+  private Snapshot takeSnapshot(BrokerQuestions broker) {
     ConsumerActivity.Count count = count();
     if (count.running() > 0) {
-      return new Standstill(
+      return new Snapshot(
           "Its consumers do not finish their messages. Check the database and its locks.",
           count.ended(),
           "");
@@ -78,14 +78,14 @@ final class QueueProgress {
     try {
       return broker
           .firstWaiting(queue.queue())
-          .map(first -> new Standstill(NOT_DELIVERED, count.ended(), first))
+          .map(first -> new Snapshot(NOT_DELIVERED, count.ended(), first))
           .orElse(null);
     } catch (JMSSecurityException e) {
       LOG.trace("The broker does not permit browsing " + queue.queue(), e);
       return null;
     } catch (JMSException | RuntimeException e) {
       LOG.trace("Cannot browse " + queue.queue(), e);
-      return new Standstill("The broker does not respond.", count.ended(), "");
+      return new Snapshot("The broker does not respond.", count.ended(), "");
     }
   }
 

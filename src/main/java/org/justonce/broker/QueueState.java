@@ -4,10 +4,10 @@ import java.time.Instant;
 import org.justonce.messaging.ConsumedQueue;
 
 /**
- * Whether this node consumes a queue.
+ * The state of this node's consumers of one queue.
  *
- * @param consumers null when the provider does not tell
- * @param fault why it is not consumed, and what to do; null when it is, or only just stopped
- * @param since when it lost its consumers or stood still; else null
+ * @param consumers the number of open consumers; null if the JMS provider does not reveal it
+ * @param fault why the queue is not consumed, and what to do; null if it is, or only just stopped
+ * @param since when the queue lost its consumers or stalled; otherwise null
  */
 public record QueueState(ConsumedQueue queue, Integer consumers, String fault, Instant since) {}

@@ -15,15 +15,16 @@ import org.justonce.broker.BrokerTerms.Term;
 import org.justonce.platform.Log;
 
 /**
- * Finds out that both brokers of a pair are active, and that one has left. One thread looks.
+ * Detects when both brokers of a pair are active (a split brain), and when one is gone. Only one
+ * thread may run the checks.
  *
- * <p>It is a split when any node has seen one broker at a time when the other was responding to
- * this node. A failover is never taken for one, however fast it is.
+ * <p>There is a split if any node saw one broker while the other broker was responding to this
+ * node. A failover, however fast, is never mistaken for a split.
  */
 final class SplitDetector {
 
-  /** A broker has left when no node has seen it for so long. Longer than two looks can take. */
-  private static final Duration GONE = Duration.ofSeconds(30);
+  /** A broker is gone when no node has seen it for this long, which exceeds two slow checks. */
+  private static final Duration GONE_AFTER = Duration.ofSeconds(30);
 
   private static final Log LOG = Log.of(SplitDetector.class);
 
@@ -31,19 +32,19 @@ final class SplitDetector {
   private final Predicate<String> responds;
   private final BrokerTerms terms;
   private final InstantSource databaseClock;
-  private final Set<String> responding = new HashSet<>();
+  private final Set<String> respondingBrokers = new HashSet<>();
 
-  /** Those that have stopped responding to this node, while no other has taken over. */
-  private final Set<String> lost = new HashSet<>();
+  /** The brokers that have stopped responding to this node, until another takes over. */
+  private final Set<String> lostBrokers = new HashSet<>();
 
   private final Map<String, Instant> respondingSince = new HashMap<>();
-  private Instant lastLook = Instant.EPOCH;
+  private Instant lastCheckAt = Instant.EPOCH;
   private volatile BrokerSplit split;
 
   /**
-   * For the brokers at these addresses.
+   * Creates a detector for the brokers at these addresses.
    *
-   * @param responds asks a broker; true twice in a row only if it was active in between
+   * @param responds pings a broker; true twice in a row only if the broker was active in between
    */
   SplitDetector(
       List<String> addresses,
@@ -63,53 +64,57 @@ final class SplitDetector {
   /** Transaction: none may be active. */
   void look() {
     Instant now = databaseClock.instant().truncatedTo(ChronoUnit.MICROS);
-    if (lastLook.plus(GONE).isBefore(now)) {
-      // the database may have been away, so that no node could note what it saw
+    if (lastCheckAt.plus(GONE_AFTER).isBefore(now)) {
+      // The database may have been down, so that no node could record its observations.
       respondingSince.clear();
     }
-    lastLook = now;
-    responding.forEach(address -> respondingSince.putIfAbsent(address, now));
-    List<Term> open = terms.open().stream().filter(t -> addresses.contains(t.address())).toList();
-    report(open);
-    addresses.forEach(this::ask);
-    for (String address : responding) {
+    lastCheckAt = now;
+    respondingBrokers.forEach(address -> respondingSince.putIfAbsent(address, now));
+    List<Term> openTerms =
+        terms.open().stream().filter(t -> addresses.contains(t.address())).toList();
+    report(openTerms);
+    addresses.forEach(this::ping);
+    for (String address : respondingBrokers) {
       terms.see(address, now);
-      open.stream()
+      openTerms.stream()
           .filter(other -> !other.address().equals(address))
           .forEach(other -> compare(address, other, now));
     }
   }
 
-  private void ask(String address) {
+  private void ping(String address) {
     if (responds.test(address)) {
-      responding.add(address);
-      lost.remove(address);
-    } else if (responding.remove(address)) {
+      respondingBrokers.add(address);
+      lostBrokers.remove(address);
+    } else if (respondingBrokers.remove(address)) {
       respondingSince.remove(address);
-      lost.add(address);
+      lostBrokers.add(address);
     }
   }
 
   private void compare(String address, Term other, Instant now) {
     Instant since = respondingSince.getOrDefault(address, Instant.MAX);
-    Instant longAgo = now.minus(GONE);
-    boolean isFailover = lost.remove(other.address()) && other.splitAt() == null;
+    Instant longAgo = now.minus(GONE_AFTER);
+    boolean isFailover = lostBrokers.remove(other.address()) && other.splitAt() == null;
     if (other.seenAt().isBefore(longAgo) && since.isBefore(longAgo)) {
       terms.end(other, address);
     } else if (!other.seenAt().isBefore(since)) {
       terms.split(address, other.address(), now);
     } else if (isFailover) {
-      // at once: should it wake up, it is the newer one, and little has to be sent again
+      // End the term now. If that broker returns, it is the newer one, so few events are resent.
       terms.end(other, address);
     }
   }
 
-  private void report(List<Term> open) {
-    List<Term> both = open.stream().filter(term -> term.splitAt() != null).toList();
+  private void report(List<Term> openTerms) {
+    List<Term> splitTerms = openTerms.stream().filter(term -> term.splitAt() != null).toList();
     BrokerSplit found =
-        both.size() < 2
+        splitTerms.size() < 2
             ? null
-            : new BrokerSplit(both.get(0).address(), both.get(1).address(), both.get(0).splitAt());
+            : new BrokerSplit(
+                splitTerms.get(0).address(),
+                splitTerms.get(1).address(),
+                splitTerms.get(0).splitAt());
     if (found != null && split == null) {
       LOG.warn("Both brokers are active. " + found.advice());
     } else if (found == null && split != null) {

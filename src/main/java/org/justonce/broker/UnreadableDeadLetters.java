@@ -15,45 +15,44 @@ import org.justonce.platform.Log;
 
 /**
  * Finds the dead letters that Artemis cannot convert for a JMS client, such as an AMQP map within a
- * map. To a browser such a one looks like the end of the queue.
+ * map. To a {@code QueueBrowser}, such a message looks like the end of the queue.
  */
 @ApplicationScoped
 public class UnreadableDeadLetters {
   private static final Log LOG = Log.of(UnreadableDeadLetters.class);
-  private static final int MOST_LOOKED_AT = 200;
+  private static final int MAX_CHECKED = 200;
 
   @Inject private DeadLetters letters;
 
-  private final Map<ConsumedQueue, Map<Long, String>> known = new ConcurrentHashMap<>();
+  private final Map<ConsumedQueue, Map<Long, String>> idsByQueue = new ConcurrentHashMap<>();
 
-  /** Their {@code messageID}s at the broker, as of the last check. */
+  /** The broker's {@code messageID} of each unreadable dead letter, as of the last check. */
   public List<String> of(ConsumedQueue queue) {
-    return List.copyOf(known.getOrDefault(queue, Map.of()).values());
+    return List.copyOf(idsByQueue.getOrDefault(queue, Map.of()).values());
   }
 
-  /** Has the lists of dead letters step over them. False if the broker does not tell. */
+  /** Finds unreadable messages, and makes listings skip them. False if the broker query fails. */
   boolean check(ConsumedQueue queue, BrokerQuestions broker) {
-    Optional<Long> all = broker.countDeadLetters(queue);
-    if (all.isEmpty()) {
+    Optional<Long> total = broker.countDeadLetters(queue);
+    if (total.isEmpty()) {
       return false;
     }
     if (of(queue).isEmpty()
-        && (all.get() == 0
-            || letters.count(queue, MOST_LOOKED_AT).orElse(0)
-                >= Math.min(all.get(), MOST_LOOKED_AT))) {
+        && (total.get() == 0
+            || letters.count(queue, MAX_CHECKED).orElse(0) >= Math.min(total.get(), MAX_CHECKED))) {
       return true;
     }
-    Map<Long, String> before = known.getOrDefault(queue, Map.of());
-    Set<Long> unseen =
+    Map<Long, String> before = idsByQueue.getOrDefault(queue, Map.of());
+    Set<Long> unreadableIds =
         broker.deadLetters(queue).keySet().stream()
-            .limit(MOST_LOOKED_AT)
+            .limit(MAX_CHECKED)
             .filter(number -> letters.find(queue, new DeadLetterId(null, number, "")).isEmpty())
             .collect(Collectors.toSet());
-    // asked again: one that an operator has taken meanwhile was not seen either
+    // Query again: a message that an operator has just removed would also seem unreadable.
     Map<Long, String> found = broker.deadLetters(queue);
-    found.keySet().retainAll(unseen);
+    found.keySet().retainAll(unreadableIds);
     letters.stepOver(queue, found.keySet());
-    known.put(queue, found);
+    idsByQueue.put(queue, found);
     if (!before.keySet().containsAll(found.keySet())) {
       LOG.warn(
           "Only the broker can show these dead letters of "

@@ -10,31 +10,31 @@ import org.justonce.messaging.ConsumedQueue;
 import org.justonce.platform.Log;
 
 /**
- * Follows the consumers of one queue on this node, and has missing ones replaced. One thread looks.
+ * Tracks this node's consumers of one queue, and replaces missing ones. One thread runs the checks.
  */
 final class WatchedQueue {
 
   private static final Log LOG = Log.of(WatchedQueue.class);
 
-  /** The adapter's own reconnection comes first. */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  /** Gives the resource adapter time to reconnect by itself. */
+  private static final Duration RESTART_DELAY = Duration.ofSeconds(3);
 
-  private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(30);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
-  /** Until then it may be starting, or failing over. */
-  private static final Duration UNREPORTED = Duration.ofSeconds(10);
+  /** A shorter lack of consumers is no fault: they may be starting, or failing over. */
+  private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
 
   /** A server activates its listeners last, on a busy machine long after the watch has begun. */
-  private static final Duration LONGEST_START = Duration.ofMinutes(1);
+  private static final Duration STARTUP_GRACE = Duration.ofMinutes(1);
 
   private final ConsumedQueue queue;
   private final InstantSource clock;
-  private final Instant begin;
+  private final Instant createdAt;
   private volatile QueueState state;
   private Instant missingSince;
   private Instant nextRestart;
   private int restarts;
-  private ArtemisActivation.Progress atLastRestart;
+  private ArtemisActivation.Progress progressAtLastRestart;
   private String cause;
 
   WatchedQueue(ConsumedQueue queue) {
@@ -44,7 +44,7 @@ final class WatchedQueue {
   WatchedQueue(ConsumedQueue queue, InstantSource clock) {
     this.queue = queue;
     this.clock = clock;
-    this.begin = clock.instant();
+    this.createdAt = clock.instant();
     this.state = new QueueState(queue, null, null, null);
   }
 
@@ -52,41 +52,41 @@ final class WatchedQueue {
     return state;
   }
 
-  /** Where a message-driven bean consumes it. */
+  /** Checks a queue that a message-driven bean consumes. */
   void lookAtListener(BrokerQuestions broker) throws ReflectiveOperationException {
-    Optional<List<ArtemisActivation>> all = ArtemisActivation.behind(broker.broker());
-    if (all.isEmpty()) {
+    Optional<List<ArtemisActivation>> activations = ArtemisActivation.behind(broker.broker());
+    if (activations.isEmpty()) {
       return;
     }
-    Optional<ArtemisActivation> own =
-        all.get().stream().filter(one -> one.queue().equals(queue.queue())).findFirst();
-    if (own.isEmpty()) {
-      if (all.get().isEmpty() && clock.instant().isBefore(begin.plus(LONGEST_START))) {
+    Optional<ArtemisActivation> activation =
+        activations.get().stream().filter(one -> one.queue().equals(queue.queue())).findFirst();
+    if (activation.isEmpty()) {
+      if (activations.get().isEmpty() && clock.instant().isBefore(createdAt.plus(STARTUP_GRACE))) {
         missingSince = null;
       }
       cause =
           "No listener of this server is active on it. Check the destination of its activation specification.";
-      count(0, 1);
+      updateState(0, 1);
       return;
     }
-    count(own.get().consumers(), own.get().wanted());
+    updateState(activation.get().consumers(), activation.get().wanted());
     if (missingSince != null && !clock.instant().isBefore(nextRestart)) {
-      restart(own.get(), broker);
+      restart(activation.get(), broker);
     }
   }
 
-  /** Where the application fetches its messages, and reconnects by itself. */
+  /** Checks a queue that {@link PulledQueues} consumes, which reconnects by itself. */
   void lookAtPullers(int consumers) {
     cause = "The broker is away, or lacks the queue. The log has the cause.";
-    count(consumers, 1);
+    updateState(consumers, 1);
   }
 
-  /** Only when it can succeed: the adapter would log a failure every second. */
+  /** Restarts only if the queue is reachable, or the adapter would log a failure every second. */
   private void restart(ArtemisActivation activation, BrokerQuestions broker)
       throws ReflectiveOperationException {
-    Optional<String> obstacle = broker.obstacle(queue.queue());
-    if (obstacle.isPresent()) {
-      cause = "The broker is away, or lacks the queue: " + obstacle.get();
+    Optional<String> accessError = broker.obstacle(queue.queue());
+    if (accessError.isPresent()) {
+      cause = "The broker is away, or lacks the queue: " + accessError.get();
       restarts = 0;
     } else {
       cause =
@@ -94,12 +94,12 @@ final class WatchedQueue {
               ? "Its consumers are being replaced."
               : "The broker closes or rejects new consumers. Check its log and the permissions.";
       ArtemisActivation.Progress now = activation.progress();
-      if (restarts >= 2 && now.equals(atLastRestart)) {
+      if (restarts >= 2 && now.equals(progressAtLastRestart)) {
         activation.abandon(now);
       } else {
         activation.restart();
       }
-      atLastRestart = now;
+      progressAtLastRestart = now;
       if (restarts == 0 && now.made() >= activation.wanted()) {
         LOG.info(
             "Replacing the consumers of "
@@ -114,20 +114,20 @@ final class WatchedQueue {
             .instant()
             .plus(
                 Collections.min(
-                    List.of(PATIENCE.multipliedBy(Math.max(1, restarts)), LONGEST_BACKOFF)));
+                    List.of(RESTART_DELAY.multipliedBy(Math.max(1, restarts)), MAX_BACKOFF)));
   }
 
-  private void count(int consumers, int wanted) {
+  private void updateState(int consumers, int wanted) {
     Instant now = clock.instant();
     if (consumers >= wanted) {
       missingSince = null;
       restarts = 0;
     } else if (missingSince == null) {
       missingSince = now;
-      nextRestart = now.plus(PATIENCE);
+      nextRestart = now.plus(RESTART_DELAY);
       cause = "It has lost its consumers.";
     }
-    String fault = consumers == 0 && missingSince.plus(UNREPORTED).isBefore(now) ? cause : null;
+    String fault = consumers == 0 && missingSince.plus(REPORT_DELAY).isBefore(now) ? cause : null;
     if (fault != null && !fault.equals(state.fault())) {
       LOG.warn("Queue " + queue.queue() + " is not consumed. " + fault);
     } else if (fault == null && state.fault() != null) {

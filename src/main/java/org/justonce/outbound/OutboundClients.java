@@ -29,31 +29,32 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * Builds every HTTP client of the application. It sends a request once and as it is: no redirect is
- * followed, no cookie kept, nothing decoded.
+ * Builds every HTTP client of the application. The clients do not retry, follow redirects, keep
+ * cookies or decompress bodies.
  */
 public final class OutboundClients {
 
   private static final String SENT = "org.justonce.sent";
   private static final int PROXY_LOGIN_REQUIRED = 407;
-  private static final int MOST_HEADERS = 400;
-  private static final int LONGEST_HEADER = 32_000;
+  private static final int MAX_HEADER_COUNT = 400;
+  private static final int MAX_HEADER_LENGTH = 32_000;
 
-  /** Load balancers drop connections without a word when they are idle for some minutes. */
-  private static final TimeValue CONNECTION_LIFE = TimeValue.ofSeconds(30);
+  /** Load balancers silently drop connections that are idle for some minutes. */
+  private static final TimeValue CONNECTION_TTL = TimeValue.ofSeconds(30);
 
   private static final TimeValue CHECK_AFTER_IDLE = TimeValue.ofMilliseconds(10);
 
   private OutboundClients() {}
 
-  /** A pool without limits, since callers have their own. */
-  public static PoolingHttpClientConnectionManagerBuilder pool(Duration connect, Duration silence) {
+  /** An unbounded connection pool, since callers limit their own concurrency. */
+  public static PoolingHttpClientConnectionManagerBuilder pool(
+      Duration connectTimeout, Duration socketTimeout) {
     return PoolingHttpClientConnectionManagerBuilder.create()
         .setMaxConnPerRoute(Integer.MAX_VALUE)
         .setMaxConnTotal(Integer.MAX_VALUE)
         .setConnectionFactory(
             ManagedHttpClientConnectionFactory.builder()
-                // a char for each byte of a header; without it some bytes become question marks
+                // Map each header byte to one char, or some bytes become question marks.
                 .charCodingConfig(
                     CharCodingConfig.custom()
                         .setCharset(StandardCharsets.ISO_8859_1)
@@ -61,23 +62,20 @@ public final class OutboundClients {
                         .build())
                 .http1Config(
                     Http1Config.custom()
-                        .setMaxHeaderCount(MOST_HEADERS)
-                        .setMaxLineLength(LONGEST_HEADER)
+                        .setMaxHeaderCount(MAX_HEADER_COUNT)
+                        .setMaxLineLength(MAX_HEADER_LENGTH)
                         .build())
                 .build())
         .setDefaultConnectionConfig(
             ConnectionConfig.custom()
-                .setConnectTimeout(Timeout.of(connect))
-                .setSocketTimeout(Timeout.of(silence))
-                .setTimeToLive(CONNECTION_LIFE)
+                .setConnectTimeout(Timeout.of(connectTimeout))
+                .setSocketTimeout(Timeout.of(socketTimeout))
+                .setTimeToLive(CONNECTION_TTL)
                 .setValidateAfterInactivity(CHECK_AFTER_IDLE)
                 .build());
   }
 
-  /**
-   * A client on that pool. A proxy that refuses the login or the tunnel is a {@link
-   * ConnectException}.
-   */
+  /** A client that throws {@link ConnectException} if the proxy rejects the login or tunnel. */
   public static HttpClientBuilder on(HttpClientConnectionManager pool, OutboundProxy proxy) {
     CredentialsProviderBuilder logins = CredentialsProviderBuilder.create();
     proxy.login().ifPresent(login -> logins.add(proxy.host().orElseThrow(), login));
@@ -103,14 +101,14 @@ public final class OutboundClients {
         .disableContentCompression()
         .disableAuthCaching()
         .addExecInterceptorBefore(
-            ChainElement.CONNECT.name(), "refusal", OutboundClients::failOnRefusal)
+            ChainElement.CONNECT.name(), "refusal", OutboundClients::failOnProxyRejection)
         .addExecInterceptorAfter(
             ChainElement.CONNECT.name(),
             SENT,
             (request, scope, chain) -> {
               scope.clientContext.setAttribute(SENT, true);
               if (isReadByProxy(scope) && proxy.login().isPresent()) {
-                // not only when it asks: a body may be readable once
+                // Authenticate preemptively, because the body may be readable only once.
                 BasicScheme basic = new BasicScheme();
                 basic.initPreemptive(proxy.login().get());
                 request.setHeader(
@@ -131,8 +129,8 @@ public final class OutboundClients {
     return scope.route.getProxyHost() != null && !scope.route.isTunnelled();
   }
 
-  /** The library would give the proxy's response as the target's. */
-  private static ClassicHttpResponse failOnRefusal(
+  /** HttpClient would otherwise return the proxy's response as if the target had sent it. */
+  private static ClassicHttpResponse failOnProxyRejection(
       ClassicHttpRequest request, ExecChain.Scope scope, ExecChain chain)
       throws IOException, HttpException {
     ClassicHttpResponse response = chain.proceed(request, scope);

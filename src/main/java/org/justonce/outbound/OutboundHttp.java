@@ -36,47 +36,47 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 
 /**
- * Calls to payment and identity providers. It trusts the certificates that the server trusts.
- * Without a proxy of the settings, that of the JVM's options counts.
+ * The HTTP client for payment and identity providers. It trusts the certificates that the server
+ * trusts. If the settings name no proxy, the JVM's proxy options apply.
  */
 @ApplicationScoped
 public class OutboundHttp implements AutoCloseable {
 
   /** Longer than any call's own timeout. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration POOL_TIMEOUT = Duration.ofMinutes(1);
 
-  @Resource private ManagedThreadFactory containersThreads;
+  @Resource private ManagedThreadFactory managedThreads;
   @Inject private OutboundProxy proxy;
 
-  /** A caller's own thread could not be taken back from a name server that is silent. */
-  private ExecutorService calls;
+  /** Calls run on separate threads, because a hanging DNS lookup cannot be interrupted. */
+  private ExecutorService executor;
 
   private CloseableHttpClient http;
 
   /** For the container. */
   public OutboundHttp() {}
 
-  /** One that is open. */
+  /** Creates an open client, for use outside the container. */
   public OutboundHttp(OutboundProxy proxy, ThreadFactory threads) {
     this(proxy, threads, SystemDefaultDnsResolver.INSTANCE);
   }
 
-  OutboundHttp(OutboundProxy proxy, ThreadFactory threads, DnsResolver names) {
+  OutboundHttp(OutboundProxy proxy, ThreadFactory threads, DnsResolver resolver) {
     this.proxy = proxy;
-    openOn(threads, names);
+    openOn(threads, resolver);
   }
 
   @PostConstruct
   void open() {
-    openOn(containersThreads, SystemDefaultDnsResolver.INSTANCE);
+    openOn(managedThreads, SystemDefaultDnsResolver.INSTANCE);
   }
 
-  private void openOn(ThreadFactory threads, DnsResolver names) {
-    calls = Executors.newCachedThreadPool(threads);
+  private void openOn(ThreadFactory threads, DnsResolver resolver) {
+    executor = Executors.newCachedThreadPool(threads);
     HttpClientBuilder builder =
         OutboundClients.on(
-                OutboundClients.pool(PATIENCE, PATIENCE)
-                    .setDnsResolver(names)
+                OutboundClients.pool(POOL_TIMEOUT, POOL_TIMEOUT)
+                    .setDnsResolver(resolver)
                     .setTlsSocketStrategy(DefaultClientTlsStrategy.createSystemDefault())
                     .build(),
                 proxy)
@@ -88,19 +88,19 @@ public class OutboundHttp implements AutoCloseable {
   }
 
   /**
-   * Sends it once, and ends within the timeout. Nothing is sent after that.
+   * Sends the request once, and returns within the timeout. Nothing is sent after the timeout.
    *
-   * @throws ContentTooLongException when the body has more than so many bytes
-   * @throws IOException when there is no whole response
+   * @throws ContentTooLongException when the response body exceeds {@code maxBytes}
+   * @throws IOException when no complete response arrives
    */
-  public OutboundResponse send(OutboundRequest request, Duration timeout, int mostBytes)
+  public OutboundResponse send(OutboundRequest request, Duration timeout, int maxBytes)
       throws IOException, TimeoutException {
     HttpUriRequestBase call = new HttpUriRequestBase(request.method(), request.uri());
     request.headers().forEach(call::setHeader);
     if (!request.body().isEmpty()) {
       call.setEntity(new ByteArrayEntity(request.body().getBytes(StandardCharsets.UTF_8), null));
     }
-    Future<OutboundResponse> response = calls.submit(() -> exchange(call, mostBytes));
+    Future<OutboundResponse> response = executor.submit(() -> exchange(call, maxBytes));
     try {
       return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
@@ -115,17 +115,17 @@ public class OutboundHttp implements AutoCloseable {
     }
   }
 
-  private OutboundResponse exchange(HttpUriRequestBase call, int mostBytes) throws IOException {
+  private OutboundResponse exchange(HttpUriRequestBase call, int maxBytes) throws IOException {
     try (ClassicHttpResponse response =
         http.executeOpen(new HttpHost(call.getScheme(), call.getAuthority()), call, null)) {
       byte[] body =
           response.getEntity() == null
               ? new byte[0]
-              : response.getEntity().getContent().readNBytes(mostBytes + 1);
-      if (body.length > mostBytes) {
-        // or closing it would read the rest
+              : response.getEntity().getContent().readNBytes(maxBytes + 1);
+      if (body.length > maxBytes) {
+        // Cancel first, because closing the response would read the rest of the body.
         call.cancel();
-        throw new ContentTooLongException("The body has more than " + mostBytes + " bytes.");
+        throw new ContentTooLongException("The body has more than " + maxBytes + " bytes.");
       }
       return new OutboundResponse(
           response.getCode(),
@@ -142,6 +142,6 @@ public class OutboundHttp implements AutoCloseable {
   @Override
   public void close() {
     http.close(CloseMode.IMMEDIATE);
-    calls.shutdownNow();
+    executor.shutdownNow();
   }
 }

@@ -25,9 +25,9 @@ public class OutboundProxy {
       Pattern.compile("http://(?:([^:@]+):(.*)@)?([\\w.-]+):([0-9]{1,5})/?");
 
   private final Optional<Matcher> url;
-  private final List<String> direct;
+  private final List<String> directHosts;
 
-  /** Throws for a URL of another form, without repeating its password. */
+  /** Throws if the URL is malformed. The message omits the URL, which may hold a password. */
   @Inject
   public OutboundProxy(
       @ConfigProperty(name = "justonce.proxy.url") Optional<String> url,
@@ -37,13 +37,13 @@ public class OutboundProxy {
       throw new IllegalArgumentException(
           "justonce.proxy.url must be http://host:port or http://user:password@host:port");
     }
-    this.direct =
+    this.directHosts =
         Stream.of(except.toLowerCase(Locale.ROOT).split(",", -1))
             .map(name -> name.strip().replaceFirst("^\\*?\\.", ""))
             .toList();
   }
 
-  /** For connections that are all direct. */
+  /** No proxy: all connections are direct. */
   public static OutboundProxy none() {
     return new OutboundProxy(Optional.empty(), "");
   }
@@ -53,11 +53,11 @@ public class OutboundProxy {
     return new OutboundProxy(url.map(Matcher::group), "");
   }
 
-  /** Whether calls to this host go through it. */
+  /** Whether calls to this host go through the proxy. */
   public boolean serves(String host) {
     String name = host.toLowerCase(Locale.ROOT).replace("[", "").replace("]", "");
     return url.isPresent()
-        && direct.stream().noneMatch(one -> name.equals(one) || name.endsWith("." + one));
+        && directHosts.stream().noneMatch(one -> name.equals(one) || name.endsWith("." + one));
   }
 
   Optional<HttpHost> host() {

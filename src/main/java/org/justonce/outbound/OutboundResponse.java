@@ -3,7 +3,7 @@ package org.justonce.outbound;
 import java.util.List;
 import java.util.Map;
 
-/** A whole response. */
+/** The response to an outbound HTTP request, read fully into memory. */
 public final class OutboundResponse {
 
   private final int status;
@@ -20,7 +20,7 @@ public final class OutboundResponse {
     return status;
   }
 
-  /** By their names in small letters. */
+  /** The headers, keyed by lower-case name. */
   public Map<String, List<String>> headers() {
     return headers;
   }

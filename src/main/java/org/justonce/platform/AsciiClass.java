@@ -3,8 +3,8 @@ package org.justonce.platform;
 import java.util.regex.Pattern;
 
 /**
- * The ASCII characters of a character class, as a table. For checks that each request passes: a
- * {@link Pattern} makes a call for each range of the class and each character.
+ * A regex character class as a lookup table of ASCII characters. It serves checks that run on every
+ * request, where a {@link Pattern} would cost a call for each range and each character.
  */
 public final class AsciiClass {
 
@@ -14,18 +14,18 @@ public final class AsciiClass {
    * @param regex matches one character, as {@code [a-z_]} does
    */
   public AsciiClass(String regex) {
-    Pattern one = Pattern.compile(regex);
+    Pattern pattern = Pattern.compile(regex);
     for (char c = 0; c < members.length; c++) {
-      members[c] = one.matcher(String.valueOf(c)).matches();
+      members[c] = pattern.matcher(String.valueOf(c)).matches();
     }
   }
 
-  /** Whether the text has no other characters; true for an empty one. */
+  /** Whether all characters of the text are in the class; true for an empty text. */
   public boolean hasAll(String text) {
     return endOfRun(text, 0) == text.length();
   }
 
-  /** The index of the first other character from this index on; the text's length if none is. */
+  /** The first index at or after {@code from} that is not in the class, or the text's length. */
   public int endOfRun(String text, int from) {
     int end = from;
     while (end < text.length() && has(text.charAt(end))) {

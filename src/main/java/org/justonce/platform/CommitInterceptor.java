@@ -20,7 +20,7 @@ class CommitInterceptor implements Serializable {
   @Inject private transient CommitWatch commits;
 
   @AroundInvoke
-  Object tell(InvocationContext call) throws Exception {
+  Object reportCall(InvocationContext call) throws Exception {
     if (commits == null) {
       commits = CDI.current().select(CommitWatch.class).get();
     }

@@ -7,33 +7,33 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.ref.WeakReference;
 
 /**
- * Notices what an operation commits by itself: in another transaction than the one in which it was
- * called, or in none. Sees the calls of beans whose transactions the container manages, on the
- * thread of the operation.
+ * Detects whether a REST operation commits work outside the transaction in which it was called: in
+ * a separate transaction, or without one. It sees the calls of beans with container-managed
+ * transactions on the operation's thread.
  */
 @NodeSingleton
 class CommitWatch {
 
-  /** Of an operation. A request holds it; the thread forgets it with the request. */
+  /** The findings for one operation. Only the request holds it strongly, so it ends with that. */
   static final class Watched {
 
-    private final Object outer;
-    private Object inner;
-    private boolean outside;
-    private volatile boolean apart;
+    private final Object callerTransaction;
+    private Object lastInnerTransaction;
+    private boolean workedOutside;
+    private volatile boolean committedSeparately;
 
-    private Watched(Object outer) {
-      this.outer = outer;
+    private Watched(Object callerTransaction) {
+      this.callerTransaction = callerTransaction;
     }
 
     /** Whether another transaction was committed, or may have been. */
     boolean hasCommitted() {
-      return apart;
+      return committedSeparately;
     }
 
-    /** Whether it has called a method that works in no transaction of the container. */
+    /** Whether the operation has called a bean method that ran without a transaction. */
     boolean hasWorkedOutside() {
-      return outside;
+      return workedOutside;
     }
   }
 
@@ -44,36 +44,36 @@ class CommitWatch {
   /** For the container. */
   CommitWatch() {}
 
-  /** On the given transactions. */
   CommitWatch(TransactionSynchronizationRegistry transactions) {
     this.transactions = transactions;
   }
 
-  /** Watches the operation that the thread begins now, and no longer the one before. */
+  /** Starts watching a new operation on this thread, in place of the previous one. */
   Watched begin() {
     Watched operation = new Watched(transactions.getTransactionKey());
     CURRENT.set(new WeakReference<>(operation));
     return operation;
   }
 
-  /** A method is called, in the transaction in which it will work. */
+  /** Records a call of a bean method. Must run inside that method's transaction, if it has one. */
   void called() {
-    WeakReference<Watched> known = CURRENT.get();
-    Watched operation = known == null ? null : known.get();
+    WeakReference<Watched> reference = CURRENT.get();
+    Watched operation = reference == null ? null : reference.get();
     if (operation == null) {
       return;
     }
     Object transaction = transactions.getTransactionKey();
     if (transaction == null) {
-      operation.outside = true;
-    } else if (!transaction.equals(operation.outer) && !transaction.equals(operation.inner)) {
-      operation.inner = transaction;
-      transactions.registerInterposedSynchronization(new End(operation));
+      operation.workedOutside = true;
+    } else if (!transaction.equals(operation.callerTransaction)
+        && !transaction.equals(operation.lastInnerTransaction)) {
+      operation.lastInnerTransaction = transaction;
+      transactions.registerInterposedSynchronization(new CommitListener(operation));
     }
   }
 
-  /** Of another transaction. */
-  private record End(Watched operation) implements Synchronization {
+  /** Records that a separate transaction has ended other than by a rollback. */
+  private record CommitListener(Watched operation) implements Synchronization {
 
     @Override
     public void beforeCompletion() {}
@@ -81,7 +81,7 @@ class CommitWatch {
     @Override
     public void afterCompletion(int status) {
       if (status != Status.STATUS_ROLLEDBACK) {
-        operation.apart = true;
+        operation.committedSeparately = true;
       }
     }
   }

@@ -3,7 +3,7 @@ package org.justonce.platform;
 import java.time.Duration;
 import java.util.List;
 
-/** Which database a {@link Database} is, and in what they differ: pieces of SQL, and failures. */
+/** The dialect-specific part of {@link Database}: SQL fragments, capabilities and error types. */
 public abstract class DatabaseSql {
 
   DatabaseSql() {}
@@ -18,7 +18,7 @@ public abstract class DatabaseSql {
     return dialect().kind();
   }
 
-  /** Whether it answers over a network. Transaction: mandatory. */
+  /** Whether the database is reached over a network. Transaction: mandatory. */
   public boolean isRemote() {
     return dialect().isRemote();
   }
@@ -33,47 +33,44 @@ public abstract class DatabaseSql {
     return dialect().nowPlus(duration);
   }
 
-  /**
-   * SQL for the database's wall clock plus as many whole seconds as its one parameter says.
-   * Transaction: mandatory.
-   */
+  /** SQL for the database's wall clock plus a bind parameter in seconds. Transaction: mandatory. */
   public String nowPlusSeconds() {
     return dialect().nowPlusSeconds();
   }
 
   /**
-   * SQL for the end of a query that waits for no lock. On Derby it also reads what others have not
-   * committed. Transaction: mandatory.
+   * The suffix for a query that must not wait for locks. On Derby, the query then also reads
+   * uncommitted rows. Transaction: mandatory.
    */
   public String withoutWaiting() {
     return dialect().withoutWaiting();
   }
 
   /**
-   * SQL for the end of a query that sees all its rows as they were at one moment. On Derby it keeps
-   * others from changing them until the transaction ends. Transaction: mandatory.
+   * The suffix for a query that needs a consistent view of its rows. On Derby, the query then
+   * blocks changes to them until the transaction ends. Transaction: mandatory.
    */
   public String ofOneMoment() {
     return dialect().ofOneMoment();
   }
 
   /**
-   * Whether each query sees the committed rows of one moment, and waits for nobody. Derby has no
-   * snapshots. Transaction: mandatory.
+   * Whether each query reads a snapshot of committed rows without blocking. Derby has no snapshots.
+   * Transaction: mandatory.
    */
   public boolean hasSnapshots() {
     return dialect().hasSnapshots();
   }
 
   /**
-   * Whether a query that joins tables reads and sorts all its rows before it gives the first,
-   * however few are asked for. Transaction: mandatory.
+   * Whether a join reads and sorts all its rows before it returns the first, however low the limit
+   * is. Transaction: mandatory.
    */
   public boolean sortsBeforeLimit() {
     return dialect().sortsBeforeLimit();
   }
 
-  /** Whether an index can be on an expression, and on some rows only. Transaction: mandatory. */
+  /** Whether expression indexes and partial indexes are supported. Transaction: mandatory. */
   public boolean hasExpressionIndexes() {
     return dialect().hasExpressionIndexes();
   }
@@ -84,7 +81,7 @@ public abstract class DatabaseSql {
   }
 
   /**
-   * The same statements.
+   * Returns the statements unchanged.
    *
    * @deprecated pass them to {@link Database#executeTogether} as they are
    */
@@ -95,9 +92,9 @@ public abstract class DatabaseSql {
   }
 
   /**
-   * SQL for a condition of an UPDATE: also that nobody else has the row locked. So a row whose
-   * owner is paused, or gone with its host, holds up no other. On Derby, MariaDB and MySQL such a
-   * row is waited for. Transaction: mandatory.
+   * Extends the condition of an UPDATE to skip a row that another transaction has locked, so that a
+   * paused or dead lock holder blocks nobody. Derby, MariaDB and MySQL still wait for such a row.
+   * Transaction: mandatory.
    *
    * @param key the columns of a unique key, separated by commas
    * @param condition true for one row at most
@@ -113,47 +110,43 @@ public abstract class DatabaseSql {
     return dialect().exact(query);
   }
 
-  /** SQL for the end of a query that gives at most so many rows. Transaction: mandatory. */
+  /** The suffix that limits a query to this many rows. Transaction: mandatory. */
   public String firstRows(int limit) {
     return dialect().firstRows(limit);
   }
 
-  /** What the failure means: the first of its SQL causes that is no mere defect decides. */
+  /** Classifies a failure by its first SQL cause that is not {@link StoreFailure#OTHER}. */
   public StoreFailure classify(Throwable thrown) {
     return SqlFailures.classify(thrown);
   }
 
-  /**
-   * Whether the database answers, but can write nothing now: its disk is full, or it is read-only.
-   */
+  /** Whether the failure means that the database's disk is full, or that it is read-only. */
   public boolean takesNoWrites(Throwable thrown) {
     return SqlFailures.hasState(thrown, SqlDialect::takesNoWrites);
   }
 
   /**
-   * Whether the failure says nothing against the work that has met it: the database can write
-   * nothing now, or has ended the work at a time limit that an administrator has set.
+   * Whether the failure is not caused by the statement itself: the database cannot write now, or
+   * has aborted the work at a time limit that an administrator has set.
    */
   public boolean isNoFaultOfTheWork(Throwable thrown) {
     return takesNoWrites(thrown) || SqlFailures.hasState(thrown, SqlDialect::isTimeLimit);
   }
 
-  /**
-   * Whether the database has refused values: too long, of a wrong form, or against a constraint.
-   */
+  /** Whether the database rejected values as too long, malformed, or violating a constraint. */
   public boolean refusesValues(Throwable thrown) {
     return SqlFailures.hasState(thrown, state -> state.startsWith("22") || state.startsWith("23"));
   }
 
-  /** Whether other tables may work all the same, as they do beside one whose file is broken. */
+  /** Whether the failure may affect only one table, for example because its file is corrupt. */
   public boolean mayBeOfOneTable(Throwable thrown) {
     return SqlFailures.hasState(
         thrown, state -> state.matches("5[358].*") && !state.equals(SqlDialect.LOCK_NOT_AVAILABLE));
   }
 
   /**
-   * A condition that holds at least for the rows whose binary column has the bytes of one
-   * parameter.
+   * A condition that matches all rows whose binary column contains the bytes of one bind parameter.
+   * It may match other rows too.
    */
   public String mayContain(String column) {
     return dialect().mayContain(column);

@@ -21,60 +21,56 @@ public class EffectCheck {
   /** Source: RFC 9110, section 9.2.2, and RFC 5789. */
   private static final Set<String> NOT_IDEMPOTENT = Set.of("POST", "PATCH");
 
-  /** What becomes of an operation that fails. */
+  /** The fate of an operation's effects when the operation fails. */
   public enum OnFailure {
-    /**
-     * The transaction in which it works is rolled back. What it has committed in another one
-     * stands.
-     */
+    /** The operation's transaction is rolled back. Commits of other transactions remain. */
     ROLLED_BACK,
-    /** Its idempotency key keeps a repetition from doing harm, whatever it has done. */
+    /** The idempotency key makes a retry harmless, whatever the operation has done. */
     REPEATABLE,
-    /** Nothing is known to undo what it has done. */
+    /** The effects may remain. */
     UNKNOWN
   }
 
   @Inject private CommitWatch commits;
 
-  /** Whether the application says that it changes nothing but in the container's transactions. */
+  /** Whether the application declares that all its effects are in container transactions. */
   @Inject
   @ConfigProperty(name = "justonce.idempotency.effects-in-transactions", defaultValue = "false")
-  private boolean inTransactions;
+  private boolean effectsInTransactions;
 
   /** For the container. */
   EffectCheck() {}
 
-  /** With the given watch, and the given word of the application. */
-  EffectCheck(CommitWatch commits, boolean inTransactions) {
+  EffectCheck(CommitWatch commits, boolean effectsInTransactions) {
     this.commits = commits;
-    this.inTransactions = inTransactions;
+    this.effectsInTransactions = effectsInTransactions;
   }
 
-  /** Notes what becomes of the request's operation if it fails. */
+  /** Records what happens to the effects of the request's operation if it fails. */
   public static void expect(HttpServletRequest request, OnFailure onFailure) {
     RequestState.of(request).onFailure = onFailure;
   }
 
-  /** Notes that the request has reached its operation. What fails before has no effect. */
+  /** Records that the request has reached its operation. An earlier failure has no effect. */
   public void operationBegins(HttpServletRequest request) {
     if (NOT_IDEMPOTENT.contains(request.getMethod())) {
       RequestState.of(request).operation = commits.begin();
     }
   }
 
-  /** As {@link #isRepeatable(HttpServletRequest, Throwable)}, whatever was thrown. */
+  /** Like {@link #isRepeatable(HttpServletRequest, Throwable)}, without a known exception. */
   public boolean isRepeatable(HttpServletRequest request) {
     return isRepeatable(request, null);
   }
 
   /**
-   * Whether the request, which has failed, can be sent again without taking effect twice. True also
-   * for methods that are idempotent by themselves.
+   * Whether the failed request can be sent again without taking effect twice. Always true for
+   * idempotent HTTP methods.
    *
-   * <p>Transaction: none is used. Those that this layer has begun for the request may still be
-   * open, and count as rolled back.
+   * <p>Transaction: none is used. Transactions that this layer has begun for the request may still
+   * be open, and count as rolled back.
    *
-   * @param thrown by the operation; null for nothing
+   * @param thrown the operation's exception; may be null
    */
   public boolean isRepeatable(HttpServletRequest request, Throwable thrown) {
     CommitWatch.Watched operation = RequestState.of(request).operation;
@@ -84,14 +80,14 @@ public class EffectCheck {
     return switch (onFailure(request)) {
       case ROLLED_BACK ->
           !operation.hasCommitted()
-              && (inTransactions || !operation.hasWorkedOutside())
+              && (effectsInTransactions || !operation.hasWorkedOutside())
               && !wasLostDuringCommit(thrown);
       case REPEATABLE -> true;
       case UNKNOWN -> false;
     };
   }
 
-  /** So says the transaction manager, which cannot tell what has become of it. */
+  /** Whether the transaction manager reports a commit whose outcome it does not know. */
   static boolean wasLostDuringCommit(Throwable thrown) {
     for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
       if (t instanceof HeuristicMixedException
@@ -104,17 +100,19 @@ public class EffectCheck {
     return false;
   }
 
-  /** WildFly calls each commit that has failed a rollback, and tells why only on the side. */
+  /**
+   * WildFly reports every failed commit as a rollback, with the cause as a suppressed exception.
+   */
   private static boolean hidesALostConnection(Throwable thrown) {
     return thrown instanceof RollbackException
         && Stream.of(thrown.getSuppressed())
             .anyMatch(reason -> SqlFailures.classify(reason) == StoreFailure.UNAVAILABLE);
   }
 
-  /** Unless a layer has noted it, the application's word counts. */
+  /** The value given to {@link #expect}, or else the default that the setting implies. */
   private OnFailure onFailure(HttpServletRequest request) {
     return Objects.requireNonNullElse(
         RequestState.of(request).onFailure,
-        inTransactions ? OnFailure.ROLLED_BACK : OnFailure.UNKNOWN);
+        effectsInTransactions ? OnFailure.ROLLED_BACK : OnFailure.UNKNOWN);
   }
 }

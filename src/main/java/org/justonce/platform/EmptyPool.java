@@ -9,25 +9,25 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
- * A pool that has no free connection says nothing against its database. So a check of the database
- * that meets one has not failed, unless that lasts: then connections hang or have leaked.
+ * Lets database health checks tolerate an exhausted connection pool, which does not mean that the
+ * database is down. If the pool stays exhausted, connections hang or have leaked, and checks fail.
  */
 public final class EmptyPool {
 
-  /** Longer than the driver waits for a database that hangs. */
+  /** How long an empty pool is tolerated: longer than the driver waits for a hung database. */
   static final Duration LONGEST = Duration.ofSeconds(30);
 
-  /** What the pools of Open Liberty, WildFly and Payara throw on a connection wait timeout. */
+  /** Matches the connection wait timeouts of Open Liberty, WildFly and Payara. */
   private static final Pattern TIMEOUT =
       Pattern.compile(
           "ConnectionWaitTimeoutException|IJ000655|In-use connections equal max-pool-size");
 
-  private final LongSupplier nanos;
-  private OptionalLong since = OptionalLong.empty();
+  private final LongSupplier nanoClock;
+  private OptionalLong emptySinceNanos = OptionalLong.empty();
 
-  /** For one series of checks, by a clock like {@link System#nanoTime}. */
-  public EmptyPool(LongSupplier nanos) {
-    this.nanos = nanos;
+  /** Tracks one series of checks, with a clock like {@link System#nanoTime}. */
+  public EmptyPool(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
   }
 
   /** Whether this was thrown because all connections were in use. */
@@ -41,18 +41,20 @@ public final class EmptyPool {
     return false;
   }
 
-  /** Whether a check that has thrown this does not count as failed. */
+  /**
+   * Records a check's exception. Returns true if it is due to a pool that is only briefly empty.
+   */
   public synchronized boolean excuses(Throwable thrown) {
     if (!isCauseOf(thrown)) {
       return false;
     }
-    long now = nanos.getAsLong();
-    since = OptionalLong.of(since.orElse(now));
-    return now - since.getAsLong() < LONGEST.toNanos();
+    long now = nanoClock.getAsLong();
+    emptySinceNanos = OptionalLong.of(emptySinceNanos.orElse(now));
+    return now - emptySinceNanos.getAsLong() < LONGEST.toNanos();
   }
 
-  /** A check has got a connection. */
+  /** Records that a check got a connection, so that the pool is no longer empty. */
   public synchronized void ended() {
-    since = OptionalLong.empty();
+    emptySinceNanos = OptionalLong.empty();
   }
 }

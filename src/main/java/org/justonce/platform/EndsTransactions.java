@@ -8,15 +8,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What may work in another transaction than its caller. {@link TransactionalBeans} puts it there;
- * nobody writes it.
+ * The interceptor binding of beans and methods that may run in another transaction than their
+ * caller. {@link TransactionalBeans} adds it at deployment; it is never written in source code.
  */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @interface EndsTransactions {
 
-  /** The annotation itself. */
   final class Literal extends AnnotationLiteral<EndsTransactions> implements EndsTransactions {
 
     static final Literal INSTANCE = new Literal();

@@ -15,9 +15,9 @@ import java.io.Serializable;
 import java.util.stream.Stream;
 
 /**
- * Makes a commit that has failed a {@link TransactionalException}. WildFly and Payara throw its
- * checked exception from methods that do not declare it, past every handler of the caller. Being
- * outside the server's interceptor, it also restores {@link PayaraInvocation}'s note.
+ * Wraps a failed commit in a {@link TransactionalException}. WildFly and Payara throw the checked
+ * exception from methods that do not declare it, so that callers do not catch it. Since it runs
+ * around the server's interceptor, this one also restores the {@link PayaraInvocation} state.
  */
 @Interceptor
 @EndsTransactions
@@ -28,26 +28,26 @@ class FailedCommitInterceptor implements Serializable {
   @Inject private Instance<Guest> guest;
 
   @AroundInvoke
-  Object unchecked(InvocationContext call) throws Exception {
-    PayaraInvocation.Note note = PayaraInvocation.note();
+  Object wrapCommitFailure(InvocationContext call) throws Exception {
+    PayaraInvocation.Note savedState = PayaraInvocation.note();
     try {
       return call.proceed();
     } catch (RollbackException
         | HeuristicMixedException
         | HeuristicRollbackException
         | SystemException e) {
-      if (isOfTheHost(call)
+      if (isHostBean(call)
           || Stream.of(call.getMethod().getExceptionTypes())
               .anyMatch(declared -> declared.isInstance(e))) {
         throw e;
       }
       throw new TransactionalException("The commit failed", e);
     } finally {
-      note.restore();
+      savedState.restore();
     }
   }
 
-  private boolean isOfTheHost(InvocationContext call) {
+  private boolean isHostBean(InvocationContext call) {
     return guest.isResolvable()
         && !call.getMethod().getDeclaringClass().getName().startsWith("org.justonce.");
   }

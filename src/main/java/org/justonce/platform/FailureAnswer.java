@@ -9,13 +9,13 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Turns what an operation has thrown into a problem: the one place where an exception becomes a
- * status. An unexpected one is logged with the {@code instance} that the caller sees, and tells the
- * caller nothing else. A caller is told to send a request again only if that does no harm.
+ * Maps an operation's exception to a problem response; no other class chooses a status for one. An
+ * unexpected exception is logged with the problem's {@code instance}, and the caller learns nothing
+ * else about it. The caller is told to retry only if a retry is harmless.
  */
 public final class FailureAnswer {
 
-  /** Of an exception with a status: what a caller needs besides the problem. */
+  /** The headers of a {@link WebApplicationException} that are copied to the problem response. */
   private static final List<String> KEPT_HEADERS = List.of("Allow", "Retry-After");
 
   private final HttpServletRequest request;
@@ -23,7 +23,7 @@ public final class FailureAnswer {
   private final EffectCheck effect;
   private final Log log;
 
-  /** For one request, whose unexpected failures go to the given log. */
+  /** Creates the mapper for one request. Unexpected failures go to the given log. */
   public FailureAnswer(HttpServletRequest request, Database database, EffectCheck effect, Log log) {
     this.request = request;
     this.database = database;
@@ -31,7 +31,7 @@ public final class FailureAnswer {
     this.log = log;
   }
 
-  /** The answer to the request, whose operation has thrown this. */
+  /** Returns the response for the exception that the request's operation has thrown. */
   public Response to(Throwable thrown) {
     for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
       if (t instanceof ProblemException e) {
@@ -48,9 +48,9 @@ public final class FailureAnswer {
       }
     }
     return switch (database.classify(thrown)) {
-      case BUSY -> failed(CommonProblem.BUSY, "Could not get a lock in time.", thrown);
+      case BUSY -> failureResponse(CommonProblem.BUSY, "Could not get a lock in time.", thrown);
       case UNAVAILABLE ->
-          failed(
+          failureResponse(
               CommonProblem.STORE_UNAVAILABLE,
               EmptyPool.isCauseOf(thrown)
                   ? "No database connection is free."
@@ -58,13 +58,13 @@ public final class FailureAnswer {
               thrown);
       case OTHER ->
           wasEndedByTheContainer(thrown)
-              ? failed(CommonProblem.BUSY, "The transaction took too long.", thrown)
-              : failed(CommonProblem.INTERNAL_ERROR, "The operation failed.", thrown);
+              ? failureResponse(CommonProblem.BUSY, "The transaction took too long.", thrown)
+              : failureResponse(CommonProblem.INTERNAL_ERROR, "The operation failed.", thrown);
     };
   }
 
-  /** With the given problem only if the request may be sent again. */
-  private Response failed(CommonProblem type, String detail, Throwable thrown) {
+  /** Responds with the given problem if a retry is safe, and else with "effect unknown". */
+  private Response failureResponse(CommonProblem type, String detail, Throwable thrown) {
     boolean repeatable = effect.isRepeatable(request, thrown);
     Problem problem =
         repeatable
@@ -80,7 +80,7 @@ public final class FailureAnswer {
     return problem.toResponse();
   }
 
-  /** Its time was over: no statement has failed, and it was rolled back all the same. */
+  /** Whether the transaction timed out: it was rolled back although no statement failed. */
   static boolean wasEndedByTheContainer(Throwable thrown) {
     boolean rolledBack = false;
     for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
@@ -98,21 +98,21 @@ public final class FailureAnswer {
       return original;
     }
     CommonProblem type = CommonProblem.ofStatus(original.getStatus());
-    boolean unknown = type.retryable() && !effect.isRepeatable(request, thrown);
-    if (unknown || type == CommonProblem.INTERNAL_ERROR) {
-      return failed(type, "The operation failed.", thrown);
+    boolean isEffectUnknown = type.retryable() && !effect.isRepeatable(request, thrown);
+    if (isEffectUnknown || type == CommonProblem.INTERNAL_ERROR) {
+      return failureResponse(type, "The operation failed.", thrown);
     }
     Response problem =
         Problem.of(type, type.description().explanation())
             .withStatus(original.getStatus())
             .toResponse();
-    Response.ResponseBuilder answer = Response.fromResponse(problem);
+    Response.ResponseBuilder response = Response.fromResponse(problem);
     for (String name : KEPT_HEADERS) {
       Object value = original.getHeaders().getFirst(name);
       if (value != null) {
-        answer.header(name, null).header(name, value);
+        response.header(name, null).header(name, value);
       }
     }
-    return answer.build();
+    return response.build();
   }
 }

@@ -1,7 +1,7 @@
 package org.justonce.platform;
 
 /**
- * A bean of this type says that the layers run in an application of somebody else, whose
- * unprotected code must behave as it does without them.
+ * A marker: a bean of this type exists when Justonce runs as a library in another application. That
+ * application's unprotected code must behave as it does without the library.
  */
 public interface Guest {}

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Declines each offer, as it always has on Derby: the operation runs its query itself.
+ * A stub that remains for compatibility. It declines every offer to run an operation's query
+ * together with the claim of the idempotency key, so the operation runs the query itself.
  *
  * @deprecated claim a key by {@link Database#claimByInsert}
  */
@@ -15,10 +16,10 @@ import java.util.function.Supplier;
 @NodeSingleton
 public class HeadStart {
 
-  /** The attribute of a request for an {@link Offer}. */
+  /** The name of the request attribute that holds an {@link Offer}. */
   public static final String OFFER = "org.justonce.head-start";
 
-  /** Is never asked. */
+  /** Supplies the query to run early. It is never called. */
   public interface Offer extends Supplier<Optional<EarlyQuery<?>>> {}
 
   @Inject private Database database;

@@ -1,7 +1,7 @@
 package org.justonce.platform;
 
 /**
- * What {@link Database#insertAndLook} has done and seen.
+ * The result of {@link Database#insertAndLook}.
  *
  * @param isNew whether this call inserted the row
  * @param hasFound whether the query after it found a row

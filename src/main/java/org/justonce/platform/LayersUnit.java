@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Qualifies the entity manager of the persistence unit that has the tables of the layers, and its
- * data source.
+ * Qualifies the entity manager and the data source of the persistence unit that holds the
+ * idempotency and messaging tables.
  */
 @Qualifier
 @Retention(RetentionPolicy.RUNTIME)

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A list that is filtered step by step and read by keyset pages, whose cost does not grow with
- * their distance from the start. In SQL or JPQL, with a question mark for each value.
+ * Builds the SQL or JPQL query for a filtered list with keyset pagination, in which late pages cost
+ * no more than the first. Conditions have a question mark for each value.
  *
  * <p>Transaction: the caller's.
  */
@@ -25,14 +25,14 @@ public final class ListQuery {
 
   private static final String DESCENDING = " DESC";
 
-  private static final Pattern MARK = Pattern.compile("\\?");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\?");
 
   private final String select;
   private final StringJoiner where = new StringJoiner(" AND ", " WHERE ", "").setEmptyValue("");
   private final List<Object> values = new ArrayList<>();
   private List<String> order = List.of();
 
-  /** Of all rows; the query ends where its WHERE would begin. */
+  /** Starts a query from its SELECT and FROM clauses, without a WHERE clause. */
   public ListQuery(String select) {
     this.select = select;
   }
@@ -47,21 +47,22 @@ public final class ListQuery {
 
   /**
    * Adds a condition, unless its value is null or an empty {@code Optional}. Each question mark
-   * stands for the value, or for all elements of a collection, which must have some.
+   * stands for the value, or for all elements of a collection, which must not be empty.
    */
   public ListQuery and(String condition, Object value) {
-    Object given = value instanceof Optional<?> optional ? optional.orElse(null) : value;
-    if (given == null) {
+    Object unwrapped = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+    if (unwrapped == null) {
       return this;
     }
-    Collection<?> each = given instanceof Collection<?> many ? many : List.of(given);
-    condition.chars().filter(sign -> sign == '?').forEach(mark -> values.addAll(each));
-    return and(condition.replace("?", String.join(", ", Collections.nCopies(each.size(), "?"))));
+    Collection<?> parameters = unwrapped instanceof Collection<?> many ? many : List.of(unwrapped);
+    condition.chars().filter(sign -> sign == '?').forEach(mark -> values.addAll(parameters));
+    return and(
+        condition.replace("?", String.join(", ", Collections.nCopies(parameters.size(), "?"))));
   }
 
   /** Adds a condition with one value for each question mark. */
-  public ListQuery andAll(String condition, List<?> each) {
-    values.addAll(each);
+  public ListQuery andAll(String condition, List<?> parameters) {
+    values.addAll(parameters);
     return and(condition);
   }
 
@@ -71,52 +72,54 @@ public final class ListQuery {
     return this;
   }
 
-  /** In a list that is sorted by one column, begins behind this value; null for the first page. */
+  /** Starts after this key in a list that is sorted by one column; null gives the first page. */
   public ListQuery after(String key) {
     return after(key, List::of);
   }
 
   /**
-   * Begins behind a row.
+   * Starts the page after the cursor's row.
    *
    * @param cursor null for the first page
-   * @param keys its values in the columns of {@link #orderBy}
+   * @param keys gives the cursor's values for the columns of {@link #orderBy}
    */
   public <C> ListQuery after(C cursor, Function<C, List<?>> keys) {
     if (cursor == null) {
       return this;
     }
-    List<?> last = keys.apply(cursor);
-    if (last.size() != order.size()) {
+    List<?> lastKeys = keys.apply(cursor);
+    if (lastKeys.size() != order.size()) {
       throw new IllegalArgumentException("the cursor does not fit the order " + order);
     }
-    if (last.size() == 1) {
-      return and(behind(0, ""), last.get(0));
+    if (lastKeys.size() == 1) {
+      return and(afterCondition(0, ""), lastKeys.get(0));
     }
-    // a bound of the first column alone, at which an index scan can start
-    and(behind(0, "="), last.get(0));
-    StringBuilder condition = new StringBuilder("(" + behind(0, "") + " OR ");
-    values.add(last.get(0));
-    for (int i = 1; i < last.size() - 1; i++) {
-      condition.append(behind(i, "")).append(" OR ").append(column(i)).append(" = ? AND (");
-      Collections.addAll(values, last.get(i), last.get(i));
+    // A separate bound on the first column lets an index scan start there.
+    and(afterCondition(0, "="), lastKeys.get(0));
+    StringBuilder condition = new StringBuilder("(" + afterCondition(0, "") + " OR ");
+    values.add(lastKeys.get(0));
+    for (int i = 1; i < lastKeys.size() - 1; i++) {
+      condition.append(afterCondition(i, "")).append(" OR ").append(column(i)).append(" = ? AND (");
+      Collections.addAll(values, lastKeys.get(i), lastKeys.get(i));
     }
-    condition.append(behind(last.size() - 1, "")).append(")".repeat(last.size() - 1));
-    return andAll(condition.toString(), List.of(last.get(last.size() - 1)));
+    condition
+        .append(afterCondition(lastKeys.size() - 1, ""))
+        .append(")".repeat(lastKeys.size() - 1));
+    return andAll(condition.toString(), List.of(lastKeys.get(lastKeys.size() - 1)));
   }
 
   private String column(int index) {
     return order.get(index).replace(DESCENDING, "");
   }
 
-  private String behind(int index, String orEqual) {
+  private String afterCondition(int index, String orEqual) {
     return column(index) + (order.get(index).endsWith(DESCENDING) ? " <" : " >") + orEqual + " ?";
   }
 
   /** A page of a JPQL query. */
   public <T> List<T> entities(EntityManager entityManager, Class<T> type, int limit) {
     AtomicInteger position = new AtomicInteger();
-    String jpql = MARK.matcher(text()).replaceAll(mark -> "?" + position.incrementAndGet());
+    String jpql = PLACEHOLDER.matcher(text()).replaceAll(mark -> "?" + position.incrementAndGet());
     TypedQuery<T> query = entityManager.createQuery(jpql, type);
     for (int i = 0; i < values.size(); i++) {
       query.setParameter(i + 1, values.get(i));
@@ -131,14 +134,14 @@ public final class ListQuery {
   }
 
   /**
-   * A page of an SQL query, through JPA, which first writes what it has pending.
+   * Reads a page of an SQL query through JPA, which first flushes its pending changes.
    *
-   * @param end of the statement: {@link Database#withoutWaiting}, or empty
+   * @param suffix appended to the statement: {@link Database#withoutWaiting}, or empty
    */
   public List<Object[]> columns(
-      EntityManager entityManager, Database database, int limit, String end) {
+      EntityManager entityManager, Database database, int limit, String suffix) {
     database.connect();
-    Query query = entityManager.createNativeQuery(sql(database, limit) + end);
+    Query query = entityManager.createNativeQuery(sql(database, limit) + suffix);
     Object[] bound = sqlValues();
     for (int i = 0; i < bound.length; i++) {
       query.setParameter(i + 1, bound[i]);

@@ -7,23 +7,18 @@ import java.util.function.LongConsumer;
 import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
 
-/**
- * Where the figures of this node are kept for {@code /metrics}. The same name and tags give the
- * same meter.
- */
+/** This node's registry for {@code /metrics}. The same name and tags give the same meter. */
 public interface Meters {
 
-  /** A counter, shown with {@code _total} behind its name. It takes by how much it grows. */
-  LongConsumer counter(Metadata what, Tag... tags);
+  /** A counter, exported with the suffix {@code _total}. The consumer takes the increment. */
+  LongConsumer counter(Metadata metadata, Tag... tags);
 
-  /** What the counter stands at. */
-  long count(Metadata what, Tag... tags);
+  /** The current value of a counter. */
+  long count(Metadata metadata, Tag... tags);
 
-  /**
-   * A timer, shown with {@code _seconds} behind its name. It takes how long something has lasted.
-   */
-  Consumer<Duration> timer(Metadata what, Tag... tags);
+  /** A timer, exported with the suffix {@code _seconds}. The consumer records one duration. */
+  Consumer<Duration> timer(Metadata metadata, Tag... tags);
 
-  /** Shows a figure as it is whenever somebody asks. */
-  void gauge(Metadata what, DoubleSupplier figure, Tag... tags);
+  /** Registers a gauge, whose supplier is called on each scrape. */
+  void gauge(Metadata metadata, DoubleSupplier value, Tag... tags);
 }

@@ -8,11 +8,11 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
- * Finds a resource without XA beside another one in the calling thread's transaction. By default
- * the servers commit such a pair one after the other, so that a crash in between keeps the record
- * of an effect and loses the effect.
+ * Detects a transaction that has a non-XA resource and a second resource. By default, servers
+ * commit the two one after the other, so a crash in between can keep the record of an effect and
+ * lose the effect.
  *
- * <p>By reflection: Jakarta Transactions has no way to ask.
+ * <p>Uses reflection, because Jakarta Transactions has no API that lists the resources.
  */
 public final class MixedResources {
 
@@ -29,21 +29,21 @@ public final class MixedResources {
 
   private MixedResources() {}
 
-  /** The resources of the transaction; 0 if all are XA. Transaction: mandatory. */
+  /** The number of resources in the transaction; 0 if all are XA. Transaction: mandatory. */
   public static int count() {
     try {
       return counter.count();
     } catch (ReflectiveOperationException | ClassCastException e) {
-      counter = blind();
+      counter = unsupportedServer();
       LOG.trace("Cannot read the transaction", e);
       return 0;
     }
   }
 
   /**
-   * Passes for a single resource, too.
+   * Checks that {@link #count} is within the limit. A single resource is always permitted.
    *
-   * @throws SetupException which is logged; the transaction must be rolled back
+   * @throws SetupException when it is not; this is logged, and the transaction must be rolled back
    */
   public static void requireNoMoreThan(int permitted) {
     if (count() > Math.max(1, permitted)) {
@@ -58,15 +58,15 @@ public final class MixedResources {
           Class.forName("com.ibm.tx.jta.TransactionManagerFactory")
               .getMethod("getTransactionManager")
               .invoke(null);
-      return in(manager, MixedResources::onLiberty);
+      return counterFor(manager, MixedResources::countOnLiberty);
     } catch (ReflectiveOperationException e) {
-      return named("java:jboss/TransactionManager")
-          .map(manager -> in(manager, MixedResources::onWildFly))
+      return lookup("java:jboss/TransactionManager")
+          .map(manager -> counterFor(manager, MixedResources::countOnWildFly))
           .or(
               () ->
-                  named("java:appserver/TransactionManager")
-                      .map(manager -> in(manager, MixedResources::onPayara)))
-          .orElseGet(MixedResources::blind);
+                  lookup("java:appserver/TransactionManager")
+                      .map(manager -> counterFor(manager, MixedResources::countOnPayara)))
+          .orElseGet(MixedResources::unsupportedServer);
     }
   }
 
@@ -74,14 +74,14 @@ public final class MixedResources {
     int count(Object transaction) throws ReflectiveOperationException;
   }
 
-  private static Counter in(Object manager, Server server) {
+  private static Counter counterFor(Object manager, Server server) {
     return () -> {
       Object transaction = call(manager, "getTransaction");
       return transaction == null ? 0 : server.count(transaction);
     };
   }
 
-  private static Optional<Object> named(String name) {
+  private static Optional<Object> lookup(String name) {
     try {
       return Optional.ofNullable(InitialContext.doLookup(name));
     } catch (NamingException e) {
@@ -89,29 +89,30 @@ public final class MixedResources {
     }
   }
 
-  private static Counter blind() {
+  private static Counter unsupportedServer() {
     LOG.warn(
         "Justonce cannot see the resources of a transaction on this server. If an effect uses JMS or a second database, all must be XA");
     return () -> 0;
   }
 
-  private static int onLiberty(Object transaction) throws ReflectiveOperationException {
-    return among(
+  private static int countOnLiberty(Object transaction) throws ReflectiveOperationException {
+    return countIfAnyNonXa(
         (Collection<?>) call(call(transaction, "getResources"), "getResourceObjects"),
         "OnePhaseResourceImpl");
   }
 
   /** A commit-markable data source has another class, and is safe. */
-  private static int onWildFly(Object transaction) throws ReflectiveOperationException {
+  private static int countOnWildFly(Object transaction) throws ReflectiveOperationException {
     Object narayana =
         transaction
             .getClass()
             .getMethod("getProviderInterface", Class.class)
             .invoke(transaction, Transaction.class);
-    return among(((Map<?, ?>) call(narayana, "getResources")).keySet(), "LocalXAResource");
+    return countIfAnyNonXa(
+        ((Map<?, ?>) call(narayana, "getResources")).keySet(), "LocalXAResource");
   }
 
-  private static int onPayara(Object transaction) throws ReflectiveOperationException {
+  private static int countOnPayara(Object transaction) throws ReflectiveOperationException {
     if (!transaction.getClass().getSimpleName().equals("JavaEETransactionImpl")
         || call(transaction, "getNonXAResource") == null) {
       return 0;
@@ -119,8 +120,9 @@ public final class MixedResources {
     return (Boolean) call(transaction, "isLocalTx") ? 1 : 2;
   }
 
-  private static int among(Collection<?> resources, String withoutXa) {
-    return resources.stream().anyMatch(one -> one.getClass().getSimpleName().startsWith(withoutXa))
+  private static int countIfAnyNonXa(Collection<?> resources, String nonXaClassPrefix) {
+    return resources.stream()
+            .anyMatch(one -> one.getClass().getSimpleName().startsWith(nonXaClassPrefix))
         ? resources.size()
         : 0;
   }

@@ -1,7 +1,7 @@
 package org.justonce.platform;
 
 /**
- * A bean of this type says that the layers run in Justonce itself. Its code neither swallows a
- * database error nor rewrites a response, so the layers skip the work that guards against both.
+ * A marker: a bean of this type exists when the libraries run in Justonce itself. Justonce neither
+ * swallows database errors nor rewrites responses, so the libraries skip their guards against both.
  */
 public interface OwnApplication {}

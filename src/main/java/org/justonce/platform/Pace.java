@@ -5,81 +5,72 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Lets protected operations wait a little while what they cause is done late: the later, the more,
- * so that both soon go at one speed. On this node.
+ * Backpressure on this node: delays idempotent operations while the event relay lags behind them.
+ * The delay grows with the lag, so that both soon run at the same rate.
  */
 @NodeSingleton
 public class Pace {
 
-  /** So late it may be, after a burst for example, before anybody waits. */
-  private static final Duration FREE = Duration.ofMillis(500);
+  /** Up to this lag, as after a burst, no operation is delayed. */
+  private static final Duration TOLERATED_LAG = Duration.ofMillis(500);
 
-  /** Of an operation, when the work is {@link #FREE} and five times as much late. */
-  private static final Duration MOST = Duration.ofMillis(200);
+  private static final Duration MAX_PAUSE = Duration.ofMillis(200);
 
-  private static final int SHARE = 5;
-
-  /**
-   * After so long without a word the work stands still, and gains nothing from slower operations.
-   * Longer than a relay sends before it claims anew.
-   */
-  private static final Duration SILENCE = Duration.ofSeconds(15);
-
-  private final LongSupplier nanos;
-  private volatile Word last = new Word(Duration.ZERO, 0, true);
+  private static final int LAG_TO_PAUSE_RATIO = 5;
 
   /**
-   * What was heard of the work.
-   *
-   * @param late how late it was
-   * @param at by {@link #nanos}
-   * @param isLevel whether nothing was left to do
+   * A relay that has not reported for this long is stalled, and gains nothing from slower
+   * operations. A working relay claims its next batch sooner.
    */
-  private record Word(Duration late, long at, boolean isLevel) {}
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(15);
 
-  /** By the clock of the JVM. */
+  private final LongSupplier nanoClock;
+  private volatile Report lastReport = new Report(Duration.ZERO, 0, true);
+
+  private record Report(Duration lag, long atNanos, boolean isIdle) {}
+
   public Pace() {
     this(System::nanoTime);
   }
 
-  Pace(LongSupplier nanos) {
-    this.nanos = nanos;
+  Pace(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
   }
 
   /**
-   * Something is being done.
+   * Reports that the relay is working.
    *
-   * @param late since when it could have been done, if more waits than is done at once; else zero
+   * @param lag how long the work has been due, if more than one batch waits; otherwise zero
    */
-  public void isWorking(Duration late) {
-    last = new Word(late, nanos.getAsLong(), false);
+  public void isWorking(Duration lag) {
+    lastReport = new Report(lag, nanoClock.getAsLong(), false);
   }
 
-  /** All is done, or cannot be done now whatever the speed. */
+  /** Reports that the relay has caught up, or cannot work now whatever the load. */
   public void isLevel() {
-    last = new Word(Duration.ZERO, nanos.getAsLong(), true);
+    lastReport = new Report(Duration.ZERO, nanoClock.getAsLong(), true);
   }
 
-  /** How late the work is; zero when all is done, or it stands still. */
+  /** The relay's lag; zero if it has caught up or is stalled. */
   public Duration behind() {
-    Word word = last;
-    long silence = nanos.getAsLong() - word.at;
-    return word.isLevel || silence > SILENCE.toNanos()
+    Report report = lastReport;
+    long ageNanos = nanoClock.getAsLong() - report.atNanos;
+    return report.isIdle || ageNanos > REPORT_TIMEOUT.toNanos()
         ? Duration.ZERO
-        : word.late.plusNanos(silence);
+        : report.lag.plusNanos(ageNanos);
   }
 
-  /** How long an operation waits that begins now. */
+  /** The delay for an operation that begins now. */
   Duration pause() {
-    Duration over = behind().minus(FREE);
-    if (over.isNegative()) {
+    Duration excessLag = behind().minus(TOLERATED_LAG);
+    if (excessLag.isNegative()) {
       return Duration.ZERO;
     }
-    Duration pause = over.dividedBy(SHARE);
-    return pause.compareTo(MOST) < 0 ? pause : MOST;
+    Duration pause = excessLag.dividedBy(LAG_TO_PAUSE_RATIO);
+    return pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE;
   }
 
-  /** Waits before an operation, holding no connection and no lock. */
+  /** Delays the calling operation, which must hold no connection and no lock. */
   public void await() {
     Duration pause = pause();
     if (!pause.isZero()) {

@@ -4,13 +4,12 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 
 /**
- * Payara's note on whether the calling thread may use {@code UserTransaction}. Its interceptor for
- * {@code @Transactional} keeps the caller's note in a field that all calls of a bean share, so a
- * call can end with the prohibition of another.
+ * Saves and restores Payara's per-thread state that says whether {@code UserTransaction} may be
+ * used. Payara's {@code @Transactional} interceptor saves that state in a field that all calls of a
+ * bean share, so a call can end with the state of a concurrent call.
  */
 final class PayaraInvocation {
 
-  /** Puts a note back. */
   interface Note {
     void restore() throws ReflectiveOperationException;
   }
@@ -18,32 +17,32 @@ final class PayaraInvocation {
   private static final Note NONE = () -> {};
   private static final Optional<PayaraInvocation> OF_THIS_SERVER = find();
 
-  private final Object invocations;
-  private final Method current;
-  private final Method read;
-  private final Method write;
+  private final Object invocationManager;
+  private final Method getInvocation;
+  private final Method getState;
+  private final Method setState;
 
   private PayaraInvocation(Class<?> globals) throws ReflectiveOperationException {
     Class<?> manager = Class.forName("org.glassfish.api.invocation.InvocationManager");
     Class<?> invocation = Class.forName("org.glassfish.api.invocation.ComponentInvocation");
-    invocations = globals.getMethod("get", Class.class).invoke(null, manager);
-    current = manager.getMethod("getCurrentInvocation");
-    read = invocation.getMethod("getTransactionOperationsManager");
-    write = invocation.getMethod("setTransactionOperationsManager", Object.class);
+    invocationManager = globals.getMethod("get", Class.class).invoke(null, manager);
+    getInvocation = manager.getMethod("getCurrentInvocation");
+    getState = invocation.getMethod("getTransactionOperationsManager");
+    setState = invocation.getMethod("setTransactionOperationsManager", Object.class);
   }
 
-  /** The note as it is now; on other servers there is none. */
+  /** Saves the calling thread's state. On other servers, restoring it does nothing. */
   static Note note() throws ReflectiveOperationException {
     return OF_THIS_SERVER.isPresent() ? OF_THIS_SERVER.get().ofThisThread() : NONE;
   }
 
   private Note ofThisThread() throws ReflectiveOperationException {
-    Object invocation = current.invoke(invocations);
+    Object invocation = getInvocation.invoke(invocationManager);
     if (invocation == null) {
       return NONE;
     }
-    Object note = read.invoke(invocation);
-    return () -> write.invoke(invocation, note);
+    Object state = getState.invoke(invocation);
+    return () -> setState.invoke(invocation, state);
   }
 
   private static Optional<PayaraInvocation> find() {

@@ -6,17 +6,17 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** Claims on PostgreSQL: statements that wait for a rival for a short time only. */
+/** Claims rows on PostgreSQL, waiting only briefly for a concurrent transaction that holds them. */
 final class PostgresClaims {
 
-  /** What the sessions of this server have; known with the first claim. */
+  /** The sessions' normal {@code lock_timeout}, read during the first claim. */
   private volatile String lockTimeout;
 
   /** As {@link Database#claimByInsert}, for an insert that does nothing on a conflict. */
   Claim byInsert(Connection connection, String insert, Duration wait, Object... values)
       throws SQLException {
-    try (var statement = connection.prepareStatement(limited(connection, insert, wait))) {
-      return outcome(SqlDialect.bind(statement, values));
+    try (var statement = connection.prepareStatement(withLockTimeout(connection, insert, wait))) {
+      return execute(SqlDialect.bind(statement, values));
     } catch (SQLException e) {
       if (isTimeout(e) && PostgresErrorContext.mayNameARow(e)) {
         return Claim.HELD;
@@ -25,11 +25,11 @@ final class PostgresClaims {
     }
   }
 
-  /** Where others wait already the row is not named, so any wait counts as one for the row. */
+  /** Any lock timeout means that the row is held: with several waiters, the error names no row. */
   Claim byUpdate(Connection connection, String update, Duration wait, Object... values)
       throws SQLException {
-    try (var statement = connection.prepareStatement(limited(connection, update, wait))) {
-      return outcome(SqlDialect.bind(statement, values));
+    try (var statement = connection.prepareStatement(withLockTimeout(connection, update, wait))) {
+      return execute(SqlDialect.bind(statement, values));
     } catch (SQLException e) {
       if (isTimeout(e)) {
         return Claim.HELD;
@@ -39,10 +39,11 @@ final class PostgresClaims {
   }
 
   /**
-   * One round trip: the driver sends the statements together. The last one names the time, since a
-   * session that has set its own does not get that back by DEFAULT.
+   * Wraps the SQL in statements that set and restore the lock timeout, all in one round trip. The
+   * old value is spelled out, because DEFAULT would not restore a value that the session has set.
    */
-  private String limited(Connection connection, String sql, Duration wait) throws SQLException {
+  private String withLockTimeout(Connection connection, String sql, Duration wait)
+      throws SQLException {
     return "SET LOCAL lock_timeout = "
         + wait.toMillis()
         + "; "
@@ -52,11 +53,11 @@ final class PostgresClaims {
         + "'";
   }
 
-  /** Runs the statements, and stays at the result of the claim. */
-  private static Claim outcome(PreparedStatement limited) throws SQLException {
-    limited.execute();
-    limited.getMoreResults();
-    return limited.getUpdateCount() == 1 ? Claim.WON : Claim.LOST;
+  /** Runs the statements, and reads the update count of the second, which is the claim. */
+  private static Claim execute(PreparedStatement statement) throws SQLException {
+    statement.execute();
+    statement.getMoreResults();
+    return statement.getUpdateCount() == 1 ? Claim.WON : Claim.LOST;
   }
 
   private String lockTimeout(Connection connection) throws SQLException {

@@ -22,7 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** A part of a body that the server can no longer read itself. Its Jakarta REST parses it. */
+/** A part of a buffered multipart body. JAX-RS parses it, as the servlet's stream is consumed. */
 final class ReadPart implements Part {
 
   private final EntityPart part;
@@ -37,15 +37,15 @@ final class ReadPart implements Part {
     }
   }
 
-  @SuppressWarnings("unchecked") // a Class cannot have the type's argument
+  @SuppressWarnings("unchecked") // A Class cannot carry a type argument.
   static List<ReadPart> all(byte[] body, HttpServletRequest request, Providers providers)
       throws IOException {
     GenericType<List<EntityPart>> list = new GenericType<>() {};
     Class<List<EntityPart>> raw = (Class<List<EntityPart>>) list.getRawType();
-    Annotation[] none = {};
+    Annotation[] noAnnotations = {};
     MediaType type = MediaType.valueOf(request.getContentType());
     MessageBodyReader<List<EntityPart>> reader =
-        providers.getMessageBodyReader(raw, list.getType(), none, type);
+        providers.getMessageBodyReader(raw, list.getType(), noAnnotations, type);
     if (reader == null) {
       throw new SetupException(
           "This server's Jakarta REST cannot read multipart. Take the body of the @Idempotent operation as its entity.");
@@ -57,7 +57,7 @@ final class ReadPart implements Part {
         reader.readFrom(
             raw,
             list.getType(),
-            none,
+            noAnnotations,
             type,
             new MultivaluedHashMap<>(Map.of("Content-Type", request.getContentType())),
             new ByteArrayInputStream(body))) {
@@ -102,7 +102,7 @@ final class ReadPart implements Part {
 
   @Override
   public void delete() {
-    // it has no file
+    // The part is in memory, so there is no file to delete.
   }
 
   @Override
@@ -114,7 +114,7 @@ final class ReadPart implements Part {
   public Collection<String> getHeaders(String name) {
     return getHeaderNames().stream()
         .filter(name::equalsIgnoreCase)
-        .flatMap(own -> part.getHeaders().get(own).stream())
+        .flatMap(header -> part.getHeaders().get(header).stream())
         .toList();
   }
 

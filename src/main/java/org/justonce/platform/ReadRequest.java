@@ -22,12 +22,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Changes nothing of a request unless its body is read for a protected operation. From then on it
- * gives that body again, and the parameters and parts of a form.
+ * A request wrapper that replays the body, form parameters and parts once the body has been read
+ * for an idempotent operation. Until then, it delegates to the original request.
  */
 final class ReadRequest extends HttpServletRequestWrapper {
 
-  private FormRequest read;
+  private FormRequest buffered;
   private byte[] body;
   private Providers providers;
   private List<ReadPart> parts;
@@ -45,7 +45,7 @@ final class ReadRequest extends HttpServletRequestWrapper {
 
   void wasRead(byte[] decoded) {
     body = decoded;
-    read = new FormRequest((HttpServletRequest) getRequest(), decoded);
+    buffered = new FormRequest((HttpServletRequest) getRequest(), decoded);
   }
 
   void parseWith(Providers parsers) {
@@ -53,11 +53,11 @@ final class ReadRequest extends HttpServletRequestWrapper {
   }
 
   private ServletRequest current() {
-    return read == null ? getRequest() : read;
+    return buffered == null ? getRequest() : buffered;
   }
 
   private boolean hasParts() {
-    return read != null && providers != null && isMultipart(this);
+    return buffered != null && providers != null && isMultipart(this);
   }
 
   private List<ReadPart> parts() {

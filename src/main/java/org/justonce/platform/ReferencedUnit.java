@@ -5,14 +5,14 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
-/** The only persistence unit in sight, or the one that {@code web.xml} gives this reference. */
+/** Produces the entity manager of the only persistence unit, or of the one in {@code web.xml}. */
 @Dependent
 class ReferencedUnit {
 
   @PersistenceContext(name = "justonce/EntityManager")
   private EntityManager entityManager;
 
-  /** Null on an Open Liberty that has found none. */
+  /** Returns null if Open Liberty has found no persistence unit. */
   @Produces
   @LayersUnit
   EntityManager entityManager() {

@@ -5,8 +5,8 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import java.security.Principal;
 
 /**
- * All that this package knows of one request, in one attribute. A field is null until a filter has
- * set it. One thread at a time uses it.
+ * This package's state of one request, kept in one request attribute. A field is null until a
+ * filter sets it. Only one thread at a time uses the state.
  */
 final class RequestState {
 
@@ -14,16 +14,16 @@ final class RequestState {
 
   CallContext context;
 
-  /** Of the caller; null also when {@link #hasNoTenant}. */
+  /** The caller's tenant; also null when {@link #hasNoTenant}. */
   String tenant;
 
-  /** The authentication has said that the caller belongs to no tenant. */
+  /** Whether authentication has found that the caller belongs to no tenant. */
   boolean hasNoTenant;
 
-  /** A caller without a tenant whom the server does not know. */
+  /** A caller who has no tenant, and is not logged in with the container. */
   Principal caller;
 
-  /** The body as received, or the hash of one that went to a file. */
+  /** The body as received, or its hash if the body was written to a file. */
   byte[] body;
 
   FormRequest form;
@@ -36,8 +36,8 @@ final class RequestState {
   EffectCheck.OnFailure onFailure;
 
   static RequestState of(ServletRequest request) {
-    if (request.getAttribute(ATTRIBUTE) instanceof RequestState known) {
-      return known;
+    if (request.getAttribute(ATTRIBUTE) instanceof RequestState existing) {
+      return existing;
     }
     RequestState state = new RequestState();
     request.setAttribute(ATTRIBUTE, state);
@@ -46,8 +46,8 @@ final class RequestState {
 
   /** The properties of a JAX-RS request are the attributes of its servlet request. */
   static RequestState of(ContainerRequestContext request) {
-    if (request.getProperty(ATTRIBUTE) instanceof RequestState known) {
-      return known;
+    if (request.getProperty(ATTRIBUTE) instanceof RequestState existing) {
+      return existing;
     }
     RequestState state = new RequestState();
     request.setProperty(ATTRIBUTE, state);

@@ -16,16 +16,16 @@ import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
 
 /**
- * Keeps figures in the server's MicroProfile Metrics. On a server without that, counters are kept
- * here and nothing is shown, unless an alternative takes its place.
+ * Meters backed by the server's MicroProfile Metrics. On a server without it, counters are kept in
+ * memory and nothing is exported, unless a CDI alternative replaces this bean.
  */
 @ApplicationScoped
 public class ServerMeters implements Meters {
   @Inject private Instance<MetricRegistry> registries;
 
-  private final ConcurrentMap<MetricID, LongAdder> unshown = new ConcurrentHashMap<>();
+  private final ConcurrentMap<MetricID, LongAdder> localCounters = new ConcurrentHashMap<>();
   private MetricRegistry registry;
-  private boolean wasAsked;
+  private boolean isLookedUp;
 
   /** Whether the server has MicroProfile Metrics for this application. */
   public boolean isAvailable() {
@@ -33,35 +33,40 @@ public class ServerMeters implements Meters {
   }
 
   @Override
-  public LongConsumer counter(Metadata what, Tag... tags) {
-    return isAvailable() ? registry().counter(what, tags)::inc : unshown(what, tags)::add;
+  public LongConsumer counter(Metadata metadata, Tag... tags) {
+    return isAvailable()
+        ? registry().counter(metadata, tags)::inc
+        : localCounter(metadata, tags)::add;
   }
 
   @Override
-  public long count(Metadata what, Tag... tags) {
-    return isAvailable() ? registry().counter(what, tags).getCount() : unshown(what, tags).sum();
+  public long count(Metadata metadata, Tag... tags) {
+    return isAvailable()
+        ? registry().counter(metadata, tags).getCount()
+        : localCounter(metadata, tags).sum();
   }
 
   @Override
-  public Consumer<Duration> timer(Metadata what, Tag... tags) {
-    return isAvailable() ? registry().timer(what, tags)::update : time -> {};
+  public Consumer<Duration> timer(Metadata metadata, Tag... tags) {
+    return isAvailable() ? registry().timer(metadata, tags)::update : time -> {};
   }
 
   @Override
-  public void gauge(Metadata what, DoubleSupplier figure, Tag... tags) {
+  public void gauge(Metadata metadata, DoubleSupplier value, Tag... tags) {
     if (isAvailable()) {
-      registry().gauge(what, figure, DoubleSupplier::getAsDouble, tags);
+      registry().gauge(metadata, value, DoubleSupplier::getAsDouble, tags);
     }
   }
 
-  private LongAdder unshown(Metadata what, Tag... tags) {
-    return unshown.computeIfAbsent(new MetricID(what.getName(), tags), any -> new LongAdder());
+  private LongAdder localCounter(Metadata metadata, Tag... tags) {
+    return localCounters.computeIfAbsent(
+        new MetricID(metadata.getName(), tags), any -> new LongAdder());
   }
 
-  /** Null on a Payara whose metrics are switched off: it has the bean, and fails to make it. */
+  /** Null if Payara's metrics are switched off: the bean then exists, but cannot be created. */
   private synchronized MetricRegistry registry() {
-    if (!wasAsked) {
-      wasAsked = true;
+    if (!isLookedUp) {
+      isLookedUp = true;
       try {
         registry = registries.get();
       } catch (RuntimeException e) {

@@ -1,8 +1,8 @@
 package org.justonce.platform;
 
 /**
- * The application or its server is set up so that an effect could be lost or doubled. Its message
- * says what to change; it has no stack.
+ * Thrown when the setup of the application or server could lose or duplicate an effect. The message
+ * says what to change. There is no stack trace.
  */
 public final class SetupException extends IllegalStateException {
 

@@ -15,8 +15,8 @@ import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
 
 /**
- * Describes what operations have in common once, in the components of the OpenAPI document, and
- * refers to it. Never changes a component that was there before.
+ * Moves the examples, headers and responses that operations share to the components of the OpenAPI
+ * document, and refers to them there. It never changes an existing component.
  */
 final class SharedComponents {
 
@@ -37,25 +37,24 @@ final class SharedComponents {
 
   /** The components of one kind, by name. */
   private record Kind<T extends Reference<T>>(
-      String name, Map<String, T> known, Supplier<T> creation) {
+      String name, Map<String, T> byName, Supplier<T> factory) {
 
     private static <T extends Reference<T>> Kind<T> of(
-        String name, Map<String, T> existing, Supplier<T> creation) {
-      return new Kind<>(
-          name, new LinkedHashMap<>(existing == null ? Map.of() : existing), creation);
+        String name, Map<String, T> existing, Supplier<T> factory) {
+      return new Kind<>(name, new LinkedHashMap<>(existing == null ? Map.of() : existing), factory);
     }
 
-    /** A reference to the part, which gets a number where others have its name. */
-    private T share(String wanted, T part) {
-      if (part.getRef() != null) {
-        return part;
+    /** Registers the component and returns a reference. A name that is taken gets a number. */
+    private T share(String preferredName, T component) {
+      if (component.getRef() != null) {
+        return component;
       }
-      String free = wanted;
-      for (int i = 2; !known.getOrDefault(free, part).equals(part); i++) {
-        free = wanted + "-" + i;
+      String uniqueName = preferredName;
+      for (int i = 2; !byName.getOrDefault(uniqueName, component).equals(component); i++) {
+        uniqueName = preferredName + "-" + i;
       }
-      known.putIfAbsent(free, part);
-      return creation.get().ref("#/components/" + name + "/" + free);
+      byName.putIfAbsent(uniqueName, component);
+      return factory.get().ref("#/components/" + name + "/" + uniqueName);
     }
   }
 
@@ -65,23 +64,23 @@ final class SharedComponents {
   }
 
   /**
-   * Replaces by references the headers that the operation takes and answers with, and its problems.
+   * Replaces the operation's request headers, response headers and problems by references.
    *
-   * @param problems the first code of each status, which names the answer
+   * @param problems the first problem code of each status, which names the shared response
    */
   void share(Operation operation, Map<String, String> problems) {
     if (operation.getParameters() != null) {
       operation.setParameters(operation.getParameters().stream().map(this::share).toList());
     }
-    APIResponses answers = operation.getResponses();
-    List.copyOf(answers.getAPIResponses().entrySet())
+    APIResponses byStatus = operation.getResponses();
+    List.copyOf(byStatus.getAPIResponses().entrySet())
         .forEach(
-            answer -> {
-              APIResponse response = answer.getValue();
+            entry -> {
+              APIResponse response = entry.getValue();
               shareHeaders(response);
-              String code = problems.get(answer.getKey());
+              String code = problems.get(entry.getKey());
               if (code != null) {
-                answers.addAPIResponse(answer.getKey(), responses.share(code, response));
+                byStatus.addAPIResponse(entry.getKey(), responses.share(code, response));
               }
             });
   }
@@ -104,9 +103,9 @@ final class SharedComponents {
 
   /** Adds the components to the document. */
   void add() {
-    components.setExamples(examples.known);
-    components.setHeaders(headers.known);
-    components.setParameters(parameters.known);
-    components.setResponses(responses.known);
+    components.setExamples(examples.byName);
+    components.setHeaders(headers.byName);
+    components.setParameters(parameters.byName);
+    components.setResponses(responses.byName);
   }
 }

@@ -5,43 +5,41 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A look at the database that is made again and again, and is held to a twentieth of the time:
- * while it takes long, the next are left out. A look for a few rows takes long while a transaction
- * that is open for long keeps the database from clearing away what the rows were before. For one
- * thread.
+ * Throttles a periodic database query to a twentieth of the time, by skipping runs after slow ones.
+ * Even a query for a few rows is slow while a long transaction keeps the database from removing old
+ * row versions. Not thread-safe.
  *
- * <p>The quicker of the last two looks counts: one alone may just have waited for a lock.
+ * <p>The faster of the last two runs counts, because a single run may just have waited for a lock.
  */
 public final class SparingLook {
 
-  private static final int REST = 19;
+  private static final int IDLE_FACTOR = 19;
 
-  private final LongSupplier nanos;
-  private boolean hasLooked;
-  private long nextAt;
-  private long tookBefore = Long.MAX_VALUE;
+  private final LongSupplier nanoClock;
+  private boolean lastRunSucceeded;
+  private long nextRunAtNanos;
+  private long lastDurationNanos = Long.MAX_VALUE;
 
-  /** By the clock of the JVM. */
   public SparingLook() {
     this(System::nanoTime);
   }
 
-  SparingLook(LongSupplier nanos) {
-    this.nanos = nanos;
+  SparingLook(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
   }
 
-  /** What the look finds; empty when it is left out. One that fails is followed by the next. */
-  public <T> Optional<T> look(Supplier<T> look) {
-    long begin = nanos.getAsLong();
-    if (hasLooked && begin - nextAt < 0) {
+  /** Runs the query; empty if this run is skipped. The run after a failure is never skipped. */
+  public <T> Optional<T> look(Supplier<T> query) {
+    long begin = nanoClock.getAsLong();
+    if (lastRunSucceeded && begin - nextRunAtNanos < 0) {
       return Optional.empty();
     }
-    hasLooked = false;
-    T found = look.get();
-    long end = nanos.getAsLong();
-    nextAt = end + REST * Math.min(end - begin, tookBefore);
-    tookBefore = end - begin;
-    hasLooked = true;
-    return Optional.of(found);
+    lastRunSucceeded = false;
+    T result = query.get();
+    long end = nanoClock.getAsLong();
+    nextRunAtNanos = end + IDLE_FACTOR * Math.min(end - begin, lastDurationNanos);
+    lastDurationNanos = end - begin;
+    lastRunSucceeded = true;
+    return Optional.of(result);
   }
 }

@@ -9,7 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Reads the SQL causes of what was thrown. */
+/** Classifies a failure by the {@link SQLException}s among its causes. */
 final class SqlFailures {
 
   private SqlFailures() {}
@@ -19,7 +19,7 @@ final class SqlFailures {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Throwable t = thrown; t != null && seen.add(t); t = t.getCause()) {
       if (t instanceof SQLException e) {
-        StoreFailure failure = ofChain(e);
+        StoreFailure failure = classifyChain(e);
         if (failure != StoreFailure.OTHER) {
           return failure;
         }
@@ -28,14 +28,14 @@ final class SqlFailures {
     return StoreFailure.OTHER;
   }
 
-  /** Whether one of them has such a SQLState. */
-  static boolean hasState(Throwable thrown, Predicate<String> wanted) {
+  /** Whether any SQL cause has a matching SQLState. */
+  static boolean hasState(Throwable thrown, Predicate<String> matches) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Throwable t = thrown; t != null && seen.add(t); t = t.getCause()) {
       for (SQLException e = t instanceof SQLException sql ? sql : null;
           e != null;
           e = e.getNextException()) {
-        if (e.getSQLState() != null && wanted.test(SqlDialect.stateOf(e))) {
+        if (e.getSQLState() != null && matches.test(SqlDialect.stateOf(e))) {
           return true;
         }
       }
@@ -44,11 +44,11 @@ final class SqlFailures {
   }
 
   /**
-   * Adds a failure to those of a series of attempts, and says whether the log needs it: it is the
-   * first, or the database rejects the statement for a new reason, such as a missing privilege or
-   * read-only mode. The many SQLStates of one lost connection are no news.
+   * Records a failure in a series of attempts, and returns whether to log it: it is the first, or
+   * the database rejects the statement for a new reason, such as a missing privilege or read-only
+   * mode. The varying SQLStates of a lost connection do not count as new reasons.
    *
-   * @param series empty at its start; only this method adds to it
+   * @param series the reasons so far; initially empty, and only this method adds to it
    */
   static boolean isNews(Throwable thrown, Set<String> series) {
     boolean first = series.add("");
@@ -59,12 +59,12 @@ final class SqlFailures {
         || first;
   }
 
-  private static StoreFailure ofChain(SQLException thrown) {
+  private static StoreFailure classifyChain(SQLException thrown) {
     for (SQLException e = thrown; e != null; e = e.getNextException()) {
       if (e instanceof SQLTransientConnectionException
           || e instanceof SQLNonTransientConnectionException
           || e instanceof SQLRecoverableException
-          || isOfThePool(e)) {
+          || isPoolFailure(e)) {
         return StoreFailure.UNAVAILABLE;
       }
       if (e.getSQLState() != null) {
@@ -78,10 +78,10 @@ final class SqlFailures {
   }
 
   /**
-   * The pools of WildFly and Payara give no state when they have no connection. By name, since a
-   * server may lack these classes.
+   * The pools of WildFly and Payara set no SQLState when they have no connection. The cause is
+   * matched by class name, since a server may lack these classes.
    */
-  private static boolean isOfThePool(SQLException failure) {
+  private static boolean isPoolFailure(SQLException failure) {
     return failure.getSQLState() == null
         && failure.getCause() != null
         && failure.getCause().getClass().getName().startsWith("jakarta.resource.");

@@ -8,20 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A query for the few places where JPA costs more than it gives.
+ * A plain JDBC query, for the few places where JPA's overhead is too high.
  *
- * @param sql with a question mark for each value
- * @param reader makes a result of the row at which the result set stands
+ * @param sql the statement, with a question mark for each value
+ * @param reader maps a row to a result
  */
 public record SqlQuery<T>(String sql, RowReader<T> reader) {
 
-  /** Reads one row. */
   public interface RowReader<T> {
-    /** Of the current row; does not move on. */
+    /** Maps the current row, without advancing the result set. */
     T read(ResultSet row) throws SQLException;
   }
 
-  /** All results, in the order of the rows. Transaction: that of the connection, or none. */
+  /** Runs the query and maps all rows in order. Transaction: the connection's, or none. */
   public List<T> on(Connection connection, Object... values) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql);
         ResultSet row = SqlDialect.bind(statement, values).executeQuery()) {

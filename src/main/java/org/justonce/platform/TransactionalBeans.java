@@ -13,24 +13,24 @@ import jakarta.enterprise.inject.spi.configurator.AnnotatedTypeConfigurator;
 import jakarta.transaction.Transactional;
 import java.lang.reflect.Modifier;
 
-/** Lets {@link CommitWatch} see the calls of all beans whose transactions the container manages. */
+/** A CDI extension that lets {@link CommitWatch} see calls with container-managed transactions. */
 public class TransactionalBeans implements Extension {
 
-  <T> void look(
+  <T> void addBinding(
       @Observes
           @WithAnnotations({Transactional.class, Stateless.class, Stateful.class, Singleton.class})
           ProcessAnnotatedType<T> event) {
     AnnotatedTypeConfigurator<T> type = event.configureAnnotatedType();
-    boolean whole = isTransactional(event.getAnnotatedType());
-    // a binding on the class would keep a bean with a final method from being deployed
-    if (whole
+    boolean isClassTransactional = isTransactional(event.getAnnotatedType());
+    // A binding on the class would keep a bean with a final method from being deployed.
+    if (isClassTransactional
         && event.getAnnotatedType().getMethods().stream().noneMatch(TransactionalBeans::isFinal)) {
       type.add(EndsTransactions.Literal.INSTANCE);
       return;
     }
     type.filterMethods(
             method ->
-                whole
+                isClassTransactional
                     ? Modifier.isPublic(method.getJavaMember().getModifiers())
                         && !method.isStatic()
                         && !isFinal(method)
@@ -38,8 +38,8 @@ public class TransactionalBeans implements Extension {
         .forEach(method -> method.add(EndsTransactions.Literal.INSTANCE));
   }
 
-  /** Open Liberty does the same by itself, and each call would pay for it. */
-  void spare(@Observes ProcessAnnotatedType<FailedCommitInterceptor> event) {
+  /** Open Liberty wraps failed commits itself, so the interceptor would only slow each call. */
+  void vetoOnLiberty(@Observes ProcessAnnotatedType<FailedCommitInterceptor> event) {
     if (System.getProperty("wlp.install.dir") != null) {
       event.veto();
     }

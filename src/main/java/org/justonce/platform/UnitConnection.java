@@ -17,26 +17,26 @@ import java.util.stream.Stream;
  */
 final class UnitConnection {
 
-  /** What is done on the connection, which it must not keep. */
+  /** Work on the connection. It must not keep the connection. */
   interface Work<T> {
     T on(Connection connection) throws SQLException;
   }
 
-  /** Hibernate's {@code doReturningWork}; empty for another provider. By name, since it is rare. */
-  private final Optional<Method> lender;
+  /** Hibernate's method, found by reflection; empty for another JPA provider. */
+  private final Optional<Method> doReturningWork;
 
-  private UnitConnection(Optional<Method> lender) {
-    this.lender = lender;
+  private UnitConnection(Optional<Method> doReturningWork) {
+    this.doReturningWork = doReturningWork;
   }
 
   /**
-   * The way of this entity manager's provider.
+   * Detects how this entity manager's JPA provider exposes its connection.
    *
    * @throws PersistenceException when the provider cannot start without the database
    */
   static UnitConnection of(EntityManager entityManager) {
     return new UnitConnection(
-        Stream.of(ofProvider(entityManager::getDelegate).getClass().getMethods())
+        Stream.of(callProvider(entityManager::getDelegate).getClass().getMethods())
             .filter(method -> method.getName().equals("doReturningWork"))
             .findFirst());
   }
@@ -47,15 +47,15 @@ final class UnitConnection {
    * @throws PersistenceException when there is no connection, or the work fails in the database
    */
   <T> T run(EntityManager entityManager, Work<T> work) {
-    if (lender.isPresent()) {
-      return inCallback(lender.get(), ofProvider(entityManager::getDelegate), work);
+    if (doReturningWork.isPresent()) {
+      return inCallback(doReturningWork.get(), callProvider(entityManager::getDelegate), work);
     }
-    return unchecked(work, ofProvider(() -> entityManager.unwrap(Connection.class)));
+    return runUnchecked(work, callProvider(() -> entityManager.unwrap(Connection.class)));
   }
 
-  @SuppressWarnings("unchecked") // the session returns what the callback has returned
-  private static <T> T inCallback(Method lender, Object session, Work<T> work) {
-    Class<?> type = lender.getParameterTypes()[0];
+  @SuppressWarnings("unchecked") // The session returns the callback's result.
+  private static <T> T inCallback(Method doReturningWork, Object session, Work<T> work) {
+    Class<?> type = doReturningWork.getParameterTypes()[0];
     Object callback =
         Proxy.newProxyInstance(
             type.getClassLoader(),
@@ -63,9 +63,9 @@ final class UnitConnection {
             (proxy, method, arguments) ->
                 method.getDeclaringClass() == Object.class
                     ? method.invoke(work, arguments)
-                    : unchecked(work, (Connection) arguments[0]));
+                    : runUnchecked(work, (Connection) arguments[0]));
     try {
-      return (T) lender.invoke(session, callback);
+      return (T) doReturningWork.invoke(session, callback);
     } catch (InvocationTargetException e) {
       throw e.getCause() instanceof RuntimeException cause
           ? cause
@@ -75,7 +75,7 @@ final class UnitConnection {
     }
   }
 
-  private static <T> T unchecked(Work<T> work, Connection connection) {
+  private static <T> T runUnchecked(Work<T> work, Connection connection) {
     try {
       return work.on(connection);
     } catch (SQLException e) {
@@ -83,8 +83,8 @@ final class UnitConnection {
     }
   }
 
-  /** When it has no connection, the provider throws an exception of its own. */
-  private static <T> T ofProvider(Supplier<T> call) {
+  /** Wraps the provider-specific exception that is thrown when there is no connection. */
+  private static <T> T callProvider(Supplier<T> call) {
     try {
       return call.get();
     } catch (PersistenceException e) {

@@ -10,16 +10,16 @@ import org.eclipse.microprofile.config.Config;
 import org.justonce.platform.Meters;
 import org.justonce.platform.ServerMeters;
 
-/** Chooses the server's meters where it has some, and else those of the application. */
+/** Produces the server's meters if it has MicroProfile Metrics, and else a Prometheus registry. */
 @Alternative
 @Priority(Interceptor.Priority.APPLICATION)
 @ApplicationScoped
 class MetersChoice {
   @Produces
   @Singleton
-  Meters meters(ServerMeters ofServer, Config settings) {
-    if (ofServer.isAvailable()) {
-      return ofServer;
+  Meters meters(ServerMeters serverMeters, Config settings) {
+    if (serverMeters.isAvailable()) {
+      return serverMeters;
     }
     return new PrometheusMeters(
         new TimerBuckets(

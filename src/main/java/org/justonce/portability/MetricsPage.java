@@ -8,10 +8,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.justonce.platform.Meters;
 
-/**
- * Shows the figures that the application keeps itself. A server that keeps them answers in its
- * place.
- */
+/** Serves {@code /metrics} on a server that has no MicroProfile Metrics endpoint of its own. */
 @WebServlet("/metrics")
 public class MetricsPage extends HttpServlet {
   private static final long serialVersionUID = 1L;
@@ -21,9 +18,9 @@ public class MetricsPage extends HttpServlet {
   @Override
   protected void doGet(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
-    if (meters instanceof PrometheusMeters own) {
+    if (meters instanceof PrometheusMeters prometheus) {
       response.setContentType("text/plain;version=0.0.4;charset=UTF-8");
-      response.getWriter().write(own.text());
+      response.getWriter().write(prometheus.text());
     } else {
       response.sendError(HttpServletResponse.SC_NOT_FOUND);
     }

@@ -13,9 +13,9 @@ import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.spi.OASFactoryResolver;
 
 /**
- * Shows the OpenAPI document, as YAML unless JSON is asked for. Open Liberty answers in its place,
- * and only it has a viewer at the second path. WildFly's own document would be made before there
- * are beans to ask, and Payara's is of an older OpenAPI.
+ * Serves the OpenAPI document, as YAML unless JSON is requested. WildFly would build its own
+ * document before the CDI beans exist, and Payara's has an older OpenAPI version. Open Liberty
+ * serves both paths itself, and is the only server with a viewer at {@code /openapi/ui/}.
  */
 @WebServlet({"/openapi", "/openapi/ui/"})
 public class OpenApiPage extends HttpServlet {
@@ -27,7 +27,7 @@ public class OpenApiPage extends HttpServlet {
   @Override
   public void init() {
     if (OASFactoryResolver.class.getClassLoader() == OpenApiPage.class.getClassLoader()) {
-      // a search would find Payara's first, which does not fit the API in the archive
+      // The service loader would find Payara's resolver, which does not fit the API in the WAR.
       OASFactoryResolver.setInstance(new OASFactoryResolverImpl());
     }
     if (!(OASFactory.createOpenAPI() instanceof BaseModel<?>)) {
@@ -46,7 +46,7 @@ public class OpenApiPage extends HttpServlet {
   protected void doGet(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
     if (json == null) {
-      // Open Liberty has its own at the root, and this application is under a path
+      // The application has a context path on Open Liberty, which serves the document at the root.
       response.setStatus(HttpServletResponse.SC_FOUND);
       response.setHeader(
           "Location", request.getServletPath() + (wantsJson(request) ? "?format=json" : ""));

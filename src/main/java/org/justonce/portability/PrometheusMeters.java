@@ -14,10 +14,7 @@ import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.platform.Meters;
 
-/**
- * Keeps figures in the application, under the names and labels that MicroProfile Metrics gives
- * them.
- */
+/** Meters in a Prometheus registry, with the names and labels of MicroProfile Metrics. */
 final class PrometheusMeters implements Meters {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -28,43 +25,43 @@ final class PrometheusMeters implements Meters {
   }
 
   @Override
-  public LongConsumer counter(Metadata what, Tag... tags) {
-    Counter counter = registered(what, tags);
-    return more -> counter.increment((double) more);
+  public LongConsumer counter(Metadata metadata, Tag... tags) {
+    Counter counter = registerCounter(metadata, tags);
+    return amount -> counter.increment((double) amount);
   }
 
   @Override
-  public long count(Metadata what, Tag... tags) {
-    return (long) registered(what, tags).count();
+  public long count(Metadata metadata, Tag... tags) {
+    return (long) registerCounter(metadata, tags).count();
   }
 
   @Override
-  public Consumer<Duration> timer(Metadata what, Tag... tags) {
+  public Consumer<Duration> timer(Metadata metadata, Tag... tags) {
     Timer timer =
-        Timer.builder(what.getName())
-            .description(what.getDescription())
+        Timer.builder(metadata.getName())
+            .description(metadata.getDescription())
             .tags(labels(tags))
-            .serviceLevelObjectives(buckets.of(what.getName()))
+            .serviceLevelObjectives(buckets.of(metadata.getName()))
             .register(registry);
     return timer::record;
   }
 
   @Override
-  public void gauge(Metadata what, DoubleSupplier figure, Tag... tags) {
-    Gauge.builder(what.getName(), figure::getAsDouble)
-        .description(what.getDescription())
+  public void gauge(Metadata metadata, DoubleSupplier value, Tag... tags) {
+    Gauge.builder(metadata.getName(), value::getAsDouble)
+        .description(metadata.getDescription())
         .tags(labels(tags))
         .register(registry);
   }
 
-  /** All figures, in version 0.0.4 of Prometheus' text format. */
+  /** All metrics, in version 0.0.4 of Prometheus' text format. */
   String text() {
     return registry.scrape();
   }
 
-  private Counter registered(Metadata what, Tag... tags) {
-    return Counter.builder(what.getName())
-        .description(what.getDescription())
+  private Counter registerCounter(Metadata metadata, Tag... tags) {
+    return Counter.builder(metadata.getName())
+        .description(metadata.getDescription())
         .tags(labels(tags))
         .register(registry);
   }

@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The upper ends of timers' buckets.
+ * Parses the upper bounds of the histogram buckets of timers.
  *
  * <p>Source: MicroProfile Metrics 5.1, {@code mp.metrics.distribution.timer.buckets}: the last
- * entry for a name counts, a name may end with a star, and what is no time is left out.
+ * entry for a name wins, a name may end with a wildcard, and invalid durations are ignored.
  *
- * @param setting as {@code first=5ms,1s;second=2m}
+ * @param setting for example {@code first=5ms,1s;second=2m}
  */
 record TimerBuckets(String setting) {
   private static final Pattern TIME = Pattern.compile("\\s*([0-9]{1,9})(ms|s|m|h|)\\s*");

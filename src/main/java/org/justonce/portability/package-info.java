@@ -1,2 +1,2 @@
-/** What Open Liberty has and other servers lack: the pages of metrics and of OpenAPI. */
+/** The metrics and OpenAPI endpoints for servers other than Open Liberty, which has its own. */
 package org.justonce.portability;

@@ -5,43 +5,45 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The row that each node renews every few seconds.
+ * The database row that each node renews every few seconds, in order to detect lost commits.
  *
- * @param beat grows with each renewal
- * @param seenAt of the last renewal, by the database's clock
- * @param age how long ago that was
- * @param server as it looked then; without a {@code copyId} before the first beat
+ * @param beat a counter that grows with each renewal
+ * @param seenAt the time of the last renewal, by the database's clock
+ * @param age the time since the last renewal
+ * @param server the server's identity at that time; it has no {@code copyId} before the first beat
  */
 record Heartbeat(long beat, Instant seenAt, Duration age, ServerIdentity server) {
-  /** A failover or a restart takes less. After a longer silence, it may have been a restore. */
+  /** A failover or a restart takes less time. A longer gap may be due to a restore. */
   static final Duration LONGEST_OUTAGE = Duration.ofMinutes(10);
 
   /**
-   * Whether commits may have been lost since this row was written.
+   * Returns why commits may have been lost since this row was written; empty if none were.
    *
-   * @param now the server as it looks now
-   * @param ownBeat the last beat that was confirmed to this node; 0 if it has just started
+   * @param current the server's current identity
+   * @param ownBeat the last beat that this node has committed; 0 if the node has just started
    */
-  Optional<Recovery.Cause> lossOn(ServerIdentity now, long ownBeat) {
-    boolean isCopy = server.copyId() != null && !server.copyId().equals(now.copyId());
-    if (!isCopy && ownBeat <= beat && (server.copyId() == null || isWholeOn(now, ownBeat > 0))) {
+  Optional<Recovery.Cause> lossOn(ServerIdentity current, long ownBeat) {
+    boolean isCopy = server.copyId() != null && !server.copyId().equals(current.copyId());
+    if (!isCopy
+        && ownBeat <= beat
+        && (server.copyId() == null || hasAllCommits(current, ownBeat > 0))) {
       return Optional.empty();
     }
-    boolean isFailover = !isCopy && now.wasStandby() && now.timeline() != server.timeline();
+    boolean isFailover = !isCopy && current.wasStandby() && current.timeline() != server.timeline();
     return Optional.of(isFailover ? Recovery.Cause.FAILOVER : Recovery.Cause.RESTORE);
   }
 
   /**
-   * Judges a server that has the same tables.
+   * Whether a server that is not a restored dump has kept all commits.
    *
-   * @param isWitnessed whether this node has run throughout, and finds its last beat
+   * @param ownBeatSurvived whether this node has run throughout, and its last beat is still stored
    */
-  private boolean isWholeOn(ServerIdentity now, boolean isWitnessed) {
+  private boolean hasAllCommits(ServerIdentity current, boolean ownBeatSurvived) {
     boolean isRecent = age.compareTo(LONGEST_OUTAGE) <= 0;
-    if (now.timeline() == server.timeline()) {
-      return isWitnessed || isRecent || now.crashMark().equals(server.crashMark());
+    if (current.timeline() == server.timeline()) {
+      return ownBeatSurvived || isRecent || current.crashMark().equals(server.crashMark());
     }
-    boolean isOneFailover = now.wasStandby() && now.timeline() == server.timeline() + 1;
-    return server.isSynchronous() && (isWitnessed || (isOneFailover && isRecent));
+    boolean isOneFailover = current.wasStandby() && current.timeline() == server.timeline() + 1;
+    return server.isSynchronous() && (ownBeatSurvived || (isOneFailover && isRecent));
   }
 }

@@ -12,12 +12,12 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.StoredInstant;
 
-/** The recoveries that were noticed. There are few. */
+/** The store of detected recoveries: database restores and failovers that may have lost commits. */
 @ApplicationScoped
 public class Recoveries {
-  private static final int LISTED = 50;
+  private static final int MAX_LISTED = 50;
 
-  private static final String COLUMNS =
+  private static final String SELECT =
       "SELECT id, cause, complete_until, noticed_at, hold_until, checked_at, checked_by FROM recovery";
 
   private Database database;
@@ -25,33 +25,34 @@ public class Recoveries {
   /** For the container. */
   Recoveries() {}
 
-  /** In this database. */
   @Inject
   public Recoveries(Database database) {
     this.database = database;
   }
 
-  /** The newest 50, those that are open first. Transaction: required. */
+  /**
+   * Up to 50 recoveries: unchecked ones first, and then the newest first. Transaction: required.
+   */
   @Transactional
   public List<Recovery> list() {
-    return new ListQuery(COLUMNS)
+    return new ListQuery(SELECT)
         .orderBy("CASE WHEN checked_at IS NULL THEN 0 ELSE 1 END", "noticed_at DESC")
-        .rows(database, Recoveries::of, LISTED);
+        .rows(database, Recoveries::readRow, MAX_LISTED);
   }
 
-  /** The one with this id, if there is one. Transaction: required. */
+  /** Transaction: required. */
   @Transactional
   public Optional<Recovery> find(String id) {
-    return new ListQuery(COLUMNS)
-        .and("id = ?", id).rows(database, Recoveries::of, 1).stream().findFirst();
+    return new ListQuery(SELECT)
+        .and("id = ?", id).rows(database, Recoveries::readRow, 1).stream().findFirst();
   }
 
   /**
-   * Notes that an operator has checked the consequences, which lets its orders expire.
+   * Records that an operator has checked the recovery, which lets the orders it holds expire.
    *
    * <p>Transaction: mandatory.
    *
-   * @return false if it was checked before, or there is none
+   * @return false if the recovery was already checked, or does not exist
    */
   public boolean markChecked(String id, String operator) {
     return database.execute(
@@ -78,7 +79,7 @@ public class Recoveries {
             .orElse(Instant.EPOCH);
   }
 
-  private static Recovery of(ResultSet row) throws SQLException {
+  private static Recovery readRow(ResultSet row) throws SQLException {
     return new Recovery(
         row.getString("id"),
         Recovery.Cause.valueOf(row.getString("cause")),

@@ -11,12 +11,12 @@ import org.justonce.application.json.NullableText;
 /**
  * A restore of the database, or a failover that may have lost commits.
  *
- * @param completeUntil what was committed before then is still there
- * @param noticedAt what was committed after then is there too
- * @param holdUntil unpaid orders from before {@code noticedAt} do not expire before then, unless it
- *     is checked
- * @param checkedAt null while it is open
- * @param checkedBy the operator; null while it is open
+ * @param completeUntil commits before this time have survived
+ * @param noticedAt when the recovery was detected; later commits are not affected
+ * @param holdUntil unpaid orders from before {@code noticedAt} do not expire until this time, or
+ *     until an operator checks the recovery
+ * @param checkedAt when an operator checked the recovery; null while it is open
+ * @param checkedBy that operator; null while the recovery is open
  */
 public record Recovery(
     String id,
@@ -27,7 +27,7 @@ public record Recovery(
     Instant checkedAt,
     String checkedBy) {
 
-  /** What an operator checks after each recovery, the most urgent first. */
+  /** The operator's tasks after each recovery, the most urgent first. */
   public static final List<String> CHECKLIST =
       List.of(
           "Payments by API or JMS: have their senders repeat those of this period, or compare the"
@@ -43,9 +43,8 @@ public record Recovery(
           "Repeat the other changes of this period: API keys that were revoked or created,"
               + " cancellations, erasures, stock movements, products and webhook endpoints.");
 
-  /** What has happened to the database. */
   public enum Cause {
-    /** It is a copy from a backup. */
+    /** The database was restored from a backup. */
     RESTORE,
     /** A standby that may have been behind has taken over. */
     FAILOVER
@@ -55,7 +54,7 @@ public record Recovery(
     return checkedAt == null;
   }
 
-  /** As the API shows it. */
+  /** The representation in the admin API. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)

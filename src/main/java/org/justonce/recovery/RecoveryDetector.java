@@ -18,9 +18,9 @@ import org.justonce.platform.Log;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Compares the heartbeat with the database server and with this node's memory, and records a
- * recovery when commits may have been lost. Of nodes that notice the same one, the first records
- * it.
+ * Compares the heartbeat row with the database server's identity and this node's last beat, and
+ * records a recovery when commits may have been lost. If several nodes detect the same recovery,
+ * the first insert wins.
  *
  * <p>Transaction: none may be active. Each statement commits by itself, so that a node which is
  * paused holds no lock.
@@ -29,10 +29,9 @@ final class RecoveryDetector {
   private static final Log LOG = Log.of(RecoveryDetector.class);
 
   /**
-   * After a recovery the heartbeat leaps ahead of every node's memory, so that none reports it
-   * again.
+   * After a recovery the counter jumps past every node's last beat, so that none reports it again.
    */
-  private static final long LEAP = 1_000_000_000;
+  private static final long BEAT_JUMP = 1_000_000_000;
 
   private static final SqlQuery<Heartbeat> READ =
       new SqlQuery<>(
@@ -40,33 +39,33 @@ final class RecoveryDetector {
           RecoveryDetector::heartbeat);
 
   private final DataSource dataSource;
-  private final Duration hold;
+  private final Duration expiryHold;
   private final AtomicLong ownBeat = new AtomicLong();
 
   /**
-   * @param hold how long the orders of a recovery do not expire
+   * @param expiryHold how long unpaid orders are kept from expiring after a recovery
    */
-  RecoveryDetector(DataSource dataSource, Duration hold) {
+  RecoveryDetector(DataSource dataSource, Duration expiryHold) {
     this.dataSource = dataSource;
-    this.hold = hold;
+    this.expiryHold = expiryHold;
   }
 
   /**
    * Records a recovery if there was one.
    *
-   * @param beats whether to renew the heartbeat in any case
-   * @return how many recoveries are open
+   * @param alwaysRenew whether to renew the heartbeat even if there was no recovery
+   * @return the number of recoveries that no operator has checked
    */
-  int look(boolean beats) throws SQLException {
-    long known = ownBeat.get();
+  int look(boolean alwaysRenew) throws SQLException {
+    long lastOwnBeat = ownBeat.get();
     try (Connection connection = dataSource.getConnection()) {
       ServerIdentity now = ServerIdentity.of(connection);
       Heartbeat last = READ.on(connection).get(0);
-      Optional<Recovery.Cause> loss = last.lossOn(now, known);
+      Optional<Recovery.Cause> loss = last.lossOn(now, lastOwnBeat);
       if (loss.isPresent()) {
         record(connection, loss.get(), last);
-        renew(connection, last, Math.max(last.beat(), known) + LEAP, now);
-      } else if (beats) {
+        renew(connection, last, Math.max(last.beat(), lastOwnBeat) + BEAT_JUMP, now);
+      } else if (alwaysRenew) {
         renew(connection, last, last.beat() + 1, now);
       }
       return new SqlQuery<>(
@@ -87,7 +86,7 @@ final class RecoveryDetector {
           cause.name(),
           Timestamp.from(last.seenAt()),
           Timestamp.from(now),
-          Timestamp.from(now.plus(hold)));
+          Timestamp.from(now.plus(expiryHold)));
       LOG.warn(
           "The database may have lost what was committed after %s, by a %s. See Recoveries in the console"
               .formatted(last.seenAt(), cause.name().toLowerCase(Locale.ROOT)));
@@ -99,7 +98,7 @@ final class RecoveryDetector {
     }
   }
 
-  /** Changes nothing if another node has renewed it meanwhile. */
+  /** Changes nothing if another node has renewed the heartbeat meanwhile. */
   private void renew(Connection connection, Heartbeat last, long beat, ServerIdentity now)
       throws SQLException {
     int changed =

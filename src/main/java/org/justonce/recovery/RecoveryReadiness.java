@@ -7,7 +7,7 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
-/** A node is ready after a recovery, but degraded until an operator has checked it. */
+/** Reports the node as ready but degraded until an operator has checked each database recovery. */
 @Readiness
 @ApplicationScoped
 public class RecoveryReadiness implements HealthCheck {
@@ -16,7 +16,7 @@ public class RecoveryReadiness implements HealthCheck {
   @Override
   public HealthCheckResponse call() {
     HealthCheckResponseBuilder response = HealthCheckResponse.named("recovery").up();
-    // never false: scripts look for "degraded":false to learn that the broker works
+    // Never report "degraded":false here: scripts take that to mean that the broker works.
     return (watch.open() > 0 ? response.withData("degraded", true) : response).build();
   }
 }

@@ -26,14 +26,14 @@ public class RecoveryWatch {
 
   @Inject
   @Configured(Setting.ORDER_RECOVERY_HOLD)
-  private Duration hold;
+  private Duration expiryHold;
 
   private RecoveryDetector detector;
   private volatile int open;
 
   @PostConstruct
   void createDetector() {
-    detector = new RecoveryDetector(dataSource, hold);
+    detector = new RecoveryDetector(dataSource, expiryHold);
   }
 
   void schedule(@Observes JobSchedule jobs) {
@@ -41,29 +41,29 @@ public class RecoveryWatch {
         "justonce_recoveries_open",
         "Restores and failovers that may have lost commits, and that no operator has checked.",
         () -> open);
-    jobs.every(INTERVAL, "Heartbeat in the database", () -> look(true));
+    jobs.every(INTERVAL, "Heartbeat in the database", () -> check(true));
   }
 
   /**
-   * Records a recovery that has happened since the last heartbeat. Call it before doing what a lost
-   * commit would make wrong.
+   * Records a recovery that has happened since the last heartbeat. Call it before an action that
+   * would be wrong after a lost commit, such as expiring an order.
    *
    * <p>Transaction: the caller must have none.
    *
    * @throws PersistenceException when the database fails
    */
   public void lookNow() {
-    look(false);
+    check(false);
   }
 
-  /** How many were open at the last look, some seconds ago. */
+  /** The number of recoveries that await an operator, as of a few seconds ago. */
   public int open() {
     return open;
   }
 
-  private void look(boolean beats) {
+  private void check(boolean renewHeartbeat) {
     try {
-      open = detector.look(beats);
+      open = detector.look(renewHeartbeat);
     } catch (SQLException e) {
       throw new PersistenceException("Cannot read or renew the heartbeat", e);
     }

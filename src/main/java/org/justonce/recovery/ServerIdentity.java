@@ -15,28 +15,30 @@ import org.justonce.platform.SqlDialect;
 import org.justonce.platform.SqlQuery;
 
 /**
- * What tells a database server from a restored copy, and from a standby that has taken over.
+ * The facts that distinguish a database server from a restored copy and from a promoted standby.
  *
  * @param copyId changes when the tables are created anew, as from a dump
- * @param timeline of PostgreSQL, one more with each promotion and point-in-time recovery; 0 if
- *     there is none
+ * @param timeline PostgreSQL's timeline, which grows with each promotion and point-in-time
+ *     recovery; 0 if unknown
  * @param crashMark changes when the server starts from a crash, or from a snapshot of its files
  * @param isSynchronous whether a commit waits for a standby
- * @param wasStandby whether the server has received another's log since it was started
+ * @param wasStandby whether the server has received another server's WAL since it started
  */
 record ServerIdentity(
     String copyId, long timeline, String crashMark, boolean isSynchronous, boolean wasStandby) {
   private static final Log LOG = Log.of(ServerIdentity.class);
 
-  /** Derby's folder and two files of its catalog. One alone often gets its old inode again. */
-  private static final List<String> OF_DERBY = List.of("", "seg0/c10.dat", "seg0/c20.dat");
+  /**
+   * Derby's folder and two catalog files. A single restored file often gets its old inode again.
+   */
+  private static final List<String> DERBY_FILES = List.of("", "seg0/c10.dat", "seg0/c20.dat");
 
-  private static final SqlQuery<String> TABLES =
+  private static final SqlQuery<String> TABLE_OIDS =
       new SqlQuery<>(
           "SELECT concat(oid, '/', 'heartbeat'::regclass::oid) FROM pg_database WHERE datname = current_database()",
           row -> row.getString(1));
 
-  /** The name of a log file begins with its timeline. A crash resets the statistics. */
+  /** The name of a WAL file begins with its timeline. A crash resets the statistics. */
   private static final String SERVER =
       """
       SELECT (SELECT system_identifier FROM pg_control_system()),
@@ -45,14 +47,14 @@ record ServerIdentity(
         pg_last_wal_receive_lsn() IS NOT NULL""";
 
   /** Classes of SQL states: the connection is lost, or the server is busy or stops. */
-  private static final Pattern PASSING = Pattern.compile("(08|53|57)...");
+  private static final Pattern TRANSIENT_STATES = Pattern.compile("(08|53|57)...");
 
-  /** Reads it. Of a managed server that hides its log, only the tables are known. */
+  /** Reads the identity. For a managed server that hides its WAL, only the copy id is known. */
   static ServerIdentity of(Connection connection) throws SQLException {
     if (!SqlDialect.of(connection).isRemote()) {
-      return withCopyId(ofDerby(connection.getMetaData().getURL()));
+      return withCopyId(derbyCopyId(connection.getMetaData().getURL()));
     }
-    String tables = TABLES.on(connection).get(0);
+    String tables = TABLE_OIDS.on(connection).get(0);
     try {
       boolean isSynchronous = Replication.of(connection).isSynchronous();
       return new SqlQuery<>(
@@ -67,7 +69,7 @@ record ServerIdentity(
           .on(connection)
           .get(0);
     } catch (SQLException e) {
-      if (e.getSQLState() == null || PASSING.matcher(e.getSQLState()).matches()) {
+      if (e.getSQLState() == null || TRANSIENT_STATES.matcher(e.getSQLState()).matches()) {
         throw e;
       }
       LOG.trace("The database server does not tell its timeline", e);
@@ -79,13 +81,13 @@ record ServerIdentity(
     return new ServerIdentity(copyId, 0, "", false, false);
   }
 
-  /** Files that are unpacked or copied are others for the file system. */
-  private static String ofDerby(String url) {
+  /** Identifies the files by inode or creation time, which change when they are restored. */
+  private static String derbyCopyId(String url) {
     try {
       Path folder = Path.of(url.replaceFirst("^jdbc:derby:", ""));
       boolean hasInodes = folder.getFileSystem().supportedFileAttributeViews().contains("unix");
       StringJoiner id = new StringJoiner("/");
-      for (String file : OF_DERBY) {
+      for (String file : DERBY_FILES) {
         id.add(
             Files.getAttribute(folder.resolve(file), hasInodes ? "unix:ino" : "creationTime")
                 .toString());

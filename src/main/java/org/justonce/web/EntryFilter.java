@@ -39,7 +39,7 @@ public class EntryFilter extends HttpFilter {
   @Inject private transient ApiLogin login;
   @Inject private transient KeyHeader keyHeader;
 
-  /** Null where the server takes all paths. */
+  /** Matches the characters to reject in a path; null on WildFly, which accepts all paths. */
   private Pattern ambiguousPath;
 
   /**
@@ -64,7 +64,7 @@ public class EntryFilter extends HttpFilter {
     if (ambiguousPath != null
         && ambiguousPath.matcher(request.getRequestURI()).find()
         && !request.getServletPath().equals("/gateway")
-        && !namesProduct(request, path)) {
+        && !isProductPath(request, path)) {
       response.sendError(HttpServletResponse.SC_BAD_REQUEST);
       return;
     }
@@ -75,7 +75,7 @@ public class EntryFilter extends HttpFilter {
         context.call(
             () ->
                 (isApi ? authenticate(path, request, response) : Optional.of(request))
-                    .filter(known -> checkHeaders(known, response, isApi)));
+                    .filter(authenticated -> checkHeaders(authenticated, response, isApi)));
     if (admitted.isPresent() && isApi) {
       CurrentCaller.serve(admitted.get(), response, chain);
     } else if (admitted.isPresent()) {
@@ -84,19 +84,19 @@ public class EntryFilter extends HttpFilter {
   }
 
   /**
-   * A sku may hold any character. The server guards the decoded path and Jakarta REST routes the
-   * one that was sent, so both must lead to products.
+   * A sku may contain any character. The server applies security to the decoded path, and Jakarta
+   * REST routes by the raw path, so both paths must lead to products.
    */
-  private static boolean namesProduct(HttpServletRequest request, String path) {
+  private static boolean isProductPath(HttpServletRequest request, String path) {
     return path.startsWith(PRODUCTS)
         && request.getRequestURI().startsWith(request.getContextPath() + PRODUCTS)
         && !PARENT_SEGMENT.matcher(request.getRequestURI()).find();
   }
 
   /**
-   * Lets only known callers to the API, also to a resource that forgot its role. Webhooks prove
-   * themselves by their signature, and the container has logged operators in (web.xml). For all
-   * others its login would cost as much as the rest of reading an order.
+   * Admits only authenticated callers to the API, even if a resource declares no role. Webhooks are
+   * authenticated by their signature, and operators by the container (web.xml). Other callers
+   * bypass the container's login, which would double the cost of reading an order.
    *
    * @return empty when the response has been sent
    */
@@ -139,10 +139,10 @@ public class EntryFilter extends HttpFilter {
   }
 
   /**
-   * Keeps a body from being taken for the next request on its connection. A server may have dropped
-   * a malformed length, so the connection also ends after a write that has none. In HTTP/2 a body
-   * has an end of its own, and a server may show its length twice. Source: RFC 9112, sections 6.3
-   * and 9.6.
+   * Keeps a body from being parsed as the next request on its connection. A server may have dropped
+   * a malformed Content-Length, so the connection is also closed after an unsafe request without
+   * one. HTTP/2 is exempt: it frames bodies itself, and a server may report the length twice.
+   * Source: RFC 9112, sections 6.3 and 9.6.
    */
   private static boolean checkLength(HttpServletRequest request, HttpServletResponse response) {
     if (!request.getProtocol().startsWith("HTTP/1.")) {

@@ -47,8 +47,8 @@ import org.justonce.security.ApiClient;
 import org.justonce.security.CurrentCaller;
 
 /**
- * All that the application does around a resource method, in its order. The API layer's {@code
- * IdempotencyFilter} follows on the way in.
+ * The JAX-RS filter around every resource method: checks role and tenant, reads the body, limits
+ * concurrency and sets cache headers. {@code IdempotencyFilter} sees the request next.
  */
 @Provider
 @ApplicationScoped
@@ -57,21 +57,21 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
 
   @Context private HttpServletRequest request;
   @Context private HttpServletResponse servletResponse;
-  @Context private ResourceInfo routed;
+  @Context private ResourceInfo resourceInfo;
 
   @Inject private IgnoredParameters ignoredParameters;
   @Inject private Ownership ownership;
   @Inject private RequestBody body;
   @Inject private ReplayedPayments replayedPayments;
-  @Inject private UnprotectedCalls unprotected;
+  @Inject private UnprotectedCalls unprotectedCalls;
 
   @Override
   public void filter(ContainerRequestContext context) throws IOException {
     String id = context.getUriInfo().getPathParameters().getFirst("id");
     if (request.getQueryString() != null && annotation(FileBody.class) == null) {
-      // on the servlet's response, the header is never stored, and outlasts a replay or a problem
+      // On the servlet response, the header is never stored, and survives a replay or an error.
       ignoredParameters.report(
-          routed.getResourceMethod(),
+          resourceInfo.getResourceMethod(),
           context.getUriInfo().getQueryParameters().keySet(),
           servletResponse);
     }
@@ -82,9 +82,9 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
       LockedRows.announce(request, () -> OrderedSkus.in(context.getEntityStream()));
     }
     readBody(context);
-    // a client that sends or receives slowly has no turn meanwhile
+    // The permit is taken after reading the body, so that a slow client does not hold one.
     if (KeyHeader.isSafe(context.getMethod()) || annotation(Idempotent.class) == null) {
-      unprotected.begin(request);
+      unprotectedCalls.begin(request);
     }
   }
 
@@ -93,11 +93,11 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
       throws IOException {
     if (response.getHeaders().containsKey("Idempotent-Replayed")) {
       PaymentDoor channel = annotation(PaymentDoor.class);
-      if (channel != null && unprotected.tryBegin(request)) {
+      if (channel != null && unprotectedCalls.tryBegin(request)) {
         replayedPayments.note(channel.value(), context, request);
       }
     }
-    unprotected.end(request);
+    unprotectedCalls.end(request);
     FileUpload.deleteUnlessTaken(request);
     forbidCaching(context, response.getHeaders());
   }
@@ -111,7 +111,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     }
   }
 
-  /** For an operator who is bound to a tenant, what belongs to another does not exist. */
+  /** Responds with 404 if an operator who is bound to a tenant asks for another tenant's data. */
   private void requireOwnTenant(String id) {
     TenantScope tenant =
         CurrentCaller.find()
@@ -132,15 +132,15 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   }
 
   private boolean owns(TenantScope tenant, OfOwnTenant rows, String id) {
-    unprotected.begin(request);
+    unprotectedCalls.begin(request);
     try {
       return ownership.has(tenant, rows.value(), id);
     } finally {
-      unprotected.end(request);
+      unprotectedCalls.end(request);
     }
   }
 
-  /** Also for a request that does not reach its operation. */
+  /** Adds the order id to the log context, even if the request never reaches its resource. */
   static void nameOrderInLog(String id) {
     if (Identifiers.isWellFormed(id)) {
       CallContext.current().order(id);
@@ -150,16 +150,16 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   /** Bounds the body of every request, also to operations without a key. */
   private void readBody(ContainerRequestContext context) throws IOException {
     if (annotation(AsSent.class) != null) {
-      requireUncoded(context, "Send a signed body without Content-Encoding.");
+      requireNoContentEncoding(context, "Send a signed body without Content-Encoding.");
     }
     if (annotation(FileBody.class) != null) {
-      requireUncoded(context, "A file must come without Content-Encoding.");
+      requireNoContentEncoding(context, "A file must come without Content-Encoding.");
       FileUpload.receive(context, request, body);
     }
     body.read(context, request);
   }
 
-  private static void requireUncoded(ContainerRequestContext context, String detail) {
+  private static void requireNoContentEncoding(ContainerRequestContext context, String detail) {
     String coding = context.getHeaderString(HttpHeaders.CONTENT_ENCODING);
     if (coding != null && !coding.isBlank() && !coding.strip().equalsIgnoreCase("identity")) {
       throw new ProblemException(CommonProblem.UNSUPPORTED_MEDIA_TYPE, detail);
@@ -180,9 +180,9 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     }
   }
 
-  /** On the resource method, else on its class; null for none. */
+  /** Finds the annotation on the resource method, or else on its class; null if absent. */
   private <A extends Annotation> A annotation(Class<A> type) {
-    A onMethod = routed.getResourceMethod().getAnnotation(type);
-    return onMethod != null ? onMethod : routed.getResourceClass().getAnnotation(type);
+    A onMethod = resourceInfo.getResourceMethod().getAnnotation(type);
+    return onMethod != null ? onMethod : resourceInfo.getResourceClass().getAnnotation(type);
   }
 }

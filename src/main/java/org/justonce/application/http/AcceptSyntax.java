@@ -3,16 +3,14 @@ package org.justonce.application.http;
 import java.util.regex.Pattern;
 
 /**
- * Finds an Accept header whose weights are no weights, on which the matching of resources would
- * fail with a server error.
+ * Validates the weights (q values) of an Accept header. JAX-RS resource matching would fail with a
+ * server error on a malformed weight.
  *
  * <p>Source: RFC 9110, section 12.4.2.
  */
 public final class AcceptSyntax {
 
-  /**
-   * The matching takes control characters for blanks, and a weight without a value for a wrong one.
-   */
+  /** Like JAX-RS, treats control characters as spaces, and also finds a "q" without a value. */
   private static final Pattern WEIGHT =
       Pattern.compile(
           ";[\\x00-\\x20]*q[\\x00-\\x20]*(?:=([^,;]*))?(?=[,;]|$)", Pattern.CASE_INSENSITIVE);
@@ -21,7 +19,7 @@ public final class AcceptSyntax {
 
   private AcceptSyntax() {}
 
-  /** Whether whatever stands where a weight would is one. */
+  /** Whether every weight in the header is well-formed; true if there is none. */
   public static boolean hasWeights(String accept) {
     return WEIGHT
         .matcher(accept)

@@ -16,16 +16,15 @@ import org.justonce.platform.ProblemResponse;
 import org.justonce.platform.ProblemType;
 
 /**
- * Answers where the server would answer with a page of its own: for a request that reached no
- * resource, or whose resource could not be answered for. Tells the caller a problem and nothing of
- * what it was thrown by.
+ * Replaces the server's error pages with problem responses that reveal no exception. It serves
+ * requests that reached no resource, or whose failure JAX-RS did not handle.
  */
 @WebServlet("/error")
 public class ErrorPage extends HttpServlet {
 
   private static final long serialVersionUID = 1L;
 
-  /** Only pages to be read come here without it. */
+  /** Only read-only pages produce a 405 without this header. */
   private static final String ALLOW = "Allow";
 
   private static final Pattern BACKSLASH = Pattern.compile("\\\\|%5[cC]");
@@ -37,7 +36,7 @@ public class ErrorPage extends HttpServlet {
   @Inject private transient EffectCheck effect;
   @Inject private transient KeyHeader keyHeader;
 
-  /** Notes that the request may reach an operation, so that no failure is blamed on its path. */
+  /** Records that the path is valid, so that a later failure is not reported as a bad path. */
   public static void notePathAccepted(HttpServletRequest request) {
     request.setAttribute(PATH_ACCEPTED, true);
   }
@@ -64,8 +63,8 @@ public class ErrorPage extends HttpServlet {
   }
 
   /**
-   * A method that the server does not know is one that the path does not have. The server may fail
-   * over a path with a backslash before the application sees it.
+   * The status to send. An unknown HTTP method gives 405 instead of 501. A backslash in the path,
+   * on which the server may fail before the application sees the request, gives 400.
    */
   private static int status(HttpServletRequest request) {
     if (request.getAttribute(PATH_ACCEPTED) == null

@@ -6,15 +6,15 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A file to save, as the API answers it. */
+/** Builds the API response for a file download. */
 public final class FileAnswer {
 
   private FileAnswer() {}
 
   /**
-   * 200 with the file, which is deleted then.
+   * Returns a 200 response that streams the file and then deletes it.
    *
-   * @param name under which browsers save it
+   * @param name the file name under which browsers save the download
    */
   public static Response of(Path file, String mediaType, String name) {
     StreamingOutput content =

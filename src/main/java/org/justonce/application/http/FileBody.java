@@ -6,9 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The body of the operation is a file, which may be larger than other bodies and is never in memory
- * as a whole. The operation has it from {@link FileUpload#take}. Its options are in the query, and
- * it rejects those that it does not know.
+ * Marks a resource method whose request body is a file, which may exceed the usual size limit and
+ * is never held in memory. The method gets the file from {@link FileUpload#take}. It takes its
+ * options as query parameters, and must reject unknown ones.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -14,48 +14,47 @@ import org.justonce.platform.RequestBody;
 /** The body of a {@link FileBody} operation, in a temporary file. */
 public final class FileUpload {
 
-  /** Of a file, in bytes. */
   public static final long MAX_BYTES = 100L * 1024 * 1024;
 
-  private static final List<MediaType> FORMS =
+  private static final List<MediaType> FORM_TYPES =
       List.of(MediaType.APPLICATION_FORM_URLENCODED_TYPE, MediaType.MULTIPART_FORM_DATA_TYPE);
 
-  private static final String FILE = "org.justonce.file";
+  private static final String FILE_ATTRIBUTE = "org.justonce.file";
 
   private FileUpload() {}
 
   /**
-   * The request's file, for an operation that deletes it itself.
+   * Hands the uploaded file to the caller, who must delete it.
    *
-   * @throws IllegalStateException when it was taken before
+   * @throws IllegalStateException when the file was already taken
    */
   public static Path take(HttpServletRequest request) {
-    Object file = request.getAttribute(FILE);
-    request.removeAttribute(FILE);
+    Object file = request.getAttribute(FILE_ATTRIBUTE);
+    request.removeAttribute(FILE_ATTRIBUTE);
     if (file instanceof Path path) {
       return path;
     }
     throw new IllegalStateException("the request has no file");
   }
 
-  /** Writes the body to the file, before anything reads it. */
+  /** Writes the request body to a temporary file. Call it before anything reads the body. */
   public static void receive(
       ContainerRequestContext request, HttpServletRequest servletRequest, RequestBody body)
       throws IOException {
     MediaType type = request.getMediaType();
-    if (type != null && FORMS.stream().anyMatch(type::isCompatible)) {
+    if (type != null && FORM_TYPES.stream().anyMatch(type::isCompatible)) {
       throw new ProblemException(
           CommonProblem.UNSUPPORTED_MEDIA_TYPE,
           "Send the file itself as the body, with a Content-Type such as text/csv, and no form.");
     }
     Path file = Files.createTempFile("justonce-", ".upload");
-    servletRequest.setAttribute(FILE, file);
+    servletRequest.setAttribute(FILE_ATTRIBUTE, file);
     body.readToFile(request, file, MAX_BYTES);
   }
 
-  /** At the end of each request. */
+  /** Cleans up at the end of each request. */
   public static void deleteUnlessTaken(HttpServletRequest servletRequest) throws IOException {
-    if (servletRequest.getAttribute(FILE) != null) {
+    if (servletRequest.getAttribute(FILE_ATTRIBUTE) != null) {
       Files.deleteIfExists(take(servletRequest));
     }
   }

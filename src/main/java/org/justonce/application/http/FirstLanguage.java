@@ -3,21 +3,19 @@ package org.justonce.application.http;
 import java.util.List;
 import java.util.Locale;
 
-/** The language that a client wants most. */
+/** Finds the language that a client prefers. */
 public final class FirstLanguage {
 
   private FirstLanguage() {}
 
   /**
-   * The first one of an {@code Accept-Language} header; English when none is said or it cannot be
-   * read.
-   *
-   * @param wanted null for none
+   * Returns the top-ranked language of an {@code Accept-Language} header, or English if the header
+   * is null or malformed.
    */
-  public static Locale of(String wanted) {
+  public static Locale of(String header) {
     try {
       List<Locale.LanguageRange> ranges =
-          wanted == null ? List.of() : Locale.LanguageRange.parse(wanted);
+          header == null ? List.of() : Locale.LanguageRange.parse(header);
       return ranges.isEmpty() ? Locale.ENGLISH : Locale.forLanguageTag(ranges.get(0).getRange());
     } catch (IllegalArgumentException e) {
       return Locale.ENGLISH;

@@ -7,13 +7,13 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.justonce.platform.HtmlPage;
 
-/** What a browser finds at {@code /}: what this server is, and where its other pages are. */
+/** The landing page at {@code /}, which describes the service and links to its other pages. */
 @WebServlet("")
 public class FirstPage extends HttpServlet {
 
   private static final long serialVersionUID = 1L;
 
-  /** The pages of the API description are the server's own, whatever this application's path is. */
+  /** The OpenAPI links have no context path, because the server itself serves those pages. */
   private static final String CONTENT =
       """
       <p>This server takes orders and payments, and each takes effect exactly once. A client can repeat a request with \

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.justonce.platform.AsciiClass;
 
 /**
- * Checks the {@code Host} header, or HTTP/2's {@code :authority}. A server may make the URL from
- * it, and what stands behind a slash in it would lead to another resource than the path says.
+ * Validates the {@code Host} header, or HTTP/2's {@code :authority}. A server may build the request
+ * URL from it, so a host with a slash could route the request to another resource.
  *
  * <p>Sources: RFC 9112, section 3.2; RFC 9113, section 8.3.1; RFC 3986, section 3.2.2.
  */
@@ -20,7 +20,7 @@ public final class HostSyntax {
 
   private static final Pattern IPV6_HOST = Pattern.compile(IPV6 + "(:[0-9]*)?");
 
-  /** What the URL has; the server's own address, without brackets, when the request names none. */
+  /** Without a host in the request, the name is the server's own address, without brackets. */
   private static final Pattern IPV6_SERVER =
       Pattern.compile(IPV6 + "|[0-9A-Fa-f:.]+(%[A-Za-z0-9]+)?");
 
@@ -29,10 +29,10 @@ public final class HostSyntax {
   /** Whether the request names exactly one valid host. */
   public static boolean isValid(HttpServletRequest request) {
     return isOneHost(Collections.list(request.getHeaders("Host")), request.getProtocol())
-        && isServer(request.getServerName());
+        && isServerName(request.getServerName());
   }
 
-  /** Only HTTP/1.1 has to have the header. */
+  /** Whether there is exactly one valid Host header. It is optional except in HTTP/1.1. */
   public static boolean isOneHost(List<String> hosts, String protocol) {
     return hosts.isEmpty()
         ? !protocol.equals("HTTP/1.1")
@@ -47,7 +47,7 @@ public final class HostSyntax {
     return end == host.length() || IPV6_HOST.matcher(host).matches();
   }
 
-  private static boolean isServer(String name) {
+  private static boolean isServerName(String name) {
     return NAME.hasAll(name) || IPV6_SERVER.matcher(name).matches();
   }
 }

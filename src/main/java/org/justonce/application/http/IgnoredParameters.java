@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names the query parameters that a resource method does not declare, so that a misspelt filter
- * does not pass for one that matched. A method declares them by {@link QueryParam}, also on the
- * fields of a {@link BeanParam}.
+ * Lists in a response header the query parameters that a resource method does not declare, so that
+ * a client notices a misspelt filter. A method declares parameters by {@link QueryParam}, also on
+ * the fields of a {@link BeanParam}.
  */
 @ApplicationScoped
 public class IgnoredParameters {
@@ -32,7 +32,7 @@ public class IgnoredParameters {
 
   private final Map<Method, Set<String>> declared = new ConcurrentHashMap<>();
 
-  /** Sets the header if the method ignores any of the given names, which are decoded. */
+  /** Sets the header if the method ignores any of the given URL-decoded parameter names. */
   public void report(Method method, Set<String> given, HttpServletResponse response) {
     Set<String> ignored = new TreeSet<>(given);
     ignored.removeAll(declared.computeIfAbsent(method, IgnoredParameters::declaredBy));
@@ -56,15 +56,15 @@ public class IgnoredParameters {
 
   private static String list(Set<String> names) {
     StringJoiner list = new StringJoiner(", ");
-    boolean isCut = false;
+    boolean isTruncated = false;
     for (String name : names) {
       String encoded = URLEncoder.encode(name, UTF_8).replace("+", "%20");
       if (list.length() + encoded.length() <= MAX_LENGTH) {
         list.add(encoded);
       } else {
-        isCut = true;
+        isTruncated = true;
       }
     }
-    return (isCut ? list.add("(more)") : list).toString();
+    return (isTruncated ? list.add("(more)") : list).toString();
   }
 }

@@ -5,14 +5,14 @@ import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
 
-/** The root of all resources: even an unknown path below it answers with a problem. */
+/** The JAX-RS application. Even an unknown path below its root gets a problem response. */
 @ApplicationPath("/api")
 @Dependent
 public class RestApplication extends Application {
 
   /**
-   * Jersey would put the caller's word for the host into each {@code Location}, and so into stored
-   * answers.
+   * Keeps {@code Location} headers relative. Jersey would add the host that the caller sent, which
+   * would then be part of stored responses.
    */
   @Override
   public Map<String, Object> getProperties() {

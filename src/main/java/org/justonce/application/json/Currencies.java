@@ -3,14 +3,14 @@ package org.justonce.application.json;
 import java.util.Locale;
 import org.justonce.platform.AsciiClass;
 
-/** Reads currencies from outside: {@code eur} means nothing else than {@code EUR}. */
+/** Reads currency codes from requests, ignoring case: {@code eur} means {@code EUR}. */
 public final class Currencies {
 
   private static final AsciiClass LETTERS = new AsciiClass("[A-Za-z]");
 
   private Currencies() {}
 
-  /** A required currency; {@link CurrencyCode} says whether there is such a one. */
+  /** Reads a required currency field. {@link CurrencyCode} validates that the code exists. */
   public static String read(RequestDocument document, String name) {
     String text = document.text(name);
     return text != null && text.length() == 3 && LETTERS.hasAll(text)

@@ -8,19 +8,18 @@ import java.util.List;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 
-/** What is wrong with the members of one request; beyond as many as an answer lists, no more. */
+/** Collects the field errors of one request, up to the number that a response lists. */
 final class MemberErrors {
 
   private final List<FieldError> errors = new ArrayList<>();
 
-  /** For each error, and for each level, the index of its member in the object or array. */
+  /** The position of each error's field: its index in the object or array at each nesting level. */
   private final IdentityHashMap<FieldError, int[]> positions = new IdentityHashMap<>();
 
   boolean isFull() {
     return errors.size() >= Problem.MAX_ERRORS;
   }
 
-  /** Adds an error of the member that stands there in the request. */
   void add(int[] position, FieldError error) {
     if (!isFull()) {
       errors.add(error);
@@ -28,7 +27,7 @@ final class MemberErrors {
     }
   }
 
-  /** In the order of the request. */
+  /** The errors, in the order of their fields in the request. */
   List<FieldError> list() {
     List<FieldError> sorted = new ArrayList<>(errors);
     sorted.sort(Comparator.comparing(positions::get, Arrays::compare));

@@ -3,7 +3,7 @@ package org.justonce.application.json;
 import java.text.Normalizer;
 import java.util.List;
 
-/** Texts that look alike are one text, whichever program has written them: Unicode's form NFC. */
+/** Normalizes strings to Unicode NFC, so that different encodings of an accent compare equal. */
 public final class Nfc {
 
   private Nfc() {}
@@ -14,8 +14,8 @@ public final class Nfc {
   }
 
   /**
-   * The forms in which a column may hold the text, for texts that earlier releases have stored as
-   * they came.
+   * The NFC and NFD forms of the text, for searching columns in which earlier releases stored
+   * strings without normalizing them.
    */
   public static List<String> stored(String text) {
     String composed = Normalizer.normalize(text, Normalizer.Form.NFC);

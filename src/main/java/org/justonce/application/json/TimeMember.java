@@ -5,12 +5,14 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import org.justonce.platform.StoredInstant;
 
-/** Reads a member of a request that is an instant. */
+/** Reads a timestamp field of a JSON request. */
 public final class TimeMember {
 
   private TimeMember() {}
 
-  /** In whole microseconds; null when it is absent, or wrong and noted. */
+  /**
+   * Truncates to microseconds. Returns null if the field is absent, or after recording an error.
+   */
   public static Instant optional(RequestDocument document, String name) {
     String text = document.optionalText(name);
     if (text == null) {
@@ -22,7 +24,7 @@ public final class TimeMember {
         return instant;
       }
     } catch (DateTimeParseException e) {
-      // said below
+      // The error is recorded below.
     }
     document.note(name, "form", "must be a UTC time such as 2030-12-31T23:59:59Z");
     return null;

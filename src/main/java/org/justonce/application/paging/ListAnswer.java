@@ -15,40 +15,40 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
 
-/** A page of a list, as the API answers it. */
+/** Builds the API response for one page of a list. */
 public final class ListAnswer {
 
   private ListAnswer() {}
 
   /**
-   * 200 with the items, and the place of the next page if there is one.
+   * Returns 200 with the items, and a {@code Link} header if there is a next page.
    *
-   * @param request whose filters the link to the next page repeats
-   * @param found the items of the page and, if there are more, at least one behind them
-   * @param limit how many a page has at most
-   * @param json how the API shows an item
-   * @param cursor the value of {@code after} for the page behind an item
+   * @param request the current request, whose filters the link repeats
+   * @param rows the items of the page, and at least one extra item if there is a next page
+   * @param limit the page size
+   * @param json converts an item to JSON
+   * @param cursor gives the value of {@code after} for the page that follows an item
    */
   public static <V> Response of(
       UriInfo request,
-      List<V> found,
+      List<V> rows,
       int limit,
       Function<V, JsonObject> json,
       Function<V, String> cursor) {
-    boolean more = found.size() > limit;
-    List<V> items = more ? found.subList(0, limit) : found;
+    boolean hasMore = rows.size() > limit;
+    List<V> items = hasMore ? rows.subList(0, limit) : rows;
     var array = JSON.createArrayBuilder();
     items.forEach(item -> array.add(json.apply(item)));
-    Response.ResponseBuilder answer =
+    Response.ResponseBuilder response =
         Response.ok(JSON.createObjectBuilder().add("items", array).build());
-    if (more) {
-      String place = next(request.getRequestUri(), limit, cursor.apply(items.get(limit - 1)));
-      answer.header(HttpHeaders.LINK, "<" + place + ">; rel=\"next\"");
+    if (hasMore) {
+      String nextUri = next(request.getRequestUri(), limit, cursor.apply(items.get(limit - 1)));
+      response.header(HttpHeaders.LINK, "<" + nextUri + ">; rel=\"next\"");
     }
-    return answer.build();
+    return response.build();
   }
 
-  /** Without scheme and host: what a caller says of them is not repeated. */
+  /** The link to the next page. It omits scheme and host, which the caller could forge. */
   static String next(URI request, int limit, String cursor) {
     StringJoiner query =
         new StringJoiner("&", request.getRawPath().replaceFirst("^/+", "/") + "?", "");

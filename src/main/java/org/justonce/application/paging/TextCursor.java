@@ -5,14 +5,11 @@ import java.util.Base64;
 import java.util.Optional;
 import org.justonce.platform.StoredText;
 
-/**
- * A place in a list that is sorted by a text: behind the entry with this one. Opaque to clients.
- */
+/** The opaque paging cursor of a list that is sorted by a string. It encodes the last sort key. */
 public final class TextCursor {
 
   private TextCursor() {}
 
-  /** As clients send it back. */
   public static String encode(String text) {
     return Base64.getUrlEncoder()
         .withoutPadding()
@@ -25,7 +22,7 @@ public final class TextCursor {
       String text = new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8);
       return Optional.of(text)
           .filter(StoredText.FORM.asMatchPredicate())
-          .filter(known -> encode(known).equals(cursor));
+          .filter(decoded -> encode(decoded).equals(cursor));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.justonce.platform.ListQuery;
 
 /**
- * The part of a list by time that is read next.
+ * The time range, direction and cursor of the next page of a list that is sorted by time.
  *
  * @param after exclusive; null for no beginning
  * @param before exclusive; null for no end
@@ -12,18 +12,18 @@ import org.justonce.platform.ListQuery;
  */
 public record TimeSlice(Instant after, Instant before, boolean isNewestFirst, ListCursor cursor) {
 
-  /** Of all time. */
+  /** A slice without time bounds. */
   public static TimeSlice oldestFirst(ListCursor cursor) {
     return new TimeSlice(null, null, false, cursor);
   }
 
-  /** Narrows and sorts a query by these two columns. */
-  public ListQuery applyTo(ListQuery query, String time, String id) {
+  /** Adds the range, sort order and cursor to the query. */
+  public ListQuery applyTo(ListQuery query, String timeColumn, String idColumn) {
     String direction = isNewestFirst ? " DESC" : "";
     return query
-        .and(time + " > ?", after)
-        .and(time + " < ?", before)
-        .orderBy(time + direction, id + direction)
+        .and(timeColumn + " > ?", after)
+        .and(timeColumn + " < ?", before)
+        .orderBy(timeColumn + direction, idColumn + direction)
         .after(cursor, ListCursor::keys);
   }
 }

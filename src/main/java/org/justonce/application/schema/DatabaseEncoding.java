@@ -7,21 +7,16 @@ import java.sql.Statement;
 import org.justonce.platform.SqlDialect;
 
 /**
- * The encoding in which PostgreSQL stores texts. In SQL_ASCII it counts bytes instead of
+ * Checks that a PostgreSQL database is encoded in UTF-8. SQL_ASCII counts bytes instead of
  * characters, and LATIN1 has no euro sign.
  */
 final class DatabaseEncoding {
 
-  private static final String NEEDED = "UTF8";
+  private static final String REQUIRED = "UTF8";
 
   private DatabaseEncoding() {}
 
-  /**
-   * Checks that the database can store every text.
-   *
-   * @throws IllegalStateException when it cannot; the message says how to create one that can
-   * @throws SQLException when the database does not answer
-   */
+  /** Throws {@link IllegalStateException} with instructions if the encoding is another. */
   static void check(Connection connection) throws SQLException {
     if (!SqlDialect.of(connection).isRemote()) {
       return;
@@ -30,7 +25,7 @@ final class DatabaseEncoding {
         ResultSet row = statement.executeQuery("SHOW server_encoding")) {
       row.next();
       String encoding = row.getString(1);
-      if (!encoding.equals(NEEDED)) {
+      if (!encoding.equals(REQUIRED)) {
         throw new IllegalStateException(
             "The database '%s' has the encoding %s. Create one with ENCODING 'UTF8' TEMPLATE template0, and set justonce.db.name to it"
                 .formatted(connection.getCatalog(), encoding));

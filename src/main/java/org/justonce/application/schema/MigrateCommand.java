@@ -6,11 +6,11 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 
-/** What {@code java -jar justonce-server.jar migrate} does, on PostgreSQL. */
+/** Implements {@code java -jar justonce-server.jar migrate} for PostgreSQL. */
 public final class MigrateCommand {
 
-  /** As Flyway makes it. */
-  private static final String HISTORY =
+  /** Creates the history table exactly as Flyway would. */
+  private static final String CREATE_HISTORY =
       """
       CREATE TABLE IF NOT EXISTS schema_history (
         installed_rank INT CONSTRAINT schema_history_pk PRIMARY KEY, version VARCHAR(50), description VARCHAR(200) NOT NULL,
@@ -19,16 +19,16 @@ public final class MigrateCommand {
       CREATE INDEX IF NOT EXISTS schema_history_s_idx ON schema_history (success);
       """;
 
-  /** It comes first: with that rank taken, the migration cannot run a second time. */
-  private static final String HISTORY_ROW =
+  /** Runs before its migration, so that a second run of the script fails on the duplicate rank. */
+  private static final String INSERT_HISTORY_ROW =
       "INSERT INTO schema_history VALUES (%d, '%s', '%s', 'SQL', '%s', %d, current_user, now(), 0, TRUE);";
 
-  /** Longer than the server's, since psql does not retry. */
+  /** Longer than the lock wait of a migration at startup, since psql does not retry. */
   private static final int LOCK_WAIT_MS = 1000;
 
   private MigrateCommand() {}
 
-  /** Returns the SQL of the pending migrations, or applies them and says so. */
+  /** Returns the SQL of the pending migrations, or applies them and returns a status line. */
   public static String run(String url, String user, String password, boolean printsSql)
       throws SQLException {
     System.setProperty("java.util.logging.SimpleFormatter.format", "%5$s%n");
@@ -58,11 +58,11 @@ public final class MigrateCommand {
             "-- For psql: no migration may follow one that has failed.\n\\set ON_ERROR_STOP on\nSET timezone = 'UTC';\n"
                 + MigrationScript.LIFT_TIME_LIMITS
                 + ";\n"
-                + HISTORY);
+                + CREATE_HISTORY);
     for (MigrationInfo step : pending) {
       rank++;
       String row =
-          HISTORY_ROW.formatted(
+          INSERT_HISTORY_ROW.formatted(
               rank, step.getVersion(), step.getDescription(), step.getScript(), step.getChecksum());
       sql.append(sql(MigrationScript.read(step, schema.getConfiguration()), row));
     }

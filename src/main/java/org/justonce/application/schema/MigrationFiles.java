@@ -8,8 +8,8 @@ import java.util.Enumeration;
 import java.util.List;
 
 /**
- * Shows Flyway the folders of migrations. Open Liberty finds a folder only by a file in it;
- * Flyway's own way round that fails where the server's path has a blank.
+ * A class loader that lets Flyway find the migration folders. Open Liberty finds a folder only by a
+ * file in it, and Flyway's own workaround fails if the server's path contains a space.
  */
 final class MigrationFiles extends ClassLoader {
 

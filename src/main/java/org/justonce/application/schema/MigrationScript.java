@@ -14,14 +14,14 @@ import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.configuration.Configuration;
 
 /**
- * A migration for PostgreSQL, and the SQL that lets it run beside writers. The server and {@code
- * migrate --sql} both take that SQL from here.
+ * A PostgreSQL migration, and the extra SQL that lets it run without blocking writers. Both the
+ * server and {@code migrate --sql} use that SQL.
  *
- * @param text with its placeholders replaced
+ * @param text the script, with its placeholders replaced
  */
 record MigrationScript(String text) {
 
-  /** The limits of a session or role that would end a long migration. Older servers lack some. */
+  /** The timeouts that would abort a long migration. Older PostgreSQL versions lack some. */
   static final String TIME_LIMITS =
       "pg_settings WHERE name IN ('lock_timeout', 'statement_timeout', 'transaction_timeout')";
 
@@ -34,7 +34,7 @@ record MigrationScript(String text) {
   private static final Pattern CREATE_INDEX =
       Pattern.compile("(?i)(CREATE (?:UNIQUE )?INDEX) (?:CONCURRENTLY )?(\\w+) (ON .+)");
 
-  private static final Pattern LOCKED =
+  private static final Pattern LOCKED_RELATION =
       Pattern.compile(
           "(?i)\\b(?:(?:ALTER|DROP) (?:TABLE|INDEX)(?: IF EXISTS)?|INDEX \\w+ ON|REFERENCES) (\\w+)");
 
@@ -58,13 +58,13 @@ record MigrationScript(String text) {
       END $$""";
 
   /**
-   * An index that is built while writers go on, outside any transaction.
+   * An index that is built concurrently, outside any transaction.
    *
-   * @param create does nothing if an earlier attempt has built the index
+   * @param create the statement, which does nothing if an earlier attempt has built the index
    */
   record Index(String name, String create) {
 
-    /** A query for the statement that drops what an interrupted build has left, if anything. */
+    /** A query that returns a DROP statement if an interrupted build has left an invalid index. */
     String findLeftover() {
       return "SELECT 'DROP INDEX CONCURRENTLY %1$s' FROM pg_index WHERE indexrelid = to_regclass('%1$s') AND NOT indisvalid"
           .formatted(name);
@@ -86,7 +86,7 @@ record MigrationScript(String text) {
         PLACEHOLDER.matcher(source.strip()).replaceAll(name -> placeholders.get(name.group(1))));
   }
 
-  /** Each on one line, without comments. */
+  /** The script's statements, each on one line and without comments. */
   List<String> statements() {
     return STATEMENT
         .matcher(STRING_OR_COMMENT.matcher(text).replaceAll("$1"))
@@ -96,7 +96,7 @@ record MigrationScript(String text) {
         .toList();
   }
 
-  /** Its indexes if it does nothing but create indexes, as V14 and V39 do too; otherwise none. */
+  /** The script's indexes if it only creates indexes, with or without CONCURRENTLY; else empty. */
   List<Index> concurrentIndexes() {
     List<Matcher> statements = statements().stream().map(CREATE_INDEX::matcher).toList();
     return statements.stream().allMatch(Matcher::matches)
@@ -112,12 +112,12 @@ record MigrationScript(String text) {
   }
 
   /**
-   * The first statements of its transaction. They lift the time limits, take the tables from
-   * autovacuum, and limit the waits for the locks that hold up writers.
+   * The first statements of the migration's transaction. They lift the timeouts, make autovacuum
+   * release the tables, and limit the wait for locks that block writers.
    */
   String preamble(int lockWaitMs) {
     String names =
-        LOCKED
+        LOCKED_RELATION
             .matcher(String.join("; ", statements()))
             .results()
             .map(name -> name.group(1))

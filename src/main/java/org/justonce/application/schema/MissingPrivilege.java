@@ -8,18 +8,18 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.justonce.platform.Log;
 
-/** Says what to do when PostgreSQL denies a migration. */
+/** Builds the advice for an operator when PostgreSQL denies a migration for lack of privileges. */
 final class MissingPrivilege {
 
   private static final Log LOG = Log.of(MissingPrivilege.class);
 
-  private static final String DENIED = "42501";
+  private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
   /**
-   * A row if the user may not create tables, unless the history shows that another role owns them.
-   * Without USAGE there is no current schema.
+   * Returns the advice if the user may not create tables, unless another role owns the history
+   * table. Without USAGE, {@code current_schema()} is null.
    */
-  private static final String GRANT =
+  private static final String GRANT_ADVICE =
       """
       SELECT format('The database user %1$I may not create tables in the schema %2$I. Have its owner, %3$s, run: GRANT USAGE, CREATE ON SCHEMA %2$I TO %1$I;',
         current_user, nspname, CASE WHEN nspowner::regrole::text = 'pg_database_owner' THEN datdba ELSE nspowner END::regrole)
@@ -34,19 +34,21 @@ final class MissingPrivilege {
 
   /** Throws {@link IllegalStateException} if the user may not even use the schema. */
   static void requireSchema(Connection connection) throws SQLException {
-    Optional<String> grant = connection.getSchema() == null ? grant(connection) : Optional.empty();
-    if (grant.isPresent()) {
-      throw new IllegalStateException(grant.get());
+    Optional<String> grantAdvice =
+        connection.getSchema() == null ? grantAdvice(connection) : Optional.empty();
+    if (grantAdvice.isPresent()) {
+      throw new IllegalStateException(grantAdvice.get());
     }
   }
 
-  /** Empty if the failure has another cause. */
+  /** The advice for a failed migration; empty if no missing privilege caused the failure. */
   static Optional<String> advice(RuntimeException failure, DataSource dataSource) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof SQLException denied && DENIED.equals(denied.getSQLState())) {
+      if (cause instanceof SQLException denied
+          && INSUFFICIENT_PRIVILEGE.equals(denied.getSQLState())) {
         return Optional.of(
-            grant(dataSource)
-                    .map(grant -> grant + " If another user is to own the tables, run ")
+            grantAdvice(dataSource)
+                    .map(grantAdvice -> grantAdvice + " If another user is to own the tables, run ")
                     .orElse("The tables need an upgrade that this database user may not make. Run ")
                 + MIGRATE
                 + Log.line(denied.getMessage()));
@@ -55,18 +57,18 @@ final class MissingPrivilege {
     return Optional.empty();
   }
 
-  private static Optional<String> grant(DataSource dataSource) {
+  private static Optional<String> grantAdvice(DataSource dataSource) {
     try (Connection connection = dataSource.getConnection()) {
-      return grant(connection);
+      return grantAdvice(connection);
     } catch (SQLException e) {
       LOG.trace("Cannot tell which privilege is missing", e);
       return Optional.empty();
     }
   }
 
-  private static Optional<String> grant(Connection connection) throws SQLException {
+  private static Optional<String> grantAdvice(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery(GRANT)) {
+        ResultSet row = statement.executeQuery(GRANT_ADVICE)) {
       return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
     }
   }

@@ -15,7 +15,7 @@ import org.flywaydb.core.api.exception.FlywayBlockStatementExecutionException;
 import org.justonce.platform.Log;
 
 /**
- * Runs each migration on PostgreSQL so that writers go on, however long it takes.
+ * A Flyway callback that keeps PostgreSQL migrations from blocking writers, however long they take.
  *
  * <p>Concurrent indexes are built here, before their migration, whose own statements are then
  * skipped. If such a statement failed in Flyway, it would record a failed migration, and no node
@@ -29,12 +29,12 @@ final class OnlineMigration extends BaseCallback {
 
   private static final Log LOG = Log.of(OnlineMigration.class);
 
-  /** Returns a statement. RESET would not do: the pool sets its limits after the login. */
+  /** Queries the SQL that restores the timeouts. RESET would lose the values that the pool sets. */
   private static final String RESTORE_TIME_LIMITS =
       "SELECT string_agg(format('SET %s = %s', name, setting), '; ') FROM "
           + MigrationScript.TIME_LIMITS;
 
-  private int usualNetworkTimeoutMs;
+  private int originalNetworkTimeoutMs;
   private List<MigrationScript.Index> indexes = List.of();
 
   @Override
@@ -62,7 +62,7 @@ final class OnlineMigration extends BaseCallback {
   private void prepare(Connection connection, MigrationScript script) {
     indexes = script.concurrentIndexes();
     try {
-      usualNetworkTimeoutMs = connection.getNetworkTimeout();
+      originalNetworkTimeoutMs = connection.getNetworkTimeout();
       connection.setNetworkTimeout(Runnable::run, 0);
     } catch (SQLException e) {
       LOG.trace("Cannot lift the socket timeout for a migration", e);
@@ -79,18 +79,18 @@ final class OnlineMigration extends BaseCallback {
     }
   }
 
-  /** Its waits hold up no writer, so they have no limit. */
+  /** Runs without timeouts, because a waiting concurrent build blocks no writer. */
   private void buildIndexes(Connection connection) throws SQLException {
     boolean autoCommit = connection.getAutoCommit();
     connection.setAutoCommit(true);
-    String restoreTimeLimits = query(connection, RESTORE_TIME_LIMITS);
+    String restoreTimeLimits = queryString(connection, RESTORE_TIME_LIMITS);
     try {
       execute(connection, MigrationScript.LIFT_TIME_LIMITS);
       for (MigrationScript.Index index : indexes) {
         LOG.info(
             "Building the index %s. Writers go on; older transactions, such as a backup, delay the build"
                 .formatted(index.name()));
-        String dropLeftover = query(connection, index.findLeftover());
+        String dropLeftover = queryString(connection, index.findLeftover());
         if (dropLeftover != null) {
           execute(connection, dropLeftover);
         }
@@ -106,7 +106,7 @@ final class OnlineMigration extends BaseCallback {
 
   private void restoreNetworkTimeout(Connection connection) {
     try {
-      connection.setNetworkTimeout(Runnable::run, usualNetworkTimeoutMs);
+      connection.setNetworkTimeout(Runnable::run, originalNetworkTimeoutMs);
     } catch (SQLException e) {
       LOG.trace("Cannot restore the socket timeout after a migration", e);
     }
@@ -118,8 +118,8 @@ final class OnlineMigration extends BaseCallback {
     }
   }
 
-  /** Null without a row. */
-  private static String query(Connection connection, String sql) throws SQLException {
+  /** Returns null if the query finds no row. */
+  private static String queryString(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(sql)) {
       return row.next() ? row.getString(1) : null;

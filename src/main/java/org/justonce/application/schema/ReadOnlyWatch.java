@@ -16,9 +16,9 @@ import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Log;
 
 /**
- * Opens the embedded database again that was opened on a full disk. It closes itself when it cannot
- * write, the next connection opens it, and if there is no room yet, it stays read-only for as long
- * as it is open. Since nobody can write then, nothing is lost when it is closed.
+ * Reopens the embedded Derby database after a full disk has made it read-only. Derby shuts down
+ * when it cannot write, and the next connection opens it again. If the disk is still full then,
+ * Derby stays read-only until it is closed. Closing a read-only database loses nothing.
  */
 @ApplicationScoped
 public class ReadOnlyWatch {
@@ -27,11 +27,11 @@ public class ReadOnlyWatch {
 
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
-  /** In bytes. With less it would soon be read-only again. */
-  private static final long LEAST_ROOM = 32L << 20;
+  /** With less free space, the database would soon be read-only again. */
+  private static final long MIN_FREE_BYTES = 32L << 20;
 
-  /** Whoever asks it for a connection closes the database, and gets none. */
-  private static final String CLOSING = "jdbc/justonce-closing";
+  /** Asking this data source for a connection shuts the database down, and then throws. */
+  private static final String SHUTDOWN_DATA_SOURCE = "jdbc/justonce-closing";
 
   @Resource(name = "jdbc/justonce")
   private DataSource dataSource;
@@ -51,7 +51,7 @@ public class ReadOnlyWatch {
   }
 
   private void reopen() {
-    if (isReadOnly() && new File(dataFolder).getUsableSpace() >= LEAST_ROOM) {
+    if (isReadOnly() && new File(dataFolder).getUsableSpace() >= MIN_FREE_BYTES) {
       close();
       LOG.warn("The database was read-only, and its disk has room. It is opened again");
     }
@@ -61,19 +61,20 @@ public class ReadOnlyWatch {
     try (Connection connection = dataSource.getConnection()) {
       return connection.getMetaData().isReadOnly();
     } catch (SQLException e) {
-      // it is closed, and opens with one of the next connections
+      // The database is closed, and a later connection will open it.
       return false;
     }
   }
 
   private static void close() {
     try {
-      InitialContext.<DataSource>doLookup(CLOSING).getConnection().close();
+      InitialContext.<DataSource>doLookup(SHUTDOWN_DATA_SOURCE).getConnection().close();
       throw new IllegalStateException("The database does not close");
     } catch (SQLException e) {
       LOG.trace("The database has closed", e);
     } catch (NamingException e) {
-      throw new IllegalStateException("The server lacks the data source " + CLOSING, e);
+      throw new IllegalStateException(
+          "The server lacks the data source " + SHUTDOWN_DATA_SOURCE, e);
     }
   }
 }

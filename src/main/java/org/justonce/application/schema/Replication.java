@@ -11,14 +11,14 @@ import org.justonce.platform.SqlQuery;
  * lag of a standby.
  *
  * @param isSynchronous whether a commit is confirmed only once a standby has it
- * @param isStreaming whether anything receives the log now, be it only a backup
+ * @param isStreaming whether any client, even a backup, is receiving the write-ahead log
  * @param hasStandby whether a physical standby is connected now
  * @param commitsWait whether a commit of this role has waited five seconds for a standby
  */
 public record Replication(
     boolean isSynchronous, boolean isStreaming, boolean hasStandby, boolean commitsWait) {
 
-  /** Logical replication is connected to a database, and a standby is not. */
+  /** The test of {@code datid} excludes logical replication, which connects to a database. */
   private static final SqlQuery<Replication> STATE =
       new SqlQuery<>(
           """

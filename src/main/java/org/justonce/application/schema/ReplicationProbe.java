@@ -24,7 +24,7 @@ class ReplicationProbe {
   @Inject private Database database;
 
   /**
-   * Reads the state.
+   * Reads the replication state.
    *
    * <p>Transaction: a new one.
    *
@@ -52,7 +52,7 @@ class ReplicationProbe {
     }
   }
 
-  /** What a failure of {@link #read} means. */
+  /** The state that a failure of {@link #read} implies. */
   static ReplicationState stateAfter(RuntimeException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException sql && NO_STANDBY.equals(sql.getSQLState())) {

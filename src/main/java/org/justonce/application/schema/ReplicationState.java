@@ -2,7 +2,7 @@ package org.justonce.application.schema;
 
 import java.util.Locale;
 
-/** What health, metrics and the log say about the database's standbys. */
+/** The state of the database's standbys, as reported by health checks, metrics and the log. */
 enum ReplicationState {
   /** The database does not respond. */
   UNKNOWN,

@@ -21,26 +21,26 @@ public class ReplicationWatch {
   @Inject private ReplicationProbe probe;
 
   private volatile ReplicationState state = ReplicationState.UNKNOWN;
-  private ReplicationState logged = ReplicationState.NONE;
+  private ReplicationState lastLoggedState = ReplicationState.NONE;
 
   void schedule(@Observes JobSchedule jobs) {
-    show(
+    registerGauge(
         "justonce_replication_asynchronous",
         "1 while the database confirms commits before a standby has them.",
         ReplicationState.ASYNCHRONOUS);
-    show(
+    registerGauge(
         "justonce_replication_waiting",
         "1 while commits wait for a synchronous standby that is not there.",
         ReplicationState.WAITING_FOR_STANDBY);
-    look();
-    jobs.every(PERIOD, "Check of the database's standbys", this::look);
+    refresh();
+    jobs.every(PERIOD, "Check of the database's standbys", this::refresh);
   }
 
-  private void show(String name, String description, ReplicationState shown) {
+  private void registerGauge(String name, String description, ReplicationState reportedState) {
     figures.show(
         name,
         description,
-        () -> state == ReplicationState.UNKNOWN ? Double.NaN : (state == shown ? 1 : 0));
+        () -> state == ReplicationState.UNKNOWN ? Double.NaN : (state == reportedState ? 1 : 0));
   }
 
   /**
@@ -49,32 +49,32 @@ public class ReplicationWatch {
    * @param isReachable whether the database responds now
    */
   public HealthCheckResponse health(boolean isReachable) {
-    ReplicationState now = state;
+    ReplicationState current = state;
     HealthCheckResponseBuilder response =
-        HealthCheckResponse.named("database").withData("replication", now.wireName());
-    if (now == ReplicationState.ASYNCHRONOUS) {
+        HealthCheckResponse.named("database").withData("replication", current.wireName());
+    if (current == ReplicationState.ASYNCHRONOUS) {
       response.withData("degraded", true);
     }
-    return response.status(isReachable && now != ReplicationState.WAITING_FOR_STANDBY).build();
+    return response.status(isReachable && current != ReplicationState.WAITING_FOR_STANDBY).build();
   }
 
-  private void look() {
+  private void refresh() {
     try {
       state = probe.read();
     } catch (RuntimeException e) {
       LOG.trace("Cannot read how the database replicates", e);
       state = ReplicationProbe.stateAfter(e);
     }
-    if (state != logged && state != ReplicationState.UNKNOWN) {
-      logged = state;
-      switch (logged) {
+    if (state != lastLoggedState && state != ReplicationState.UNKNOWN) {
+      lastLoggedState = state;
+      switch (lastLoggedState) {
         case ASYNCHRONOUS ->
             LOG.warn(
                 "The database's standbys are asynchronous: a failover can lose confirmed orders and payments. Set synchronous_standby_names, and leave synchronous_commit on");
         case WAITING_FOR_STANDBY ->
             LOG.warn(
                 "The database confirms no commit: it waits for a synchronous standby. Start a standby, or correct synchronous_standby_names");
-        default -> LOG.info("Replication of the database: " + logged.wireName());
+        default -> LOG.info("Replication of the database: " + lastLoggedState.wireName());
       }
     }
   }

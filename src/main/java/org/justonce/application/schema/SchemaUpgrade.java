@@ -18,29 +18,30 @@ import org.justonce.platform.StoreFailure;
 import org.justonce.platform.WorkAtStart;
 
 /**
- * Applies migrations to a database that others use meanwhile.
+ * Applies migrations to a database that is in use.
  *
- * <p>On PostgreSQL whoever comes after a waiting ALTER TABLE queues behind it, and a backup holds
- * its locks until it ends. So a migration waits for a lock for a moment only and is then rolled
- * back. It is tried again each second, for as long as it takes; in between writers get through.
+ * <p>On PostgreSQL, statements queue behind a waiting ALTER TABLE, and a backup holds its locks
+ * until it ends. So a migration waits only briefly for a lock, and is then rolled back. It is
+ * retried each second without limit, and writers get through between the attempts.
  */
 final class SchemaUpgrade {
 
   private static final Log LOG = Log.of(SchemaUpgrade.class);
 
-  /** Silent during an upgrade: the library tells of each try, and throws its failures as well. */
-  private static final List<String> LOGGERS_OF_LIBRARY =
+  /**
+   * Muted during an upgrade, because Flyway logs every attempt, and failures that it also throws.
+   */
+  private static final List<String> FLYWAY_LOGGERS =
       List.of(
           "org.flywaydb.core.FlywayExecutor",
           "org.flywaydb.core.internal.proprietaryStubs.ErrorOverridesSupportStub",
           "org.flywaydb.core.internal.command.DbValidate",
           "org.flywaydb.core.internal.command.DbMigrate");
 
-  /** As the library has it. */
-  private static final int WITHOUT_END = -1;
+  private static final int RETRY_FOREVER = -1;
 
   /** Sessions of other programs that use a table of this schema. */
-  private static final String OTHERS =
+  private static final String OTHER_SESSIONS =
       """
       SELECT string_agg(DISTINCT a.application_name || ' (process ' || a.pid || ')', ', ')
       FROM pg_locks l JOIN pg_stat_activity a USING (pid) JOIN pg_class c ON c.oid = l.relation
@@ -51,15 +52,15 @@ final class SchemaUpgrade {
   private SchemaUpgrade() {}
 
   /**
-   * The lock under which migrations run is the session's: one of a transaction would leave that
-   * idle while a migration lasts, and the database ends such transactions. Another node waits for
-   * it as long as the migration lasts.
+   * Configures Flyway with a session-level lock, for which other nodes wait until the migration
+   * ends. A transaction-level lock would keep a transaction idle during the migration, and the
+   * database aborts idle transactions.
    */
   static FluentConfiguration configure(
       DataSource dataSource, String location, String historyTable) {
     SqlDialect dialect = dialect(dataSource);
     if (!dialect.isRemote()) {
-      // at each connection it would warn that it was not verified with this Derby
+      // Flyway would warn on each connection that this Derby version is untested.
       Log.leaveOut("org.flywaydb.core.internal.database.base.Database");
     }
     FluentConfiguration configuration =
@@ -71,7 +72,7 @@ final class SchemaUpgrade {
             .placeholders(placeholders(dialect))
             .configuration(Map.of("flyway.postgresql.transactional.lock", "false"))
             .validateMigrationNaming(true)
-            .lockRetryCount(WITHOUT_END)
+            .lockRetryCount(RETRY_FOREVER)
             .cleanDisabled(true);
     return dialect.isRemote() ? configuration.callbacks(new OnlineMigration()) : configuration;
   }
@@ -92,7 +93,7 @@ final class SchemaUpgrade {
   }
 
   /**
-   * Applies what is not applied yet. Waits without end for tables that others use.
+   * Applies the pending migrations. Waits indefinitely for tables that other sessions use.
    *
    * <p>Transaction: one for each migration, but none for building an index concurrently.
    *
@@ -103,20 +104,20 @@ final class SchemaUpgrade {
       migrations.migrate();
       return;
     }
-    LOGGERS_OF_LIBRARY.forEach(Log::leaveOut);
+    FLYWAY_LOGGERS.forEach(Log::leaveOut);
     try {
       applyPending(migrations);
     } finally {
-      LOGGERS_OF_LIBRARY.forEach(Log::leaveNothingOut);
+      FLYWAY_LOGGERS.forEach(Log::leaveNothingOut);
     }
   }
 
   private static void applyPending(Flyway migrations) {
-    for (int tries = 1; !isApplied(migrations); tries++) {
-      if (tries == 1) {
+    for (int attempt = 1; !tryMigrate(migrations); attempt++) {
+      if (attempt == 1) {
         LOG.warn(
             "Waiting to upgrade the database schema: a table that changes is in use by "
-                + others(migrations.getConfiguration().getDataSource())
+                + otherSessions(migrations.getConfiguration().getDataSource())
                 + ". Trying again until it is free");
       }
       WorkAtStart.pause();
@@ -128,8 +129,8 @@ final class SchemaUpgrade {
                 migrations.info().current().getVersion()));
   }
 
-  /** Whether no table was in use that a migration needs for itself. */
-  private static boolean isApplied(Flyway migrations) {
+  /** Returns false if a migration could not lock a table that is in use. */
+  private static boolean tryMigrate(Flyway migrations) {
     try {
       migrations.migrate();
       return true;
@@ -143,13 +144,13 @@ final class SchemaUpgrade {
     }
   }
 
-  private static String others(DataSource dataSource) {
+  private static String otherSessions(DataSource dataSource) {
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement();
-        ResultSet names = statement.executeQuery(OTHERS)) {
+        ResultSet names = statement.executeQuery(OTHER_SESSIONS)) {
       names.next();
-      String known = names.getString(1);
-      return known == null ? "another session" : known;
+      String sessions = names.getString(1);
+      return sessions == null ? "another session" : sessions;
     } catch (SQLException e) {
       LOG.trace("Cannot tell who uses the tables", e);
       return "another session";

@@ -8,36 +8,37 @@ import javax.sql.DataSource;
 import org.justonce.platform.SqlDialect;
 
 /**
- * Time limits, prepared statements and the lock of migrations belong to a session of PostgreSQL, so
- * each connection must keep its own.
+ * Checks at startup that the database is usable. In particular, each connection must keep its own
+ * PostgreSQL session, which holds timeouts, prepared statements and the migration lock.
  */
 final class SessionCheck {
 
-  private static final int LOOKS = 5;
+  private static final int SAMPLES = 5;
 
   private SessionCheck() {}
 
   /**
-   * Throws {@link IllegalStateException} when two connections share a session, or one changes its
-   * own; and as {@link DatabaseEncoding#check} and {@link MissingPrivilege#requireSchema}. Warns of
-   * a {@link DistributedEngine}.
+   * Throws {@link IllegalStateException} if connections share or switch sessions, or if {@link
+   * DatabaseEncoding#check} or {@link MissingPrivilege#requireSchema} fails. Warns of a {@link
+   * DistributedEngine}.
    */
   static void require(DataSource dataSource) throws SQLException {
-    try (Connection one = dataSource.getConnection()) {
-      DatabaseEncoding.check(one);
-      if (SqlDialect.of(one).isRemote()) {
-        DistributedEngine.warnIfUsed(one);
-        MissingPrivilege.requireSchema(one);
-        requireOwn(one, dataSource);
+    try (Connection first = dataSource.getConnection()) {
+      DatabaseEncoding.check(first);
+      if (SqlDialect.of(first).isRemote()) {
+        DistributedEngine.warnIfUsed(first);
+        MissingPrivilege.requireSchema(first);
+        requireDedicatedSession(first, dataSource);
       }
     }
   }
 
-  private static void requireOwn(Connection one, DataSource dataSource) throws SQLException {
-    try (Connection other = dataSource.getConnection()) {
-      int own = session(one);
-      for (int i = 0; i < LOOKS; i++) {
-        if (session(other) == own || session(one) != own) {
+  private static void requireDedicatedSession(Connection first, DataSource dataSource)
+      throws SQLException {
+    try (Connection second = dataSource.getConnection()) {
+      int firstPid = backendPid(first);
+      for (int i = 0; i < SAMPLES; i++) {
+        if (backendPid(second) == firstPid || backendPid(first) != firstPid) {
           throw new IllegalStateException(
               "A pooler in front of PostgreSQL shares sessions between connections. Set pool_mode = session in PgBouncer, or connect to PostgreSQL itself");
         }
@@ -45,7 +46,7 @@ final class SessionCheck {
     }
   }
 
-  private static int session(Connection connection) throws SQLException {
+  private static int backendPid(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery("SELECT pg_backend_pid()")) {
       row.next();
