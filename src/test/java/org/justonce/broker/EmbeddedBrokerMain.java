@@ -12,15 +12,15 @@ import org.justonce.messaging.Destinations;
 
 /** The embedded broker in a process of its own, for servers that cannot embed it. */
 public final class EmbeddedBrokerMain {
-  /** What it says when it takes messages. */
+  /** The line that the process prints once the broker accepts messages. */
   public static final String READY = "BROKER READY";
 
   private EmbeddedBrokerMain() {}
 
   /**
-   * Runs until its standard input ends. Its settings are properties of this JVM.
+   * Runs the broker until standard input is closed. The settings are system properties.
    *
-   * @param arguments the folder of its messages
+   * @param arguments the broker's data folder
    */
   public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
     ArtemisBroker broker =
@@ -37,16 +37,16 @@ public final class EmbeddedBrokerMain {
                 Duration.parse(setting("max-redelivery-delay", "PT30S")),
                 new Destinations(name -> Optional.ofNullable(System.getProperty(name)))));
     broker.start();
-    Field inside = ArtemisBroker.class.getDeclaredField("server");
-    inside.setAccessible(true);
-    ActiveMQServer server = ((EmbeddedActiveMQ) inside.get(broker)).getActiveMQServer();
+    Field serverField = ArtemisBroker.class.getDeclaredField("server");
+    serverField.setAccessible(true);
+    ActiveMQServer server = ((EmbeddedActiveMQ) serverField.get(broker)).getActiveMQServer();
     server.registerBrokerPlugin(new BrokerStall(server, Path.of(arguments[0])));
     System.out.println(READY);
     System.in.readAllBytes();
     System.exit(0);
   }
 
-  private static String setting(String name, String otherwise) {
-    return System.getProperty("justonce.broker." + name, otherwise);
+  private static String setting(String name, String defaultValue) {
+    return System.getProperty("justonce.broker." + name, defaultValue);
   }
 }

@@ -48,7 +48,7 @@ import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.ConsumerActivity;
 
 /**
- * Artemis' adapter and two brokers in this JVM, of which the first dies, hangs or delivers nothing.
+ * Runs Artemis' adapter against two in-process brokers. The first dies, hangs or stops delivering.
  */
 @Tag("proof")
 @Tag("not-per-server")
@@ -62,13 +62,13 @@ class WatchedQueueIT {
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final PairAdapter adapter = new PairAdapter();
 
-  /** As on WildFly. */
+  /** A separate adapter for senders, as on WildFly. */
   private final PairAdapter sendersAdapter = new PairAdapter();
 
   private final ConsumerActivity activity = new ConsumerActivity();
   private Runnable beforeAnEndpoint = () -> {};
 
-  /** What the message-driven bean is to the adapter. */
+  /** Stands in for the message-driven bean. */
   interface Listener extends MessageEndpoint, MessageListener {}
 
   @ParameterizedTest
@@ -80,15 +80,15 @@ class WatchedQueueIT {
     try {
       first.start();
       AtomicInteger calls = new AtomicInteger();
-      Interceptor silence =
+      Interceptor dropReplies =
           (packet, connection) -> packet.getType() != call || calls.incrementAndGet() < 3;
-      first.getRemotingService().addIncomingInterceptor(silence);
-      BrokerQuestions questions = new BrokerQuestions(activate());
+      first.getRemotingService().addIncomingInterceptor(dropReplies);
+      BrokerQuestions queries = new BrokerQuestions(activate());
       await("the third call").until(() -> calls.get() >= 3);
       first.stop();
       second.start();
 
-      assertConsumedAt(second, secondPort, questions, List.of("an order"));
+      assertConsumedAt(second, secondPort, queries, List.of("an order"));
     } finally {
       stop(first, second);
     }
@@ -98,13 +98,13 @@ class WatchedQueueIT {
   @Test
   void noMessageStaysWithAConsumerThatFailedOverWhileItWasStarted() throws Exception {
     ActiveMQServer first = broker(firstPort);
-    // the client fails over only to a backup, or to the same address
+    // The client fails over only to a backup, or to the same address.
     ActiveMQServer second = broker(firstPort);
     Semaphore endpoints = new Semaphore(SESSIONS - 1);
-    AtomicReference<Thread> maker = new AtomicReference<>();
+    AtomicReference<Thread> activationThread = new AtomicReference<>();
     beforeAnEndpoint =
         () -> {
-          maker.set(Thread.currentThread());
+          activationThread.set(Thread.currentThread());
           endpoints.acquireUninterruptibly();
         };
     try {
@@ -116,7 +116,9 @@ class WatchedQueueIT {
       await("a failover").during(Duration.ofSeconds(1)).until(() -> activation.consumers() == 0);
       endpoints.release(Short.MAX_VALUE);
       await("a start that waits for it")
-          .until(() -> Arrays.toString(maker.get().getStackTrace()).contains("sessionStart"));
+          .until(
+              () ->
+                  Arrays.toString(activationThread.get().getStackTrace()).contains("sessionStart"));
       second.start();
       await("its end")
           .atMost(Duration.ofMinutes(1))
@@ -130,7 +132,7 @@ class WatchedQueueIT {
     }
   }
 
-  /** The proxy is a frozen process: it accepts connections, and nothing comes back. */
+  /** The proxy simulates a frozen broker, which accepts connections but never responds. */
   @Test
   void consumersAndSendersLeaveABrokerThatHangs() throws Exception {
     int behindTheProxy = Ports.free();
@@ -190,29 +192,29 @@ class WatchedQueueIT {
           jms.rollback();
         }
         await().until(() -> broker.locateQueue(QUEUE).getScheduledCount() == 1);
-        BrokerQuestions questions = new BrokerQuestions(activate());
-        assertThat(faultAfter(questions, () -> {})).as("a redelivery delay").isNull();
+        BrokerQuestions queries = new BrokerQuestions(activate());
+        assertThat(faultAfter(queries, () -> {})).as("a redelivery delay").isNull();
 
         activity.during(
-            QUEUE, () -> assertThat(faultAfter(questions, () -> {})).contains("do not finish"));
+            QUEUE, () -> assertThat(faultAfter(queries, () -> {})).contains("do not finish"));
 
         broker.locateQueue(QUEUE).pause();
         jms.createProducer().send(jms.createQueue(QUEUE), "it waits");
         jms.commit();
-        assertThat(faultAfter(questions, () -> {})).contains("A message waits");
-        assertThat(faultAfter(questions, () -> activity.during(QUEUE, () -> {})))
+        assertThat(faultAfter(queries, () -> {})).contains("A message waits");
+        assertThat(faultAfter(queries, () -> activity.during(QUEUE, () -> {})))
             .as("others are consumed")
             .isNull();
         broker.locateQueue(QUEUE).resume();
         await().until(() -> received.contains("it waits"));
-        assertThat(faultAfter(questions, () -> {})).as("an idle queue").isNull();
+        assertThat(faultAfter(queries, () -> {})).as("an idle queue").isNull();
       }
     } finally {
       stop(broker, broker);
     }
   }
 
-  /** Of a queue with open consumers, at the second of two looks. */
+  /** Checks a queue with open consumers twice, and returns the fault after the second check. */
   private String faultAfter(BrokerQuestions broker, Runnable inBetween) {
     AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
     QueueState open = new QueueState(new ConsumedQueue(QUEUE, QUEUE), SESSIONS, null, null);
@@ -226,18 +228,18 @@ class WatchedQueueIT {
   }
 
   private void assertConsumedAt(
-      ActiveMQServer second, int port, BrokerQuestions questions, List<String> messages) {
+      ActiveMQServer second, int port, BrokerQuestions queries, List<String> messages) {
     try (var factory = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + port);
         JMSContext jms = factory.createContext()) {
       messages.forEach(message -> jms.createProducer().send(jms.createQueue(QUEUE), message));
     }
-    WatchedQueue watched = new WatchedQueue(new ConsumedQueue(QUEUE, QUEUE));
+    WatchedQueue watchedQueue = new WatchedQueue(new ConsumedQueue(QUEUE, QUEUE));
     await("all consumers")
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(
             () -> {
-              watched.lookAtListener(questions);
-              assertThat(watched.state().consumers()).isEqualTo(SESSIONS);
+              watchedQueue.lookAtListener(queries);
+              assertThat(watchedQueue.state().consumers()).isEqualTo(SESSIONS);
               assertThat(second.locateQueue(QUEUE).getConsumerCount()).isEqualTo(SESSIONS);
               assertThat(received).containsExactlyInAnyOrderElementsOf(messages);
             });
@@ -262,7 +264,7 @@ class WatchedQueueIT {
                 QueueConfiguration.of(QUEUE).setRoutingType(RoutingType.ANYCAST)));
   }
 
-  /** As a server does it, with the values of ra.xml. */
+  /** Activates the listener as a server would, with the values of ra.xml. */
   private ConnectionFactory activate() throws Exception {
     ConnectionFactory outbound = start(adapter);
     ActiveMQActivationSpec specification = new ActiveMQActivationSpec();
@@ -276,13 +278,13 @@ class WatchedQueueIT {
     specification.setSetupAttempts(-1);
     specification.setSetupInterval(1000L);
     Listener listener =
-        with(
+        stub(
             Listener.class,
             "onMessage",
             (self, method, arguments) ->
                 received.add(((Message) arguments[0]).getBody(String.class)));
     adapter.endpointActivation(
-        with(
+        stub(
             MessageEndpointFactory.class,
             "createEndpoint",
             (self, method, arguments) -> {
@@ -300,12 +302,12 @@ class WatchedQueueIT {
         "host=127.0.0.1:%d,127.0.0.1:%d;port=%d".formatted(firstPort, secondPort, firstPort));
     adapter.setReconnectAttempts(-1);
     WorkManager work =
-        with(
+        stub(
             WorkManager.class,
             "scheduleWork",
             (self, method, arguments) -> threads.submit((Runnable) arguments[0]));
     adapter.start(
-        with(BootstrapContext.class, "getWorkManager", (self, method, arguments) -> work));
+        stub(BootstrapContext.class, "getWorkManager", (self, method, arguments) -> work));
     ActiveMQRAManagedConnectionFactory outbound = new ActiveMQRAManagedConnectionFactory();
     outbound.setResourceAdapter(adapter);
     outbound.setConnectorClassName(adapter.getConnectorClassName());
@@ -314,8 +316,8 @@ class WatchedQueueIT {
     return (ConnectionFactory) outbound.createConnectionFactory();
   }
 
-  /** A part of the server with one method; the others give false or null. */
-  private static <T> T with(Class<T> type, String name, InvocationHandler body) {
+  /** A stub that implements one method. All other methods return false or null. */
+  private static <T> T stub(Class<T> type, String name, InvocationHandler body) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),

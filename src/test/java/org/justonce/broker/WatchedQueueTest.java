@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.justonce.adapter.PairAdapter;
 import org.justonce.messaging.ConsumedQueue;
 
-/** Artemis' adapter in a server that has activated no listener yet. */
+/** Checks the queue state while the server has not activated any listener yet. */
 class WatchedQueueTest {
   private Instant now = Instant.EPOCH;
-  private final WatchedQueue watched =
+  private final WatchedQueue queue =
       new WatchedQueue(new ConsumedQueue("orders", "orders"), () -> now);
   private BrokerQuestions broker;
 
@@ -27,22 +27,22 @@ class WatchedQueueTest {
 
   @Test
   void aSlowStartIsNoFault() throws ReflectiveOperationException {
-    lookFor(45);
+    checkForSeconds(45);
 
-    assertThat(watched.state().consumers()).isZero();
-    assertThat(watched.state().fault()).isNull();
+    assertThat(queue.state().consumers()).isZero();
+    assertThat(queue.state().fault()).isNull();
   }
 
   @Test
-  void aListenerThatNeverComesIsOne() throws ReflectiveOperationException {
-    lookFor(75);
+  void aListenerThatIsNeverActivatedIsAFault() throws ReflectiveOperationException {
+    checkForSeconds(75);
 
-    assertThat(watched.state().fault()).startsWith("No listener of this server is active");
+    assertThat(queue.state().fault()).startsWith("No listener of this server is active");
   }
 
-  private void lookFor(int seconds) throws ReflectiveOperationException {
+  private void checkForSeconds(int seconds) throws ReflectiveOperationException {
     for (int second = 0; second < seconds; second++) {
-      watched.lookAtListener(broker);
+      queue.lookAtListener(broker);
       now = now.plusSeconds(1);
     }
   }

@@ -23,20 +23,20 @@ class OutboundHttpTest {
 
   @Test
   @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void aCallEndsThoughTheNameServerIsSilentAndIsNotSentLater() throws Exception {
-    CompletableFuture<InetAddress[]> reply = new CompletableFuture<>();
-    SystemDefaultDnsResolver names =
+  void aCallTimesOutWhileDnsHangsAndIsNotSentLater() throws Exception {
+    CompletableFuture<InetAddress[]> dnsReply = new CompletableFuture<>();
+    SystemDefaultDnsResolver resolver =
         new SystemDefaultDnsResolver() {
           @Override
           public InetAddress[] resolve(String host) {
-            return reply.join();
+            return dnsReply.join();
           }
         };
     try (Receiver provider = new Receiver();
-        OutboundHttp http = new OutboundHttp(OutboundProxy.none(), this::thread, names)) {
+        OutboundHttp http = new OutboundHttp(OutboundProxy.none(), this::thread, resolver)) {
       assertThatThrownBy(() -> http.send(post(provider, "late"), Duration.ofMillis(500), 100))
           .isInstanceOf(TimeoutException.class);
-      reply.complete(new InetAddress[] {InetAddress.getLoopbackAddress()});
+      dnsReply.complete(new InetAddress[] {InetAddress.getLoopbackAddress()});
       http.send(post(provider, "in time"), Duration.ofSeconds(20), 100);
       await("no call is under way")
           .until(() -> threads.stream().noneMatch(OutboundHttpTest::isInACall));

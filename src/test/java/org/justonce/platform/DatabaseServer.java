@@ -6,16 +6,13 @@ import java.sql.Statement;
 import java.util.UUID;
 import javax.sql.DataSource;
 
-/** Makes the databases of tests. */
+/** Creates databases for tests. */
 interface DatabaseServer {
 
   /** A new database without tables. */
   DataSource empty();
 
-  /**
-   * A new database as the application migrates it, without development data. It is a copy of one
-   * that was migrated once.
-   */
+  /** A new copy of a migrated database, without development data. */
   DataSource migrated();
 
   static String newName() {

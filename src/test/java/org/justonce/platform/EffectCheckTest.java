@@ -26,10 +26,10 @@ class EffectCheckTest {
 
   private static final String OUTER = "the layer's";
 
-  private final List<Synchronization> ends = new ArrayList<>();
+  private final List<Synchronization> synchronizations = new ArrayList<>();
   private final CommitWatch commits = new CommitWatch(transactions());
 
-  /** Of the thread; null for none. */
+  /** The key of the thread's current transaction; null if there is none. */
   private String transaction = OUTER;
 
   private TransactionSynchronizationRegistry transactions() {
@@ -37,14 +37,14 @@ class EffectCheckTest {
         Proxy.newProxyInstance(
             EffectCheckTest.class.getClassLoader(),
             new Class<?>[] {TransactionSynchronizationRegistry.class},
-            (registry, called, arguments) ->
-                switch (called.getName()) {
+            (registry, invoked, arguments) ->
+                switch (invoked.getName()) {
                   case "getTransactionKey" -> transaction;
                   case "registerInterposedSynchronization" -> {
-                    ends.add((Synchronization) arguments[0]);
+                    synchronizations.add((Synchronization) arguments[0]);
                     yield null;
                   }
-                  default -> throw new UnsupportedOperationException(called.getName());
+                  default -> throw new UnsupportedOperationException(invoked.getName());
                 });
   }
 
@@ -54,25 +54,25 @@ class EffectCheckTest {
         Proxy.newProxyInstance(
             EffectCheckTest.class.getClassLoader(),
             new Class<?>[] {HttpServletRequest.class},
-            (request, called, arguments) ->
-                switch (called.getName()) {
+            (request, invoked, arguments) ->
+                switch (invoked.getName()) {
                   case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
                   case "getAttribute" -> attributes.get(arguments[0]);
                   case "getMethod" -> method;
-                  default -> throw new UnsupportedOperationException(called.getName());
+                  default -> throw new UnsupportedOperationException(invoked.getName());
                 });
   }
 
-  private void workIn(String other, int end) {
+  private void workIn(String other, int outcome) {
     transaction = other;
     commits.called();
-    ends.forEach(listener -> listener.afterCompletion(end));
-    ends.clear();
+    synchronizations.forEach(listener -> listener.afterCompletion(outcome));
+    synchronizations.clear();
     transaction = OUTER;
   }
 
   @Test
-  void whatFailsBeforeTheOperationCanBeSentAgain() {
+  void aRequestThatFailsBeforeItsOperationIsRepeatable() {
     assertThat(new EffectCheck(commits, false).isRepeatable(request("POST"))).isTrue();
   }
 
@@ -95,20 +95,20 @@ class EffectCheckTest {
     ", false, true",
     ", true, false"
   })
-  void whatTheLayerKnowsDecidesOrTheWordOfTheApplication(
-      OnFailure known, boolean commitsApart, boolean repeatable) {
+  void theRequestsExpectationDecidesAndTheSettingIsTheDefault(
+      OnFailure onFailure, boolean commitsSeparately, boolean repeatable) {
     EffectCheck effect = new EffectCheck(commits, true);
     HttpServletRequest request = request("POST");
-    if (known != null) {
-      EffectCheck.expect(request, known);
+    if (onFailure != null) {
+      EffectCheck.expect(request, onFailure);
     }
     effect.operationBegins(request);
-    workIn("another", commitsApart ? Status.STATUS_COMMITTED : Status.STATUS_ROLLEDBACK);
+    workIn("another", commitsSeparately ? Status.STATUS_COMMITTED : Status.STATUS_ROLLEDBACK);
     assertThat(effect.isRepeatable(request)).isEqualTo(repeatable);
   }
 
   @Test
-  void withoutAnyWordNothingIsKnown() {
+  void withoutExpectationOrSettingARequestIsNotRepeatable() {
     EffectCheck effect = new EffectCheck(commits, false);
     HttpServletRequest request = request("PATCH");
     effect.operationBegins(request);
@@ -117,24 +117,24 @@ class EffectCheckTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void workWithoutATransactionMayStandUnlessTheApplicationSaysThatItHasNone(boolean word) {
-    EffectCheck effect = new EffectCheck(commits, word);
+  void workWithoutATransactionIsRepeatableOnlyWithTheSetting(boolean effectsInTransactions) {
+    EffectCheck effect = new EffectCheck(commits, effectsInTransactions);
     HttpServletRequest request = request("POST");
     EffectCheck.expect(request, OnFailure.ROLLED_BACK);
     effect.operationBegins(request);
     workIn(null, Status.STATUS_NO_TRANSACTION);
-    assertThat(effect.isRepeatable(request)).isEqualTo(word);
+    assertThat(effect.isRepeatable(request)).isEqualTo(effectsInTransactions);
   }
 
   @Test
-  void workInTheTransactionOfTheOperationIsNotApart() {
+  void theOperationsOwnTransactionIsNoSeparateCommit() {
     CommitWatch.Watched operation = commits.begin();
     workIn(OUTER, Status.STATUS_COMMITTED);
     assertThat(operation.hasCommitted()).isFalse();
   }
 
   @Test
-  void onlyALostCommitLeavesTheOutcomeOpen() {
+  void onlyAConnectionLostDuringCommitLeavesTheOutcomeUnknown() {
     Throwable lost = new HeuristicMixedException("commit failed");
     lost.initCause(new SQLException("the connection is gone", "08006"));
     assertThat(EffectCheck.wasLostDuringCommit(new TransactionalException("failed", lost)))
@@ -144,7 +144,7 @@ class EffectCheckTest {
   }
 
   @Test
-  void payaraAndWildFlySayItInTheirOwnWays() {
+  void unknownCommitOutcomesOfPayaraAndWildFlyAreRecognised() {
     assertThat(EffectCheck.wasLostDuringCommit(new SystemException())).isTrue();
 
     RollbackException failed = new RollbackException();

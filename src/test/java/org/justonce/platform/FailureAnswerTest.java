@@ -12,7 +12,7 @@ class FailureAnswerTest {
   private static final Throwable ROLLED_BACK = new RollbackException("timed out after 30 seconds");
 
   @Test
-  void aTransactionThatTheContainerHasEndedMayBeTriedAgain() {
+  void aRollbackWithoutAFailedStatementIsATimeout() {
     assertThat(FailureAnswer.wasEndedByTheContainer(ROLLED_BACK)).isTrue();
     assertThat(
             FailureAnswer.wasEndedByTheContainer(
@@ -21,10 +21,10 @@ class FailureAnswerTest {
   }
 
   @Test
-  void oneThatAStatementHasEndedIsADefect() {
-    Throwable refused = new RollbackException("commit failed");
-    refused.initCause(new SQLException("a constraint", "23514"));
-    assertThat(FailureAnswer.wasEndedByTheContainer(refused)).isFalse();
+  void aFailedStatementOrABugIsNoTimeout() {
+    Throwable rejection = new RollbackException("commit failed");
+    rejection.initCause(new SQLException("a constraint", "23514"));
+    assertThat(FailureAnswer.wasEndedByTheContainer(rejection)).isFalse();
     assertThat(FailureAnswer.wasEndedByTheContainer(new IllegalStateException("a bug"))).isFalse();
   }
 }

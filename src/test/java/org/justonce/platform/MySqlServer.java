@@ -20,8 +20,8 @@ import org.justonce.it.rig.ServerFolder;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /**
- * The machine's {@code mariadbd}, or the {@code mysqld} that {@code justonce.test.mysqld} names,
- * with its defaults, on loopback.
+ * A MariaDB or MySQL server process on loopback. It runs the installed {@code mariadbd}, or the
+ * {@code mysqld} that the property {@code justonce.test.mysqld} names.
  */
 public final class MySqlServer implements AutoCloseable {
 
@@ -29,7 +29,7 @@ public final class MySqlServer implements AutoCloseable {
   private final int port = Ports.free();
   private final Process process;
 
-  /** Of {@code mariadb} or {@code mysql}. */
+  /** Starts a server of the kind {@code mariadb} or {@code mysql}. */
   public MySqlServer(String kind) {
     this.kind = kind;
     try {
@@ -81,7 +81,7 @@ public final class MySqlServer implements AutoCloseable {
         .start();
   }
 
-  /** An empty database, at read committed. */
+  /** Creates an empty database, whose connections use READ COMMITTED. */
   public DataSource create(String name) {
     new JdbcRows(source("mysql")).run("CREATE DATABASE " + name);
     return source(name);

@@ -4,9 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Sets the application's clock apart from the database's, as it is on a machine of its own. Code
- * that takes "now" by one of them to be now by the other then fails every time, not once in a
- * while.
+ * Skews the application's clock against the database's, as on separate machines. Code that mixes up
+ * the two clocks then fails every time, not once in a while.
  */
 final class NodeClock {
 
@@ -17,13 +16,13 @@ final class NodeClock {
 
   private NodeClock() {}
 
-  /** How far the application is ahead of the database from now on; negative for behind. */
+  /** Sets how far the application's clock is ahead of the database's; negative for behind. */
   static void skew(Duration ahead) {
     skew = ahead;
     follow(Duration.ZERO);
   }
 
-  /** Keeps the skew beside a database whose clock is so far ahead of the machine's. */
+  /** Keeps the skew when the database's clock has been moved this far ahead of real time. */
   static void follow(Duration databaseAhead) {
     Instant now = Instant.now();
     StoredInstant.correct(now, now.plus(databaseAhead).plus(skew), now);

@@ -8,14 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The registry of one transaction without a container, which the test ends. */
+/** A fake synchronization registry for a single transaction, which the test ends itself. */
 public final class OneTransaction implements TransactionSynchronizationRegistry {
 
   private final Map<Object, Object> resources = new HashMap<>();
   private final List<Synchronization> listeners = new ArrayList<>();
   private int status = Status.STATUS_ACTIVE;
 
-  /** Tells all who have asked how it has ended. */
+  /** Ends the transaction with this {@link Status}, and notifies the synchronizations. */
   public void end(int outcome) {
     status = outcome;
     listeners.forEach(listener -> listener.afterCompletion(outcome));

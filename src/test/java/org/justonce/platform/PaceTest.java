@@ -13,42 +13,42 @@ class PaceTest {
   private final AtomicLong clock = new AtomicLong(-7);
   private final Pace pace = new Pace(clock::get);
 
-  private void pass(Duration time) {
+  private void advanceClock(Duration time) {
     clock.addAndGet(time.toNanos());
   }
 
   @ParameterizedTest
   @CsvSource({"0, 0", "500, 0", "600, 20", "1000, 100", "1500, 200", "3600000, 200"})
-  void theLaterTheWorkIsTheLongerAnOperationWaits(long lateMillis, long pauseMillis) {
-    pace.isWorking(Duration.ofMillis(lateMillis));
-    assertThat(pace.behind()).isEqualTo(Duration.ofMillis(lateMillis));
+  void thePauseGrowsWithTheRelaysLag(long lagMillis, long pauseMillis) {
+    pace.isWorking(Duration.ofMillis(lagMillis));
+    assertThat(pace.behind()).isEqualTo(Duration.ofMillis(lagMillis));
     assertThat(pace.pause()).isEqualTo(Duration.ofMillis(pauseMillis));
   }
 
   @Test
-  void workThatLastsGetsLater() {
+  void theLagGrowsBetweenReports() {
     pace.isWorking(Duration.ZERO);
-    pass(Duration.ofSeconds(1));
+    advanceClock(Duration.ofSeconds(1));
     assertThat(pace.behind()).isEqualTo(Duration.ofSeconds(1));
     assertThat(pace.pause()).isEqualTo(Duration.ofMillis(100));
   }
 
   @Test
-  void nobodyWaitsWhenAllIsDone() {
+  void noOperationWaitsOnceTheRelayHasCaughtUp() {
     pace.isWorking(Duration.ofSeconds(12));
     pace.isLevel();
-    pass(Duration.ofSeconds(1));
+    advanceClock(Duration.ofSeconds(1));
     assertThat(pace.behind()).isZero();
     assertThat(pace.pause()).isZero();
   }
 
-  /** As while a broker lets its senders wait. */
+  /** The relay stalls, for example, while the broker blocks its senders. */
   @Test
-  void nobodyWaitsForWorkThatStandsStill() {
+  void noOperationWaitsForAStalledRelay() {
     pace.isWorking(Duration.ZERO);
-    pass(Duration.ofSeconds(15));
+    advanceClock(Duration.ofSeconds(15));
     assertThat(pace.pause()).isPositive();
-    pass(Duration.ofNanos(1));
+    advanceClock(Duration.ofNanos(1));
     assertThat(pace.pause()).isZero();
     pace.isWorking(Duration.ofSeconds(20));
     assertThat(pace.pause()).as("it goes on, and has much to do").isPositive();

@@ -5,7 +5,7 @@ import org.awaitility.Awaitility;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
-/** Lets every {@code await()} of a run outlast the stalls of a busy machine. */
+/** Raises Awaitility's default timeout for the test run, so that a busy machine fails no test. */
 public final class Patience implements TestExecutionListener {
 
   @Override

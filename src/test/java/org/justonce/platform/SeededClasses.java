@@ -35,7 +35,7 @@ public final class SeededClasses extends ClassLoader implements InvocationInterc
     invocation.skip();
     Class<?> copy = loadClass(call.getTargetClass().getName());
     Method test = call.getExecutable();
-    ClassLoader usual = Thread.currentThread().getContextClassLoader();
+    ClassLoader previous = Thread.currentThread().getContextClassLoader();
     Thread.currentThread().setContextClassLoader(this);
     try {
       ReflectionSupport.invokeMethod(
@@ -43,7 +43,7 @@ public final class SeededClasses extends ClassLoader implements InvocationInterc
           ReflectionSupport.newInstance(copy),
           call.getArguments().toArray());
     } finally {
-      Thread.currentThread().setContextClassLoader(usual);
+      Thread.currentThread().setContextClassLoader(previous);
     }
   }
 

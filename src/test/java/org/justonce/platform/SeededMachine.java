@@ -14,14 +14,14 @@ import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 
 /**
- * Derives from a seed what a machine leaves to chance: the time, new ids, and the order of rows
- * that are read without {@code ORDER BY}. For one thread, in a test that has {@link SeededClasses}.
+ * Makes a test deterministic: the time and new ids follow from a seed, and rows read without {@code
+ * ORDER BY} get a fixed order. Use it from one thread, in a test with {@link SeededClasses}.
  */
 public final class SeededMachine {
 
   private static final Instant FIRST_DAY = Instant.parse("2026-01-01T00:00:00Z");
 
-  /** About what a statement takes. */
+  /** Roughly the duration of one SQL statement. */
   private static final Duration TICK = Duration.ofNanos(250_000);
 
   private static Instant time = FIRST_DAY;
@@ -29,7 +29,7 @@ public final class SeededMachine {
 
   private SeededMachine() {}
 
-  /** Begins anew, at some moment of the first day. */
+  /** Resets the random numbers, and sets the clock to a random moment of the first day. */
   public static void start(long seed) {
     random = new SplittableRandom(seed).split();
     time = FIRST_DAY.plusMillis(random.nextLong(Duration.ofDays(1).toMillis()));
@@ -49,7 +49,7 @@ public final class SeededMachine {
     return new UUID(high, (random.nextLong() >>> 2) | Long.MIN_VALUE).toString();
   }
 
-  /** A PostgreSQL whose prepared statements run on this machine. */
+  /** Wraps a PostgreSQL data source so that prepared statements use this clock and row order. */
   public static DataSource running(DataSource postgres) {
     Map<Connection, Instant> transactionStarts = new HashMap<>();
     return VirtualClock.rewriting(
@@ -75,7 +75,7 @@ public final class SeededMachine {
     return "CAST('" + instant + "' AS timestamptz)";
   }
 
-  /** Else the order follows from the plan and from where rows lie, which vacuum changes. */
+  /** Sorts an unsorted query, whose row order would depend on the plan and on vacuum. */
   private static String ordered(String sql) {
     return sql.startsWith("SELECT") && !sql.contains("ORDER BY")
         ? "SELECT * FROM (" + sql + ") whole_row ORDER BY whole_row"

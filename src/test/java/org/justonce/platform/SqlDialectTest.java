@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SqlDialectTest {
 
-  private static <T> T giving(Class<T> type, Object result) {
+  private static <T> T stubReturning(Class<T> type, Object result) {
     return type.cast(
         Proxy.newProxyInstance(
             SqlDialectTest.class.getClassLoader(),
@@ -19,9 +19,10 @@ class SqlDialectTest {
   }
 
   @Test
-  void anotherDatabaseGetsOneLine() {
+  void anUnsupportedDatabaseIsRejectedWithoutAStackTrace() {
     Connection other =
-        giving(Connection.class, giving(DatabaseMetaData.class, "HSQL Database Engine"));
+        stubReturning(
+            Connection.class, stubReturning(DatabaseMetaData.class, "HSQL Database Engine"));
 
     assertThatThrownBy(() -> SqlDialect.of(other))
         .hasMessageEndingWith("PostgreSQL, Derby, H2, MariaDB and MySQL, not HSQL Database Engine.")

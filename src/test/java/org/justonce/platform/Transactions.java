@@ -24,8 +24,8 @@ import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
 import net.bytebuddy.implementation.InvocationHandlerAdapter;
 
 /**
- * Container-managed transactions without a server: each thread has its own on the {@link
- * TestDatabase}, and beans get the one that their annotations ask for.
+ * Simulates container-managed transactions without a server. Each thread has its own transaction on
+ * the {@link TestDatabase}, and bean proxies honour the transaction annotations.
  */
 public final class Transactions {
 
@@ -33,12 +33,13 @@ public final class Transactions {
 
   private static final ThreadLocal<Current> CURRENT = new ThreadLocal<>();
 
-  /** Of the calling thread's transaction. */
-  public final EntityManager entityManager = ofCurrent(EntityManager.class, Current::entityManager);
+  /** Delegates to the entity manager of the calling thread's transaction. */
+  public final EntityManager entityManager =
+      threadBound(EntityManager.class, Current::entityManager);
 
-  /** Of the calling thread's transaction. */
+  /** Delegates to the registry of the calling thread's transaction. */
   public final TransactionSynchronizationRegistry registry =
-      ofCurrent(TransactionSynchronizationRegistry.class, Current::registry);
+      threadBound(TransactionSynchronizationRegistry.class, Current::registry);
 
   public final Database database = new Database(entityManager);
 
@@ -83,7 +84,7 @@ public final class Transactions {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
           called.add(type.getSimpleName() + "." + method.getName());
-          return needsNew(method)
+          return needsNewTransaction(method)
               ? commit(() -> invoke(bean, method, arguments))
               : invoke(bean, method, arguments);
         };
@@ -106,12 +107,12 @@ public final class Transactions {
   }
 
   /** An event that nobody observes. */
-  @SuppressWarnings("unchecked") // it does nothing with what is fired
+  @SuppressWarnings("unchecked") // The proxy ignores the events, so their type does not matter.
   public static <T> Event<T> unobserved() {
     return (Event<T>) proxy(Event.class, (proxy, method, arguments) -> null);
   }
 
-  private static boolean needsNew(Method method) {
+  private static boolean needsNewTransaction(Method method) {
     Class<?> owner = method.getDeclaringClass();
     TxType type =
         Optional.ofNullable(method.getAnnotation(Transactional.class))
@@ -121,7 +122,7 @@ public final class Transactions {
     return type == TxType.REQUIRES_NEW || (type == TxType.REQUIRED && !isActive());
   }
 
-  private static <T> T ofCurrent(Class<T> type, Function<Current, T> part) {
+  private static <T> T threadBound(Class<T> type, Function<Current, T> part) {
     return proxy(
         type,
         (proxy, method, arguments) ->

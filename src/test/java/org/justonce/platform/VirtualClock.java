@@ -10,14 +10,12 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.justonce.application.schema.SchemaMigration;
 
-/**
- * Moves the application's clock and the database's forward together. Closing it sets them right.
- */
+/** Moves the application's clock and the database's forward together. Closing it resets both. */
 public final class VirtualClock implements AutoCloseable {
 
   private static final Pattern CLOCK = Pattern.compile("CURRENT_TIMESTAMP|clock_timestamp\\(\\)");
 
-  /** Migrated; its prepared statements read this clock. */
+  /** A migrated database whose prepared statements read this clock. */
   public final TestDatabase database;
 
   private final AtomicLong aheadSeconds = new AtomicLong();
@@ -29,7 +27,9 @@ public final class VirtualClock implements AutoCloseable {
             rewriting(DataSource.class, empty, (connection, sql) -> shifted(sql)), "VALUES (0)");
   }
 
-  /** By two seconds or more: the application ignores a smaller difference. */
+  /**
+   * Advances both clocks. Use two seconds or more: the application ignores a smaller difference.
+   */
   public void advance(Duration time) {
     set(aheadSeconds.get() + time.toSeconds());
   }
@@ -49,7 +49,7 @@ public final class VirtualClock implements AutoCloseable {
         .replaceAll("{fn TIMESTAMPADD(SQL_TSI_SECOND, " + aheadSeconds + ", $0)}");
   }
 
-  /** Gives the SQL that is prepared in place of the application's. */
+  /** Rewrites a statement's SQL before it is prepared. */
   interface Rewrite {
     String of(Connection connection, String sql) throws SQLException;
   }

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The last heartbeat was number 100, on timeline 1 of the copy "a". */
+/** In each case, the stored heartbeat has the counter 100, timeline 1 and the copy id "a". */
 class HeartbeatTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -33,7 +33,7 @@ class HeartbeatTest {
           a point in time, then a failover           | true  | 1       | 0        | a    | 3        | true    | true    | FAILOVER
           an asynchronous failover                   | false | 0       | 100      | a    | 2        | true    | true    | FAILOVER
           """)
-  void onlyWhatMayHaveLostCommitsIsARecovery(ArgumentsAccessor row) {
+  void aRecoveryIsDetectedOnlyIfCommitsMayBeLost(ArgumentsAccessor row) {
     Heartbeat last =
         new Heartbeat(
             100,

@@ -16,7 +16,7 @@ import org.justonce.platform.Rivals;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Nodes notice that the database has gone back in time, on every database. */
+/** Nodes detect a restore of the database, and hold back the expiry of older orders. */
 abstract class RecoveryContract {
   private static final Duration HOLD = Duration.ofHours(1);
 
@@ -25,8 +25,8 @@ abstract class RecoveryContract {
   private Recoveries recoveries;
 
   @BeforeEach
-  void use(TestDatabase itsDatabase) {
-    database = itsDatabase;
+  void use(TestDatabase testDatabase) {
+    database = testDatabase;
     database.execute("DELETE FROM recovery");
     database.execute("UPDATE heartbeat SET beat = 0, copy_id = NULL");
     shop = new TestedOrders(database);
@@ -38,14 +38,14 @@ abstract class RecoveryContract {
     return new RecoveryDetector(database.dataSource(), HOLD);
   }
 
-  private Recovery restore() throws SQLException {
+  private Recovery simulateRestore() throws SQLException {
     node().look(true);
     database.execute("UPDATE heartbeat SET copy_id = 'restored'");
     assertThat(node().look(false)).isOne();
     return recoveries.list().get(0);
   }
 
-  /** Placed so many minutes from now, and overdue. */
+  /** Creates an overdue order whose creation time is this many minutes from now. */
   private String overdueOrder(int minutes) {
     PlaceResult placed = place(UUID.randomUUID().toString(), shop.product(1));
     return makeOverdue(((PlaceResult.Placed) placed).order().id(), minutes);
@@ -67,7 +67,7 @@ abstract class RecoveryContract {
   }
 
   @Test
-  void nodesThatStartAndTakeTurnsNoticeNothing() throws Exception {
+  void nodesThatRenewTheHeartbeatInTurnDetectNoRecovery() throws Exception {
     RecoveryDetector first = node();
     for (RecoveryDetector node : List.of(first, node(), first, node(), first)) {
       assertThat(node.look(true)).isZero();
@@ -98,9 +98,9 @@ abstract class RecoveryContract {
   }
 
   @Test
-  void ordersFromBeforeWaitForTheOperatorAndNewOnesDoNot() throws Exception {
+  void onlyOrdersFromBeforeARestoreNeedTheOperatorsCheckToExpire() throws Exception {
     String before = overdueOrder(-1);
-    String id = restore().id();
+    String id = simulateRestore().id();
     String after = overdueOrder(1);
     assertThat(toExpire()).contains(after).doesNotContain(before);
     assertThat(shop.transactions.commit(() -> recoveries.markChecked(id, "anna"))).isTrue();
@@ -113,7 +113,7 @@ abstract class RecoveryContract {
   @Test
   void theHoldEndsByItselfAndTheRecoveryStaysOpen() throws Exception {
     String before = overdueOrder(-1);
-    Recovery recovery = restore();
+    Recovery recovery = simulateRestore();
     assertThat(Duration.between(recovery.noticedAt(), recovery.holdUntil())).isEqualTo(HOLD);
     database.execute("UPDATE recovery SET hold_until = '2020-01-01 00:00:00'");
     assertThat(toExpire()).contains(before);
@@ -125,7 +125,7 @@ abstract class RecoveryContract {
     String sku = shop.product(1);
     makeOverdue(((PlaceResult.Placed) place(sku, sku)).order().id(), -1);
     assertThat(place(sku, sku)).isInstanceOf(PlaceResult.Refused.class);
-    restore();
+    simulateRestore();
     assertThat(place(sku, sku)).isNotInstanceOf(PlaceResult.Refused.class);
   }
 }

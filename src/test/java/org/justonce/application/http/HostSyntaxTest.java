@@ -20,7 +20,7 @@ class HostSyntaxTest {
       strings = {
         "a/b", "a:80/b", "a:b", "a:1:2", "a@b", "a b", "::1", "a[::1]", "[::1]/b", "\u00e9"
       })
-  void nothingElseIs(String host) {
+  void aMalformedHostIsRejected(String host) {
     assertThat(HostSyntax.isOneHost(List.of(host), "HTTP/1.1")).isFalse();
   }
 }

@@ -18,12 +18,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
-/** Bodies made to break the parser of requests. */
+/** Malformed JSON bodies are rejected with a problem that reveals nothing about the parser. */
 class MalformedBodiesTest {
 
   private static final String BODY = "{\"currency\":\"EUR\"}";
 
-  /** Each takes a well-formed body and makes it one that no parser should take. */
+  /** Pairs of a case name and a malformed body, in which "@" stands for the valid body. */
   private static final String[][] BROKEN_TEXTS = {
     {"empty", ""},
     {"blank", " \n\t "},
@@ -66,25 +66,25 @@ class MalformedBodiesTest {
     {"100000 closings", "}".repeat(100_000) + "@"},
   };
 
-  private record BrokenBytes(String name, UnaryOperator<byte[]> breaking) {}
+  private record BrokenBytes(String name, UnaryOperator<byte[]> corruption) {}
 
   private static Stream<BrokenBytes> brokenBytes() {
     return Stream.of(
         new BrokenBytes("UTF-16 with its mark", body -> encoded(body, UTF_16)),
         new BrokenBytes("UTF-16", body -> encoded(body, UTF_16LE)),
         new BrokenBytes("Latin-1", body -> encoded("{\"\u00e4\":1}".getBytes(UTF_8), ISO_8859_1)),
-        new BrokenBytes("overlong NUL", body -> inName(0xC0, 0x80)),
-        new BrokenBytes("overlong quote", body -> inName(0xE0, 0x80, 0xA2)),
-        new BrokenBytes("half a surrogate pair", body -> inName(0xED, 0xA0, 0x80)),
-        new BrokenBytes("beyond Unicode", body -> inName(0xF4, 0x90, 0x80, 0x80)),
-        new BrokenBytes("a character cut off", body -> inName(0xC3)));
+        new BrokenBytes("overlong NUL", body -> bodyWithFieldName(0xC0, 0x80)),
+        new BrokenBytes("overlong quote", body -> bodyWithFieldName(0xE0, 0x80, 0xA2)),
+        new BrokenBytes("half a surrogate pair", body -> bodyWithFieldName(0xED, 0xA0, 0x80)),
+        new BrokenBytes("beyond Unicode", body -> bodyWithFieldName(0xF4, 0x90, 0x80, 0x80)),
+        new BrokenBytes("a character cut off", body -> bodyWithFieldName(0xC3)));
   }
 
   private static byte[] encoded(byte[] utf8, Charset charset) {
     return new String(utf8, UTF_8).getBytes(charset);
   }
 
-  private static byte[] inName(int... bytes) {
+  private static byte[] bodyWithFieldName(int... bytes) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     body.writeBytes("{\"".getBytes(UTF_8));
     Arrays.stream(bytes).forEach(body::write);
@@ -97,7 +97,7 @@ class MalformedBodiesTest {
         Stream.of(BROKEN_TEXTS)
             .map(text -> Arguments.of(text[0], text[1].replace("@", BODY).getBytes(UTF_8))),
         brokenBytes()
-            .map(bytes -> Arguments.of(bytes.name, bytes.breaking.apply(BODY.getBytes(UTF_8)))));
+            .map(bytes -> Arguments.of(bytes.name, bytes.corruption.apply(BODY.getBytes(UTF_8)))));
   }
 
   @ParameterizedTest(name = "{0}")

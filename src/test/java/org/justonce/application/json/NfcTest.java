@@ -13,13 +13,13 @@ class NfcTest {
 
   @ParameterizedTest
   @ValueSource(strings = {COMPOSED, DECOMPOSED})
-  void aTextIsTheSameInEveryForm(String text) {
+  void composedAndDecomposedStringsNormalizeAlike(String text) {
     assertThat(Nfc.of(text)).isEqualTo(COMPOSED);
     assertThat(Nfc.stored(text)).containsExactly(COMPOSED, DECOMPOSED);
   }
 
   @Test
-  void mostTextsHaveOneForm() {
+  void anAsciiStringHasOneStoredForm() {
     assertThat(Nfc.stored("tx-1")).containsExactly("tx-1");
   }
 }

@@ -13,27 +13,27 @@ class QueryParameterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"tx 1", " tx 1", "tx 1  ", "\ttx 1\r\n"})
-  void blanksAroundATextAreIgnored(String typed) {
-    assertThat(QueryParameter.text("providerRef", typed)).isEqualTo("tx 1");
+  void whitespaceAroundAStringIsIgnored(String value) {
+    assertThat(QueryParameter.text("providerRef", value)).isEqualTo("tx 1");
   }
 
   @Test
-  void blanksAroundATimeAreIgnored() {
+  void whitespaceAroundATimeIsIgnored() {
     assertThat(QueryParameter.instant("createdAfter", " 2026-01-01T00:00:00Z "))
         .isEqualTo(Instant.parse("2026-01-01T00:00:00Z"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", " ", "\n"})
-  void nothingButBlanksIsNoText(String typed) {
-    assertThat(QueryParameter.text("providerRef", typed)).isNull();
-    assertThat(QueryParameter.instant("createdAfter", typed)).isNull();
+  void aBlankValueCountsAsAbsent(String value) {
+    assertThat(QueryParameter.text("providerRef", value)).isNull();
+    assertThat(QueryParameter.instant("createdAfter", value)).isNull();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a\tb", "a\0b", "\0", "\ud800"})
-  void whatNoColumnHoldsIsRefused(String typed) {
-    assertThatThrownBy(() -> QueryParameter.text("providerRef", typed))
+  void controlCharactersAndLoneSurrogatesAreRejected(String value) {
+    assertThatThrownBy(() -> QueryParameter.text("providerRef", value))
         .isInstanceOfSatisfying(
             ProblemException.class,
             e -> assertThat(e.problem().detail()).startsWith("'providerRef' must not contain"));

@@ -23,12 +23,12 @@ import org.justonce.platform.SqlDialect;
  */
 class BlockingMigrationsTest {
 
-  private static final int LAST_UNCHECKED = 42;
+  private static final int LAST_EXEMPT_VERSION = 42;
 
   private static final String TYPE =
       "(SMALLINT|INTEGER|BIGINT|BOOLEAN|DATE|TEXT|BYTEA|(VAR)?CHAR\\(\\d+\\)|TIMESTAMP WITH TIME ZONE)";
 
-  /** They change only the catalog. Brackets are emptied before the comparison. */
+  /** ALTER TABLE actions that change only the catalog. They are matched against the outline. */
   private static final String QUICK_ACTION =
       String.join(
           "|",
@@ -45,7 +45,7 @@ class BlockingMigrationsTest {
       Pattern.compile(
           "(?i)ALTER TABLE \\w+ (%1$s)(, (%1$s))*|DROP (TABLE|INDEX) \\w+".formatted(QUICK_ACTION));
 
-  /** They may read a whole table, but do not lock it against writers. */
+  /** Statements that may read a whole table, but do not lock it against writers. */
   private static final Pattern SLOW =
       Pattern.compile(
           "(?i)(INSERT|UPDATE|DELETE|ANALYZE) .*|ALTER TABLE \\w+ VALIDATE CONSTRAINT \\w+");
@@ -63,8 +63,8 @@ class BlockingMigrationsTest {
     File[] files = new File("sql/migration").listFiles((folder, name) -> name.endsWith(".sql"));
     assertThat(files).isNotEmpty();
     for (File file : files) {
-      if (Integer.parseInt(file.getName().split("\\D+", -1)[1]) > LAST_UNCHECKED) {
-        assertThat(blocking(Files.readString(file.toPath())))
+      if (Integer.parseInt(file.getName().split("\\D+", -1)[1]) > LAST_EXEMPT_VERSION) {
+        assertThat(blockingStatements(Files.readString(file.toPath())))
             .as("%s blocks writers; see ADR 15", file.getName())
             .isEmpty();
       }
@@ -91,8 +91,8 @@ class BlockingMigrationsTest {
         "CREATE TABLE n (a INTEGER REFERENCES t (id)); INSERT INTO n SELECT id FROM t",
         "CLUSTER t USING i"
       })
-  void theseBlock(String migration) throws SQLException {
-    assertThat(blocking(migration)).isNotEmpty();
+  void aBlockingMigrationIsDetected(String migration) throws SQLException {
+    assertThat(blockingStatements(migration)).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -108,11 +108,11 @@ class BlockingMigrationsTest {
         "CREATE TABLE n (a INTEGER); INSERT INTO n SELECT id FROM t",
         "${only_derby} ALTER TABLE t ADD CONSTRAINT c UNIQUE (a);"
       })
-  void theseDoNot(String migration) throws SQLException {
-    assertThat(blocking(migration)).isEmpty();
+  void aHarmlessMigrationPasses(String migration) throws SQLException {
+    assertThat(blockingStatements(migration)).isEmpty();
   }
 
-  private static List<String> blocking(String migration) throws SQLException {
+  private static List<String> blockingStatements(String migration) throws SQLException {
     MigrationScript script = MigrationScript.of(migration, SchemaUpgrade.placeholders(postgres()));
     List<String> all = script.statements();
     if (!script.concurrentIndexes().isEmpty()) {
@@ -137,7 +137,7 @@ class BlockingMigrationsTest {
     return Stream.of(statement.matcher(sql)).filter(Matcher::matches).map(found -> found.group(1));
   }
 
-  /** With empty strings and brackets, except for the length of a type. */
+  /** Empties the statement's string literals and parentheses, except for the length of a type. */
   private static String outline(String sql) {
     return sql.replaceAll("'[^']*'", "''")
         .replaceAll("\\((?!\\d+\\))(?:[^()]|\\((?:[^()]|\\([^()]*\\))*+\\))*+\\)", "()");

@@ -21,11 +21,11 @@ import org.justonce.platform.OnPostgres;
 import org.justonce.platform.Rivals;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Migrations beside other sessions. Most are in src/test/resources/migrations. */
+/** Migrations run while other sessions write. Most scripts are in src/test/resources/migrations. */
 @OnPostgres
 class OnlineMigrationTest {
 
-  private static final String BUILD =
+  private static final String WAITING_BUILDS =
       " FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE 'CREATE%CONCURRENTLY%'";
 
   private final Rivals nodes = new Rivals();
@@ -56,7 +56,7 @@ class OnlineMigrationTest {
         });
   }
 
-  /** The first value of the result; null if there is none. */
+  /** Runs the SQL and returns the first value of its result; null if there is none. */
   private String sql(String sql) throws SQLException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
@@ -65,7 +65,7 @@ class OnlineMigrationTest {
     }
   }
 
-  /** A transaction that has written, so that a build waits for it. */
+  /** Opens a transaction that holds a writer's lock, so that an index build waits for it. */
   private Connection writerOf(String table) throws SQLException {
     Connection writer = database.getConnection();
     writer.setAutoCommit(false);
@@ -77,7 +77,7 @@ class OnlineMigrationTest {
   }
 
   private void awaitBuild(String condition) {
-    await("a build that waits").until(() -> sql("SELECT pid" + BUILD + condition) != null);
+    await("a build that waits").until(() -> sql("SELECT pid" + WAITING_BUILDS + condition) != null);
   }
 
   private String indexes() throws SQLException {
@@ -92,7 +92,7 @@ class OnlineMigrationTest {
   }
 
   @Test
-  void writersGoOnDuringABuildAndASecondNodeWaitsForItsEnd() throws Exception {
+  void anIndexBuildBlocksASecondNodeButNoWriter() throws Exception {
     upTo("1").migrate();
     try (Connection writer = writerOf("item")) {
       Future<Boolean> first = start(upTo("2"));
@@ -119,7 +119,7 @@ class OnlineMigrationTest {
     try (Connection writer = writerOf("item")) {
       Future<Boolean> first = start(upTo("2"));
       awaitBuild("");
-      sql("SELECT " + interrupt + "(pid)" + BUILD);
+      sql("SELECT " + interrupt + "(pid)" + WAITING_BUILDS);
       assertThatThrownBy(() -> Rivals.result(first)).hasStackTraceContaining("due to");
       writer.commit();
     }
@@ -159,7 +159,7 @@ class OnlineMigrationTest {
     }
   }
 
-  /** The worker is so slow that it would never end by itself. */
+  /** The autovacuum worker is throttled so much that it would never finish by itself. */
   @Test
   void autovacuumYieldsToAMigration() throws Exception {
     upTo("2").migrate();

@@ -29,11 +29,11 @@ import org.postgresql.ds.PGSimpleDataSource;
 @OnPostgres
 class SchemaMigrationPostgresTest extends SchemaMigrationContract {
 
-  private static final Duration SOON = Duration.ofMillis(10);
+  private static final Duration FAST_POLL = Duration.ofMillis(10);
 
   private final Logger log = Logger.getLogger(SchemaUpgrade.class.getName());
 
-  /** The library's own 50 tries, a second each, are over before a long migration is. */
+  /** Flyway's default of 50 attempts, one per second, would run out during a long migration. */
   @Test
   void aNodeThatStartsBesideALongMigrationWaitsForItsEnd(DataSource dataSource) {
     assertThat(
@@ -42,7 +42,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         .isEqualTo(-1);
   }
 
-  /** As by a long transaction of a node that is still to be upgraded. */
+  /** The lock stands for a long transaction on a node that is not upgraded yet. */
   @Test
   void aTableThatIsInUseIsWaitedFor(DataSource dataSource) throws Exception {
     SchemaMigration.migrate(dataSource, false);
@@ -62,17 +62,14 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
                 migration.prepare();
                 return true;
               });
-      await("it waits for the table").until(() -> isWaitedFor(statement));
-      await("its time is over").until(() -> !isWaitedFor(statement));
+      await("it waits for the table").until(() -> hasLockWaiter(statement));
+      await("its time is over").until(() -> !hasLockWaiter(statement));
       holder.rollback();
       assertThat(Rivals.result(start)).isTrue();
     }
   }
 
-  /**
-   * It holds its locks until it ends, and whoever comes after a waiting ALTER TABLE queues behind
-   * it.
-   */
+  /** A backup holds its locks until it ends, and writers queue behind a waiting ALTER TABLE. */
   @Test
   void anUpgradeWaitsForABackupToEndAndWritersGetThroughMeanwhile(DataSource dataSource)
       throws Exception {
@@ -80,11 +77,11 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         .target("16")
         .load()
         .migrate();
-    // only the upgrade's own limit lets a writer through
+    // Without a session timeout, only the upgrade's own lock timeout lets a writer through.
     ((PGSimpleDataSource) dataSource).setOptions("-c lock_timeout=0 -c timezone=UTC");
     assertThat(OnlineMigration.LOCK_WAIT_MS).isLessThan(500);
-    List<LogRecord> told = new CopyOnWriteArrayList<>();
-    log.setFilter(told::add);
+    List<LogRecord> logRecords = new CopyOnWriteArrayList<>();
+    log.setFilter(logRecords::add);
     try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
         EntityManager entityManager = unit.createEntityManager();
         Rivals rivals = new Rivals();
@@ -104,14 +101,14 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
                 migration.prepare();
                 return true;
               });
-      for (int tries = 0; tries < 3; tries++) {
-        await("it waits for the table").pollInterval(SOON).until(() -> isWaitedFor(dump));
+      for (int attempt = 0; attempt < 3; attempt++) {
+        await("it waits for the table").pollInterval(FAST_POLL).until(() -> hasLockWaiter(dump));
         assertThatCode(() -> write.execute("DELETE FROM customer_order"))
             .doesNotThrowAnyException();
-        await("writers have a pause").pollInterval(SOON).until(() -> !isWaitedFor(dump));
+        await("writers have a pause").pollInterval(FAST_POLL).until(() -> !hasLockWaiter(dump));
       }
       assertThat(start).isNotDone();
-      assertThat(told)
+      assertThat(logRecords)
           .singleElement()
           .extracting(LogRecord::getMessage)
           .asString()
@@ -127,8 +124,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"SQL_ASCII", "LATIN1"})
-  void aDatabaseThatCannotStoreEveryTextIsRefused(String encoding, DataSource dataSource)
-      throws Exception {
+  void aDatabaseThatIsNotUtf8IsRejected(String encoding, DataSource dataSource) throws Exception {
     PGSimpleDataSource other = (PGSimpleDataSource) dataSource;
     String name = encoding.toLowerCase(Locale.ROOT) + "_" + other.getDatabaseName();
     try (Connection connection = other.getConnection();
@@ -144,7 +140,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         .hasMessageContainingAll(name, encoding, "ENCODING 'UTF8' TEMPLATE template0");
   }
 
-  /** As on Azure, where the owner of a database does not own its schema. */
+  /** This happens on Azure, where the owner of a database does not own its schema. */
   @ParameterizedTest
   @ValueSource(strings = {"CREATE", "ALL"})
   void aUserWhoMayNotCreateTablesIsToldTheGrant(String revoked, DataSource dataSource)
@@ -187,7 +183,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         .hasMessageNotContaining("GRANT");
   }
 
-  /** PostgreSQL stands in for them, with objects that hide those of its catalog. */
+  /** PostgreSQL imitates each engine, with a function and a view that shadow its catalog. */
   @ParameterizedTest
   @CsvSource({
     "CockroachDB CCL v24.3.0 (x86_64-pc-linux-gnu), plpgsql, CockroachDB",
@@ -215,7 +211,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         .allSatisfy(warning -> assertThat(warning).contains(engine, "untested", "purges may fail"));
   }
 
-  private static boolean isWaitedFor(Statement statement) throws Exception {
+  private static boolean hasLockWaiter(Statement statement) throws Exception {
     try (var row =
         statement.executeQuery(
             """
