@@ -17,6 +17,8 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -281,6 +284,26 @@ class ArchitectureTest {
     rule.check(main);
     JavaClasses intruder = new ClassFileImporter().importClasses(JsonIntruder.class);
     assertThat(rule.evaluate(intruder).hasViolation()).isTrue();
+  }
+
+  /** Charts write JSON for the browser, and forms are validated as the API's request documents. */
+  @Test
+  void theConsoleReadsTypedViewsAndNoJson() throws IOException {
+    noClasses()
+        .that()
+        .resideInAPackage(ROOT + "console..")
+        .and()
+        .haveNameNotMatching(".*\\.(Chart|FormMembers)")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("jakarta.json..")
+        .check(main);
+    try (Stream<Path> files = Files.walk(Path.of("src/main/webapp"))) {
+      String jsonAccess = "(?<!chart)\\.json\\(|\\.(get\\w*|isNull|containsKey)\\('";
+      assertThat(files.filter(file -> file.toString().endsWith(".xhtml")))
+          .isNotEmpty()
+          .allSatisfy(page -> assertThat(page).content().doesNotContainPattern(jsonAccess));
+    }
   }
 
   private static final class JsonIntruder {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.justonce.order.Refund;
+import org.justonce.order.value.RefundView;
 import org.justonce.platform.Database;
 
 /** The money about which an operator has to decide. */
@@ -71,9 +72,9 @@ public class OpenMoney {
             Refund.class)
         .setMaxResults(MOST_REFUNDS)
         .getResultStream()
-        .map(Refund::json)
-        .filter(refund -> refund.getBoolean("needsOperator"))
-        .map(refund -> Instant.parse(refund.getString("askedAt")))
+        .map(Refund::view)
+        .filter(RefundView::needsOperator)
+        .map(RefundView::askedAt)
         .toList();
   }
 }

@@ -5,27 +5,38 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import org.justonce.application.json.NullableText;
 
-/**
- * A product as the API shows it.
- *
- * @param sku its place in the list, too
- * @param json the representation
- */
-public record ProductView(String sku, JsonObject json) {
+/** A product with its stock, as the API and the console show it. The name may be null. */
+public record ProductView(
+    String sku,
+    String name,
+    String currency,
+    long priceMinor,
+    StockLevel stock,
+    boolean withdrawn,
+    boolean trackStock) {
 
-  static ProductView of(Product product, StockLevel level) {
+  static ProductView of(Product product, StockLevel stock) {
     return new ProductView(
         product.sku(),
-        JSON.createObjectBuilder()
-            .add("sku", product.sku())
-            .add("name", NullableText.of(product.name()))
-            .add("currency", product.currency())
-            .add("priceMinor", product.priceMinor())
-            .add("available", level.available())
-            .add("reserved", level.reserved())
-            .add("sold", level.sold())
-            .add("withdrawn", product.isWithdrawn())
-            .add("trackStock", product.tracksStock())
-            .build());
+        product.name(),
+        product.currency(),
+        product.priceMinor(),
+        stock,
+        product.isWithdrawn(),
+        product.tracksStock());
+  }
+
+  public JsonObject json() {
+    return JSON.createObjectBuilder()
+        .add("sku", sku)
+        .add("name", NullableText.of(name))
+        .add("currency", currency)
+        .add("priceMinor", priceMinor)
+        .add("available", stock.available())
+        .add("reserved", stock.reserved())
+        .add("sold", stock.sold())
+        .add("withdrawn", withdrawn)
+        .add("trackStock", trackStock)
+        .build();
   }
 }

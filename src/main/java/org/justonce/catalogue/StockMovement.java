@@ -73,8 +73,28 @@ public class StockMovement {
     return id;
   }
 
-  int quantity() {
+  public int quantity() {
     return quantity;
+  }
+
+  public int available() {
+    return available;
+  }
+
+  public String reference() {
+    return reference;
+  }
+
+  public String reason() {
+    return reason;
+  }
+
+  public String actor() {
+    return actor;
+  }
+
+  public Instant occurredAt() {
+    return occurredAt;
   }
 
   /** The primary key, as JPA wants it. */

@@ -17,9 +17,9 @@ import org.justonce.inquiry.PaymentList;
 import org.justonce.inquiry.Sort;
 import org.justonce.inquiry.Span;
 import org.justonce.order.Payment;
-import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.RefundView;
 import org.justonce.security.CurrentCaller;
 
 /** What waits for operators below {@code ops}, counted within their tenant. */
@@ -54,9 +54,8 @@ class BusinessConcerns {
                         TimeSlice.oldestFirst(null),
                         OLDEST.limit())
                     .stream()
-                    .map(Refund::json)
-                    .filter(refund -> refund.getBoolean("needsOperator"))
-                    .map(refund -> Instant.parse(refund.getString("askedAt"))),
+                    .filter(RefundView::needsOperator)
+                    .map(RefundView::askedAt),
                 "manual refund",
                 "Finance checks the provider's dashboard, and records the result.",
                 "refunds.xhtml?status=PENDING"),

@@ -8,7 +8,7 @@ import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.authorization.AuthorizationStore;
-import org.justonce.order.authorization.OrderAuthorization;
+import org.justonce.order.authorization.AuthorizationView;
 import org.justonce.order.authorization.PaymentAuthorization;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationStatus;
@@ -198,7 +198,7 @@ class AuthorizationLedger {
         order,
         type,
         hold.id() + subject,
-        more.add("authorization", OrderAuthorization.jsonOf(hold)),
+        more.add("authorization", AuthorizationView.of(hold).json()),
         StoredInstant.now());
   }
 }

@@ -7,14 +7,28 @@ import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.justonce.order.value.Door;
 
 /**
- * Something that happened to an order, as the API shows it.
+ * An entry of an order's history, as the API and the console show it. The fields after {@code at}
+ * are null where they do not apply.
  *
- * @param entryId its place in the list; empty for the first, which stands in the order itself
- * @param json the representation
+ * @param entryId the sort key; empty for the entry "placed", which has no row of its own
  */
-public record HistoryView(String entryId, JsonObject json) {
+public record HistoryView(
+    String entryId,
+    String type,
+    Instant at,
+    Door door,
+    AttemptOutcome outcome,
+    String reason,
+    String provider,
+    String providerRef,
+    Long amountMinor,
+    String currency,
+    String deliveryId,
+    String actor,
+    String note) {
 
   /**
    * The entries of a page; on the first page behind the order's being placed.
@@ -25,35 +39,51 @@ public record HistoryView(String entryId, JsonObject json) {
       Order order, List<HistoryEntry> entries, boolean firstPage, boolean forOperators) {
     List<HistoryView> views = new ArrayList<>();
     if (firstPage) {
-      views.add(new HistoryView("", json("placed", order.createdAt()).build()));
+      Instant at = order.createdAt();
+      views.add(
+          new HistoryView(
+              "", "placed", at, null, null, null, null, null, null, null, null, null, null));
     }
     for (HistoryEntry entry : entries) {
-      views.add(new HistoryView(entry.id(), json(order, entry, forOperators)));
+      views.add(
+          new HistoryView(
+              entry.id(),
+              type(order, entry),
+              entry.occurredAt(),
+              entry.door(),
+              entry.outcome(),
+              entry.reason(),
+              entry.provider(),
+              entry.providerRef(),
+              entry.amountMinor(),
+              entry.currency(),
+              entry.deliveryId(),
+              forOperators ? entry.actor() : null,
+              forOperators ? entry.note() : null));
     }
     return views;
   }
 
-  private static JsonObject json(Order order, HistoryEntry entry, boolean forOperators) {
-    JsonObjectBuilder json = json(type(order, entry), entry.occurredAt());
-    if (entry.door() != null) {
-      json.add("door", entry.door().name());
+  /** Returns the layer that stopped a payment attempt; null for none. */
+  public String stoppedBy() {
+    return outcome == null ? null : outcome.stoppedBy();
+  }
+
+  public JsonObject json() {
+    JsonObjectBuilder json = JSON.createObjectBuilder().add("type", type).add("at", at.toString());
+    addIfKnown(json, "door", door == null ? null : door.name());
+    addIfKnown(json, "outcome", outcome == null ? null : outcome.name());
+    addIfKnown(json, "stoppedBy", stoppedBy());
+    addIfKnown(json, "reason", reason);
+    addIfKnown(json, "provider", provider);
+    addIfKnown(json, "providerRef", providerRef);
+    if (amountMinor != null) {
+      json.add("amountMinor", amountMinor);
     }
-    if (entry.outcome() != null) {
-      json.add("outcome", entry.outcome().name());
-      addIfKnown(json, "stoppedBy", entry.outcome().stoppedBy());
-    }
-    addIfKnown(json, "reason", entry.reason());
-    addIfKnown(json, "provider", entry.provider());
-    addIfKnown(json, "providerRef", entry.providerRef());
-    if (entry.amountMinor() != null) {
-      json.add("amountMinor", entry.amountMinor());
-    }
-    addIfKnown(json, "currency", entry.currency());
-    addIfKnown(json, "deliveryId", entry.deliveryId());
-    if (forOperators) {
-      addIfKnown(json, "actor", entry.actor());
-      addIfKnown(json, "note", entry.note());
-    }
+    addIfKnown(json, "currency", currency);
+    addIfKnown(json, "deliveryId", deliveryId);
+    addIfKnown(json, "actor", actor);
+    addIfKnown(json, "note", note);
     return json.build();
   }
 
@@ -74,11 +104,7 @@ public record HistoryView(String entryId, JsonObject json) {
     };
   }
 
-  private static JsonObjectBuilder json(String type, Instant at) {
-    return JSON.createObjectBuilder().add("type", type).add("at", at.toString());
-  }
-
-  static void addIfKnown(JsonObjectBuilder json, String name, String value) {
+  private static void addIfKnown(JsonObjectBuilder json, String name, String value) {
     if (value != null) {
       json.add(name, value);
     }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.justonce.order.authorization.AuthorizationView;
 import org.justonce.order.authorization.OrderAuthorization;
 import org.justonce.order.authorization.PaymentAuthorization;
 import org.justonce.order.value.Adjustment;
@@ -240,9 +241,9 @@ public class Order {
     return authorization.isCopyOf(hold);
   }
 
-  /** JSON's null for none. */
-  JsonValue authorization() {
-    return authorization.json();
+  /** Null for none. */
+  AuthorizationView authorization() {
+    return authorization.view();
   }
 
   /**

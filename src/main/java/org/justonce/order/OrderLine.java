@@ -1,8 +1,6 @@
 package org.justonce.order;
 
-import static org.justonce.platform.SharedJson.JSON;
 
-import jakarta.json.JsonObjectBuilder;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -85,13 +83,6 @@ public class OrderLine {
 
   boolean holdsStock() {
     return sku != null;
-  }
-
-  JsonObjectBuilder json() {
-    return JSON.createObjectBuilder()
-        .add(name == null ? "sku" : "name", name == null ? sku() : name)
-        .add("quantity", quantity)
-        .add("unitPriceMinor", unitPriceMinor);
   }
 
   void putInto(Order itsOrder) {

@@ -1,9 +1,6 @@
 package org.justonce.order;
 
-import static org.justonce.platform.SharedJson.JSON;
 
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -76,22 +73,19 @@ public class OrderNote {
 
   /** As a part of the order's history. */
   public HistoryView view(boolean forOperators) {
-    JsonObjectBuilder json =
-        JSON.createObjectBuilder().add("type", type).add("at", occurredAt.toString());
-    HistoryView.addIfKnown(json, "door", door == null ? null : door.name());
-    HistoryView.addIfKnown(json, "reason", reason);
-    HistoryView.addIfKnown(json, "provider", provider);
-    HistoryView.addIfKnown(json, "providerRef", providerRef);
-    if (amountMinor != null) {
-      json.add("amountMinor", amountMinor);
-    }
-    HistoryView.addIfKnown(json, "currency", currency);
-    HistoryView.addIfKnown(json, "deliveryId", deliveryId);
-    if (forOperators) {
-      HistoryView.addIfKnown(json, "actor", actor);
-      HistoryView.addIfKnown(json, "note", note);
-    }
-    JsonObject built = json.build();
-    return new HistoryView(id, built);
+    return new HistoryView(
+        id,
+        type,
+        occurredAt,
+        door,
+        null,
+        reason,
+        provider,
+        providerRef,
+        amountMinor,
+        currency,
+        deliveryId,
+        forOperators ? actor : null,
+        forOperators ? note : null);
   }
 }

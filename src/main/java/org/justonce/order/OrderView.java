@@ -2,104 +2,194 @@ package org.justonce.order;
 
 import static org.justonce.platform.SharedJson.JSON;
 
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
+import org.justonce.order.authorization.AuthorizationView;
 import org.justonce.order.value.Adjustment;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.StoredInstant;
 
 /**
- * An order as the API shows it.
+ * An order as the API and the console show it.
  *
- * @param id the order's id
- * @param tenant whose order it is
- * @param json the representation
  * @param version changes with every change of the order
- * @param cursor the order's place in the list
+ * @param payment the payment that the response is about, else the latest; null unless the order is
+ *     paid
+ * @param reference the shop's own order number; null for none
+ * @param payments the applied payments, oldest first
+ * @param authorization null unless the order is captured manually and was authorized
+ * @param dueAt null unless the order is an invoice
  */
 public record OrderView(
-    String id, String tenant, JsonObject json, String version, ListCursor cursor) {
+    String id,
+    String tenant,
+    String version,
+    OrderStatus status,
+    String currency,
+    long totalMinor,
+    List<Line> lines,
+    AppliedPayment payment,
+    Instant createdAt,
+    Instant expiresAt,
+    String reference,
+    Map<String, String> metadata,
+    List<Adjustment> adjustments,
+    boolean partialPayments,
+    long paidMinor,
+    long dueMinor,
+    long refundedMinor,
+    long disputedMinor,
+    List<AppliedPayment> payments,
+    boolean paymentProcessing,
+    boolean manualCapture,
+    AuthorizationView authorization,
+    Instant dueAt,
+    boolean overdue) {
 
-  /** The order with its payments, the first ones first. */
-  public static OrderView of(Order order, List<Payment> payments) {
-    return of(order, order.lines(), payments);
+  /** An order line. It has either the SKU of a product or a name; the other field is null. */
+  public record Line(String sku, String name, int quantity, long unitPriceMinor) {
+
+    private static Line of(OrderLine line) {
+      return new Line(line.sku(), line.asAsked().name(), line.quantity(), line.unitPriceMinor());
+    }
+
+    private JsonObjectBuilder json() {
+      return JSON.createObjectBuilder()
+          .add(name == null ? "sku" : "name", name == null ? sku : name)
+          .add("quantity", quantity)
+          .add("unitPriceMinor", unitPriceMinor);
+    }
   }
 
-  /** As the response to one of its payments shows it. */
+  /** The fields of a payment that the order's tenant may see. */
+  public record AppliedPayment(
+      String id,
+      String provider,
+      String providerRef,
+      long amountMinor,
+      String currency,
+      Instant paidAt) {
+
+    private static AppliedPayment of(Payment payment) {
+      return new AppliedPayment(
+          payment.id(),
+          payment.provider(),
+          payment.providerRef(),
+          payment.amountMinor(),
+          payment.currency(),
+          payment.appliedAt());
+    }
+
+    private JsonObject json() {
+      return JSON.createObjectBuilder()
+          .add("id", id)
+          .add("provider", provider)
+          .add("providerRef", providerRef)
+          .add("amountMinor", amountMinor)
+          .add("currency", currency)
+          .add("paidAt", paidAt.toString())
+          .build();
+    }
+  }
+
+  /** Returns the view for the response to one of the order's payments. */
   static OrderView paidBy(Payment payment, Order order, List<Payment> payments) {
     return of(order, order.lines(), payments, payment);
   }
 
-  /** Of an order whose lines and payments were read apart from it. */
+  public static OrderView of(Order order, List<Payment> payments) {
+    return of(order, order.lines(), payments);
+  }
+
+  /** Returns the view of an order whose lines were read separately. */
   static OrderView of(Order order, List<OrderLine> lines, List<Payment> payments) {
     return of(
         order, lines, payments, payments.isEmpty() ? null : payments.get(payments.size() - 1));
   }
 
   private static OrderView of(
-      Order order, List<OrderLine> itsLines, List<Payment> itsPayments, Payment shown) {
-    var payments = JSON.createArrayBuilder();
-    itsPayments.forEach(payment -> payments.add(paymentJson(payment)));
-    var lines = JSON.createArrayBuilder();
-    itsLines.forEach(line -> lines.add(line.json()));
-    JsonObjectBuilder json =
-        JSON.createObjectBuilder()
-            .add("id", order.id())
-            .add("status", order.status().name())
-            .add("currency", order.currency())
-            .add("totalMinor", order.totalMinor())
-            .add("lines", lines)
-            .add("payment", paymentOf(order, shown))
-            .add("createdAt", order.createdAt().toString())
-            .add("expiresAt", order.expiresAt().toString())
-            .add("reference", NullableText.of(order.reference()))
-            .add("metadata", order.metadata())
-            .add("adjustments", Adjustment.json(order.adjustments()))
-            .add("partialPayments", order.balance().takesParts())
-            .add("paidMinor", order.paidMinor())
-            .add("dueMinor", order.dueMinor())
-            .add("refundedMinor", order.balance().refundedMinor())
-            .add("disputedMinor", order.balance().disputedMinor())
-            .add("payments", payments)
-            .add("paymentProcessing", order.isPaymentProcessing());
-    if (order.isManualCapture()) {
-      json.add("capture", "manual").add("authorization", order.authorization());
-    }
-    order
-        .deadlines()
-        .dueAt()
-        .ifPresent(
-            due ->
-                json.add("dueAt", due.toString())
-                    .add("overdue", order.isOverdue(StoredInstant.now())));
+      Order order, List<OrderLine> lines, List<Payment> payments, Payment payment) {
+    Map<String, String> metadata = new LinkedHashMap<>();
+    order.metadata().forEach((key, value) -> metadata.put(key, ((JsonString) value).getString()));
     return new OrderView(
         order.id(),
         order.tenant(),
-        json.build(),
         String.valueOf(order.version()),
-        new ListCursor(order.createdAt(), order.id()));
+        order.status(),
+        order.currency(),
+        order.totalMinor(),
+        lines.stream().map(Line::of).toList(),
+        paymentOf(order, payment),
+        order.createdAt(),
+        order.expiresAt(),
+        order.reference(),
+        metadata,
+        order.adjustments(),
+        order.balance().takesParts(),
+        order.paidMinor(),
+        order.dueMinor(),
+        order.balance().refundedMinor(),
+        order.balance().disputedMinor(),
+        payments.stream().map(AppliedPayment::of).toList(),
+        order.isPaymentProcessing(),
+        order.isManualCapture(),
+        order.isManualCapture() ? order.authorization() : null,
+        order.deadlines().dueAt().orElse(null),
+        order.isOverdue(StoredInstant.now()));
   }
 
-  /** One that was found after an order that was not paid yet is of a later moment. */
-  static JsonValue paymentOf(Order order, Payment payment) {
+  /** Returns null for an unpaid order, also if a payment committed after the order was read. */
+  static AppliedPayment paymentOf(Order order, Payment payment) {
     return payment == null || order.status() != OrderStatus.PAID
-        ? JsonValue.NULL
-        : paymentJson(payment);
+        ? null
+        : AppliedPayment.of(payment);
   }
 
-  /** A payment as the API shows it. */
-  static JsonObject paymentJson(Payment payment) {
-    return JSON.createObjectBuilder()
-        .add("id", payment.id())
-        .add("provider", payment.provider())
-        .add("providerRef", payment.providerRef())
-        .add("amountMinor", payment.amountMinor())
-        .add("currency", payment.currency())
-        .add("paidAt", payment.appliedAt().toString())
-        .build();
+  public ListCursor cursor() {
+    return new ListCursor(createdAt, id);
+  }
+
+  public JsonObject json() {
+    JsonArrayBuilder linesJson = JSON.createArrayBuilder();
+    lines.forEach(line -> linesJson.add(line.json()));
+    JsonArrayBuilder paymentsJson = JSON.createArrayBuilder();
+    payments.forEach(each -> paymentsJson.add(each.json()));
+    JsonObjectBuilder json =
+        JSON.createObjectBuilder()
+            .add("id", id)
+            .add("status", status.name())
+            .add("currency", currency)
+            .add("totalMinor", totalMinor)
+            .add("lines", linesJson)
+            .add("payment", payment == null ? JsonValue.NULL : payment.json())
+            .add("createdAt", createdAt.toString())
+            .add("expiresAt", expiresAt.toString())
+            .add("reference", NullableText.of(reference))
+            .add("metadata", JSON.createObjectBuilder(metadata))
+            .add("adjustments", Adjustment.json(adjustments))
+            .add("partialPayments", partialPayments)
+            .add("paidMinor", paidMinor)
+            .add("dueMinor", dueMinor)
+            .add("refundedMinor", refundedMinor)
+            .add("disputedMinor", disputedMinor)
+            .add("payments", paymentsJson)
+            .add("paymentProcessing", paymentProcessing);
+    if (manualCapture) {
+      json.add("capture", "manual")
+          .add("authorization", authorization == null ? JsonValue.NULL : authorization.json());
+    }
+    if (dueAt != null) {
+      json.add("dueAt", dueAt.toString()).add("overdue", overdue);
+    }
+    return json.build();
   }
 }

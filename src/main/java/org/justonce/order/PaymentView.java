@@ -5,67 +5,119 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
+import java.time.Instant;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
+import org.justonce.order.value.Door;
 import org.justonce.order.value.ResolutionAction;
 
 /**
- * A payment as operators see it: applied, or unapplied with what has become of it.
+ * A payment as the admin API and the console show it. Reference, amount and currency are null if
+ * the provider's event was unreadable.
  *
- * @param json the representation
- * @param cursor the payment's place in the list
+ * @param providerRef the reference that the provider reported
+ * @param bookedRef the generated reference under which the payment is stored, because another
+ *     payment has the reported one; usually null
+ * @param reason why the payment was not applied on arrival; null if it was applied
+ * @param resolution null until an unapplied payment is resolved
+ * @param splitFrom the id of the payment of which this is a share; null for none
+ * @param rawEvent the event as received; null if it was not stored or not loaded
  */
-public record PaymentView(JsonObject json, ListCursor cursor) {
+public record PaymentView(
+    String id,
+    Payment.Status status,
+    String provider,
+    String providerRef,
+    String bookedRef,
+    Long amountMinor,
+    String currency,
+    String reason,
+    String claimedOrderId,
+    String orderId,
+    Door door,
+    Instant recordedAt,
+    Resolution resolution,
+    String splitFrom,
+    String rawEvent) {
 
-  /** Without the event that was received, which may be long. */
-  public static PaymentView of(Payment payment) {
-    return view(payment, json(payment));
-  }
+  /**
+   * How an unapplied payment was resolved.
+   *
+   * @param settledAs the id of the payment that now holds the money; null for none
+   */
+  public record Resolution(
+      ResolutionAction action, String by, Instant at, String note, String settledAs) {
 
-  /** With the event that was received, where the door keeps it. */
-  public static PaymentView withEvent(Payment payment) {
-    return view(payment, json(payment).add("rawEvent", NullableText.of(payment.rawEvent())));
-  }
-
-  private static PaymentView view(Payment payment, JsonObjectBuilder json) {
-    return new PaymentView(json.build(), new ListCursor(payment.recordedAt(), payment.id()));
-  }
-
-  private static JsonObjectBuilder json(Payment payment) {
-    JsonObjectBuilder json =
-        JSON.createObjectBuilder()
-            .add("id", payment.id())
-            .add("status", payment.status().name())
-            .add("provider", payment.provider())
-            .add("providerRef", NullableText.of(payment.reportedRef()))
-            .add("bookedRef", NullableText.of(payment.isShare() ? payment.providerRef() : null))
-            .add(
-                "amountMinor",
-                payment.amountMinor() == null
-                    ? JsonValue.NULL
-                    : JSON.createValue(payment.amountMinor()))
-            .add("currency", NullableText.of(payment.currency()))
-            .add("reason", NullableText.of(payment.reason()))
-            .add("claimedOrderId", NullableText.of(payment.claimedOrderId()))
-            .add("orderId", NullableText.of(payment.orderId()))
-            .add("door", payment.door().name())
-            .add("recordedAt", payment.recordedAt().toString())
-            .add(
-                "resolution",
-                payment.resolution().map(a -> resolution(payment, a)).orElse(JsonValue.NULL));
-    return payment.splitFrom() == null ? json : json.add("splitFrom", payment.splitFrom());
-  }
-
-  private static JsonValue resolution(Payment payment, ResolutionAction action) {
-    JsonObjectBuilder json =
-        JSON.createObjectBuilder()
-            .add("action", action.wireName())
-            .add("by", payment.resolvedBy())
-            .add("at", payment.resolvedAt().toString())
-            .add("note", payment.resolutionNote());
-    if (payment.settledAs() != null) {
-      json.add("settledAs", payment.settledAs().id());
+    private JsonObject json() {
+      JsonObjectBuilder json =
+          JSON.createObjectBuilder()
+              .add("action", action.wireName())
+              .add("by", by)
+              .add("at", at.toString())
+              .add("note", note);
+      return (settledAs == null ? json : json.add("settledAs", settledAs)).build();
     }
-    return json.build();
+  }
+
+  /** Returns the view without loading the raw event, which may be long. */
+  public static PaymentView of(Payment payment) {
+    return view(payment, null);
+  }
+
+  public static PaymentView withEvent(Payment payment) {
+    return view(payment, payment.rawEvent());
+  }
+
+  private static PaymentView view(Payment payment, String rawEvent) {
+    return new PaymentView(
+        payment.id(),
+        payment.status(),
+        payment.provider(),
+        payment.reportedRef(),
+        payment.isShare() ? payment.providerRef() : null,
+        payment.amountMinor(),
+        payment.currency(),
+        payment.reason(),
+        payment.claimedOrderId(),
+        payment.orderId(),
+        payment.door(),
+        payment.recordedAt(),
+        payment.resolution().map(action -> resolutionOf(payment, action)).orElse(null),
+        payment.splitFrom(),
+        rawEvent);
+  }
+
+  private static Resolution resolutionOf(Payment payment, ResolutionAction action) {
+    String settledAs = payment.settledAs() == null ? null : payment.settledAs().id();
+    return new Resolution(
+        action, payment.resolvedBy(), payment.resolvedAt(), payment.resolutionNote(), settledAs);
+  }
+
+  public ListCursor cursor() {
+    return new ListCursor(recordedAt, id);
+  }
+
+  public JsonObject jsonWithEvent() {
+    return JSON.createObjectBuilder(json()).add("rawEvent", NullableText.of(rawEvent)).build();
+  }
+
+  public JsonObject json() {
+    JsonObjectBuilder json =
+        JSON.createObjectBuilder()
+            .add("id", id)
+            .add("status", status.name())
+            .add("provider", provider)
+            .add("providerRef", NullableText.of(providerRef))
+            .add("bookedRef", NullableText.of(bookedRef))
+            .add(
+                "amountMinor", amountMinor == null ? JsonValue.NULL : JSON.createValue(amountMinor))
+            .add("currency", NullableText.of(currency))
+            .add("reason", NullableText.of(reason))
+            .add("claimedOrderId", NullableText.of(claimedOrderId))
+            .add("orderId", NullableText.of(orderId))
+            .add("door", door.name())
+            .add("recordedAt", recordedAt.toString())
+            .add("resolution", resolution == null ? JsonValue.NULL : resolution.json());
+    return (splitFrom == null ? json : json.add("splitFrom", splitFrom)).build();
   }
 }

@@ -2,10 +2,6 @@ package org.justonce.order;
 
 import static org.justonce.platform.SharedJson.JSON;
 
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -21,8 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.justonce.application.json.Nfc;
-import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.ListCursor;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
@@ -34,8 +28,10 @@ import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.RefundPart;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.RefundView;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ReportedRefund;
+import org.justonce.order.value.ReturnLines;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -145,7 +141,9 @@ public class Refund {
     this.currency = currency;
     this.reason = command.reason();
     this.returnLines =
-        !isFirst || command.returnLines().isEmpty() ? null : json(command.returnLines()).toString();
+        !isFirst || command.returnLines().isEmpty()
+            ? null
+            : ReturnLines.json(command.returnLines()).toString();
     this.backRef = part.made().map(ReportedRefund::refundRef).orElse(null);
     this.status =
         part.made()
@@ -160,14 +158,6 @@ public class Refund {
 
   boolean isPartOf(Refund first) {
     return first.id.equals(partOf);
-  }
-
-  private static JsonArray json(List<PlaceOrder.Line> lines) {
-    JsonArrayBuilder array = JSON.createArrayBuilder();
-    for (PlaceOrder.Line line : lines) {
-      array.add(JSON.createObjectBuilder().add("sku", line.sku()).add("quantity", line.quantity()));
-    }
-    return array.build();
   }
 
   /** Whether the command has the reference of this one. */
@@ -185,18 +175,16 @@ public class Refund {
   /** How many pieces of each sku came back. */
   Map<String, Integer> returned() {
     Map<String, Integer> pieces = new TreeMap<>();
-    for (JsonObject line : lines().getValuesAs(JsonObject.class)) {
-      pieces.put(line.getString("sku"), line.getInt("quantity"));
-    }
+    lines().forEach(line -> pieces.put(line.sku(), line.quantity()));
     return pieces;
   }
 
-  private JsonArray lines() {
+  private List<PlaceOrder.Line> lines() {
     if (returnLines == null) {
-      return JsonArray.EMPTY_JSON_ARRAY;
+      return List.of();
     }
     try (JsonReader reader = JSON.createReader(new StringReader(returnLines))) {
-      return reader.readArray();
+      return ReturnLines.read(reader.readArray());
     }
   }
 
@@ -354,40 +342,26 @@ public class Refund {
     return amountMinor;
   }
 
-  /** Its place in a list. */
-  public ListCursor cursor() {
-    return new ListCursor(askedAt, id);
-  }
-
-  /** With the operators who have dealt with it, which is not for tenants. */
-  public JsonObject forOperators() {
-    return JSON.createObjectBuilder(json())
-        .add("askedBy", NullableText.of(askedBy))
-        .add("endedBy", NullableText.of(endedBy))
-        .add("note", NullableText.of(endNote))
-        .build();
-  }
-
-  /** As the API shows it. */
-  public JsonObject json() {
-    JsonObjectBuilder json = JSON.createObjectBuilder().add("id", id);
-    if (orderId != null) {
-      json.add("orderId", orderId);
-    }
-    return json.add("status", status.name())
-        .add("amountMinor", amountMinor)
-        .add("currency", currency)
-        .add("reason", NullableText.of(reason))
-        .add("reference", NullableText.of(reference.equals(id) ? null : reference))
-        .add("returnLines", lines())
-        .add("provider", provider)
-        .add("providerRef", providerRef)
-        .add("refundRef", NullableText.of(backRef))
-        .add("failure", NullableText.of(failure))
-        .add("partOf", NullableText.of(partOf))
-        .add("needsOperator", needsOperator())
-        .add("askedAt", askedAt.toString())
-        .add("endedAt", NullableText.of(endedAt == null ? null : endedAt.toString()))
-        .build();
+  public RefundView view() {
+    return new RefundView(
+        id,
+        orderId,
+        status,
+        amountMinor,
+        currency,
+        reason,
+        reference.equals(id) ? null : reference,
+        lines(),
+        provider,
+        providerRef,
+        backRef,
+        failure,
+        partOf,
+        needsOperator(),
+        askedAt,
+        endedAt,
+        askedBy,
+        endedBy,
+        endNote);
   }
 }

@@ -26,6 +26,7 @@ import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.ProviderWorkDue;
 import org.justonce.order.value.RefundPart;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.RefundView;
 import org.justonce.order.value.Refundable;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ReportedRefund;
@@ -279,8 +280,9 @@ public class RefundService {
    *
    * @param status null for any
    */
-  public List<Refund> list(TenantScope tenant, RefundStatus status, TimeSlice slice, int limit) {
+  public List<RefundView> list(
+      TenantScope tenant, RefundStatus status, TimeSlice slice, int limit) {
     database.connect();
-    return refunds.page(tenant, status, slice, limit);
+    return refunds.page(tenant, status, slice, limit).stream().map(Refund::view).toList();
   }
 }

@@ -2,7 +2,6 @@ package org.justonce.productfiles;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ public class ProductExport {
     List<ProductView> page = page(null);
     while (!page.isEmpty()) {
       for (ProductView product : page) {
-        file.write(row(product.json()));
+        file.write(row(product));
       }
       page = page(page.get(page.size() - 1).sku());
     }
@@ -67,19 +66,19 @@ public class ProductExport {
     return products.list(new ProductFilter(null, null), after, PAGE);
   }
 
-  private static List<Object> row(JsonObject product) {
-    String currency = product.getString("currency");
+  private static List<Object> row(ProductView product) {
+    String currency = product.currency();
     return Arrays.asList(
-        product.getString("sku"),
-        product.isNull("name") ? null : product.getString("name"),
-        price(product.getJsonNumber("priceMinor").longValue(), currency),
+        product.sku(),
+        product.name(),
+        price(product.priceMinor(), currency),
         currency,
         null,
-        product.getBoolean("withdrawn") ? "yes" : "no",
-        product.getJsonNumber("available").longValue(),
-        product.getJsonNumber("reserved").longValue(),
-        product.getJsonNumber("sold").longValue(),
-        product.getBoolean("trackStock") ? "yes" : "no");
+        product.withdrawn() ? "yes" : "no",
+        product.stock().available(),
+        product.stock().reserved(),
+        product.stock().sold(),
+        product.trackStock() ? "yes" : "no");
   }
 
   private static BigDecimal price(long minor, String currency) {

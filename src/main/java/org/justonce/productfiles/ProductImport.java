@@ -96,9 +96,17 @@ public class ProductImport {
             .add("startedAt", startedAt.toString())
             .add("rowsRead", rowsRead)
             .add("rowsApplied", rowsApplied);
-    try (JsonReader reader = JSON.createReader(new StringReader(report))) {
-      reader.readObject().forEach(json::add);
-    }
+    parseReport().forEach(json::add);
     return json.build();
+  }
+
+  public ImportView view() {
+    return ImportView.of(rowsRead, rowsApplied, parseReport());
+  }
+
+  private JsonObject parseReport() {
+    try (JsonReader reader = JSON.createReader(new StringReader(report))) {
+      return reader.readObject();
+    }
   }
 }

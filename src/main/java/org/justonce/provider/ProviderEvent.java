@@ -66,4 +66,40 @@ public class ProviderEvent {
   public ListCursor cursor() {
     return new ListCursor(receivedAt, id);
   }
+
+  public String id() {
+    return id;
+  }
+
+  public String provider() {
+    return provider;
+  }
+
+  public String deliveryId() {
+    return deliveryId;
+  }
+
+  public String reason() {
+    return reason;
+  }
+
+  public String type() {
+    return type;
+  }
+
+  public String body() {
+    return body;
+  }
+
+  public int times() {
+    return times;
+  }
+
+  public Instant receivedAt() {
+    return receivedAt;
+  }
+
+  public Instant repeatedAt() {
+    return repeatedAt;
+  }
 }

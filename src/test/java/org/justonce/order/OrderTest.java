@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import jakarta.json.JsonValue;
 import java.lang.reflect.Field;
 import java.time.Instant;
 import java.util.List;
@@ -56,7 +55,7 @@ class OrderTest {
   /** The payment was read after the order, and has been applied in between. */
   @Test
   void anOrderThatWasReadBeforeItsPaymentIsShownWithout() {
-    assertThat(OrderView.paymentOf(order(), new Payment())).isEqualTo(JsonValue.NULL);
+    assertThat(OrderView.paymentOf(order(), new Payment())).isNull();
   }
 
   @Test

@@ -84,7 +84,7 @@ class RefundServiceTest {
   }
 
   private JsonObject stored(RefundRequest refund) {
-    return shop.refunds.find(refund.id()).orElseThrow().json();
+    return shop.refunds.find(refund.id()).orElseThrow().view().json();
   }
 
   private int refunded() {

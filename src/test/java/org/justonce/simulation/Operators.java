@@ -85,7 +85,7 @@ final class Operators {
 
   private void noteRefunds(ApiClient who, List<Refund> refunds) {
     for (Refund refund : refunds) {
-      JsonObject json = refund.json();
+      JsonObject json = refund.view().json();
       String sum = json.getString("orderId", json.getString("providerRef"));
       fourEyes.decidedAlone(who, "out of " + sum, refund.amountMinor(), json.getString("id"));
     }
@@ -151,10 +151,7 @@ final class Operators {
               .forEach(
                   refund ->
                       fourEyes.decidedAlone(
-                          who,
-                          outOf(payment),
-                          refund.amountMinor(),
-                          refund.json().getString("id")));
+                          who, outOf(payment), refund.amountMinor(), refund.view().id()));
       case 2, 3 -> {
         ResolutionAction action =
             world.oneIn(2) ? ResolutionAction.REFUND : ResolutionAction.DISMISS;

@@ -18,11 +18,11 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
-import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.RefundResource;
 import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.RefundView;
 import org.justonce.platform.KeyHeader;
 import org.justonce.security.Roles;
 
@@ -53,7 +53,8 @@ public class AdminOrderRefundResource {
         .refund(orderId, command)
         .map(
             result ->
-                RefundResource.toResponse(result, Response.Status.CREATED, Refund::forOperators),
+                RefundResource.toResponse(
+                    result, Response.Status.CREATED, RefundView::forOperators),
             AdminApprovalResource::accepted);
   }
 
@@ -62,6 +63,6 @@ public class AdminOrderRefundResource {
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(@PathParam("id") String orderId) {
     return RefundResource.listOf(
-        refunds.ofOrder(TenantScope.ALL, orderId), orderId, Refund::forOperators);
+        refunds.ofOrder(TenantScope.ALL, orderId), orderId, RefundView::forOperators);
   }
 }

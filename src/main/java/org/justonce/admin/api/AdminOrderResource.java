@@ -45,6 +45,7 @@ import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.platform.Identifiers;
+import org.justonce.provider.checkout.PaymentAttemptView;
 import org.justonce.provider.checkout.PaymentAttempts;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
@@ -112,7 +113,8 @@ public class AdminOrderResource {
         .orElseGet(() -> Refusals.orderNotFound(id));
   }
 
-  private static JsonObject json(List<JsonObject> items) {
+  private static JsonObject json(List<PaymentAttemptView> attempts) {
+    List<JsonObject> items = attempts.stream().map(PaymentAttemptView::json).toList();
     return JSON.createObjectBuilder().add("items", JSON.createArrayBuilder(items)).build();
   }
 

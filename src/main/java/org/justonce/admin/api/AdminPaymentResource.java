@@ -28,12 +28,12 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
-import org.justonce.order.Refund;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.api.RefundResource;
 import org.justonce.order.api.Refusals;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.Decision;
+import org.justonce.order.value.RefundView;
 import org.justonce.platform.Problem;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
@@ -74,7 +74,7 @@ public class AdminPaymentResource {
   public Response read(@PathParam("id") String id) {
     return payments
         .find(id)
-        .map(payment -> Response.ok(payment.json()).build())
+        .map(payment -> Response.ok(payment.jsonWithEvent()).build())
         .orElseGet(() -> Refusals.paymentNotFound(id));
   }
 
@@ -121,7 +121,8 @@ public class AdminPaymentResource {
         .refundUnapplied(id, decision)
         .map(
             result ->
-                RefundResource.toResponse(result, Response.Status.CREATED, Refund::forOperators),
+                RefundResource.toResponse(
+                    result, Response.Status.CREATED, RefundView::forOperators),
             AdminApprovalResource::accepted);
   }
 }

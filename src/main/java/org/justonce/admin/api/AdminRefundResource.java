@@ -23,11 +23,11 @@ import org.justonce.application.paging.ListParameters;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Owned;
-import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
 import org.justonce.order.api.RefundResource;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.RefundView;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
@@ -54,14 +54,14 @@ public class AdminRefundResource {
       @QueryParam("after") String after) {
     ListParameters<RefundStatus> page =
         ListParameters.read(RefundStatus.class, status, limit, after);
-    List<Refund> found =
+    List<RefundView> found =
         refunds.list(
             CurrentCaller.scope(),
             page.status(),
             TimeSlice.oldestFirst(page.after()),
             page.limit() + 1);
     return ListAnswer.of(
-        uri, found, page.limit(), Refund::forOperators, last -> last.cursor().encode());
+        uri, found, page.limit(), RefundView::forOperators, last -> last.cursor().encode());
   }
 
   /** 200 with the refund, also when it had ended so before; 202, 404, 409, 422, 502, 504. */
@@ -76,7 +76,8 @@ public class AdminRefundResource {
     return money
         .endRefund(id, command.isDone(), command.refundRef(), decision)
         .map(
-            result -> RefundResource.toResponse(result, Response.Status.OK, Refund::forOperators),
+            result ->
+                RefundResource.toResponse(result, Response.Status.OK, RefundView::forOperators),
             AdminApprovalResource::accepted);
   }
 }

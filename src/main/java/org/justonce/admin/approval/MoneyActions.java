@@ -4,7 +4,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonValue;
 import java.util.Objects;
-import java.util.Optional;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.application.TenantScope;
@@ -88,8 +87,8 @@ class MoneyActions {
       case CANCEL_ORDER -> cancelling(subject, decision);
       case CAPTURE ->
           capturing(subject, CapturePayment.read(new RequestDocument(request.details())), decision);
-      case MARK_REFUND_DONE -> ending(subject, true, request.refundRef(), decision);
-      case MARK_REFUND_FAILED -> ending(subject, false, request.refundRef(), decision);
+      case MARK_REFUND_DONE -> ending(subject, true, request.input().refundRef(), decision);
+      case MARK_REFUND_FAILED -> ending(subject, false, request.input().refundRef(), decision);
     };
   }
 
@@ -173,10 +172,7 @@ class MoneyActions {
   }
 
   String nameAtProvider(String refundId) {
-    return refunds
-        .find(refundId)
-        .flatMap(refund -> Optional.ofNullable(refund.json().getString("refundRef", null)))
-        .orElse(null);
+    return refunds.find(refundId).map(refund -> refund.view().refundRef()).orElse(null);
   }
 
   static RefundResult conflict(String detail) {

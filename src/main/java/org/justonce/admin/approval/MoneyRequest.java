@@ -2,7 +2,9 @@ package org.justonce.admin.approval;
 
 import static org.justonce.platform.SharedJson.JSON;
 
+import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -17,7 +19,9 @@ import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentShare;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.ResolutionAction;
+import org.justonce.order.value.ReturnLines;
 import org.justonce.platform.Identifiers;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditedMoney.Outcome;
@@ -66,15 +70,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
   }
 
   static MoneyRequest of(String orderId, AskRefund command) {
-    JsonArrayBuilder lines = JSON.createArrayBuilder();
-    command
-        .returnLines()
-        .forEach(
-            line ->
-                lines.add(
-                    JSON.createObjectBuilder()
-                        .add("sku", line.sku())
-                        .add("quantity", line.quantity())));
+
     return new MoneyRequest(
         Kind.REFUND,
         orderId,
@@ -82,7 +78,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
             .add("amountMinor", command.amountMinor())
             .add("reference", NullableText.of(command.reference()))
             .add("paymentId", NullableText.of(command.paymentId()))
-            .add("returnLines", lines)
+            .add("returnLines", ReturnLines.json(command.returnLines()))
             .add(KEY, NullableText.of(command.reference() == null ? command.key() : null))
             .build(),
         command.reason());
@@ -151,9 +147,27 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
         decision.note());
   }
 
-  /** Null for none. */
-  String refundRef() {
-    return details.getString("refundRef", null);
+  /** The fields that the operator entered; null or empty where the kind of request has none. */
+  public record Input(
+      Long amountMinor,
+      String provider,
+      String providerRef,
+      String refundRef,
+      boolean acceptDifference,
+      List<PlaceOrder.Line> returnLines,
+      List<PaymentShare> shares) {}
+
+  public Input input() {
+    return new Input(
+        details.get("amountMinor") instanceof JsonNumber amount ? amount.longValueExact() : null,
+        details.getString("provider", null),
+        details.getString("providerRef", null),
+        details.getString("refundRef", null),
+        details.getBoolean("acceptDifference", false),
+        details.get("returnLines") instanceof JsonArray lines ? ReturnLines.read(lines) : List.of(),
+        kind == Kind.SPLIT_PAYMENT
+            ? PaymentShare.readAll(new RequestDocument(details))
+            : List.of());
   }
 
   /** What the audit log says when it is carried out. */

@@ -3,6 +3,8 @@ package org.justonce.application.json;
 import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonValue;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /** A text of an answer that may be absent: its member is there, and null. */
@@ -18,5 +20,10 @@ public final class NullableText {
   /** The text, or JSON's null. */
   public static JsonValue of(Optional<String> text) {
     return of(text.orElse(null));
+  }
+
+  /** The time in RFC 3339, or JSON's null. */
+  public static JsonValue of(Instant time) {
+    return of(Objects.toString(time, null));
   }
 }

@@ -4,8 +4,6 @@ import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +12,7 @@ import java.util.function.Supplier;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
+import org.justonce.admin.approval.MoneyRequest;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
@@ -21,6 +20,7 @@ import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
 import org.justonce.order.query.OrderQueries;
+import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 
@@ -37,7 +37,7 @@ public class ApprovalPage {
 
   private String id;
   private Approval found;
-  private JsonObject order;
+  private OrderView order;
   private String reason;
 
   /** For a form whose command has to wait. */
@@ -55,12 +55,11 @@ public class ApprovalPage {
         Optional.ofNullable(found)
             .map(one -> one.stake().orderId())
             .flatMap(orderId -> orders.find(TenantScope.ALL, orderId))
-            .map(OrderView::json)
             .orElse(null);
   }
 
   /** Null when the request names none. */
-  public JsonObject getOrder() {
+  public OrderView getOrder() {
     return order;
   }
 
@@ -90,45 +89,27 @@ public class ApprovalPage {
   }
 
   /** The refunds of its order that have not ended, and so are in no sum yet. */
-  public List<JsonObject> getPendingRefunds() {
+  public List<RefundView> getPendingRefunds() {
     return !isWaiting() || order == null
         ? List.of()
-        : refunds.ofOrder(TenantScope.ALL, order.getString("id")).orElse(List.of()).stream()
+        : refunds.ofOrder(TenantScope.ALL, order.id()).orElse(List.of()).stream()
             .filter(Refund::isPending)
-            .map(Refund::forOperators)
-            .filter(refund -> !refund.getString("id").equals(found.request().subject()))
+            .map(Refund::view)
+            .filter(refund -> !refund.id().equals(found.request().subject()))
             .toList();
   }
 
-  /** A text of the request; a dash when it has none. */
-  public String detail(String member) {
-    return ConsolePage.show(found.request().details(), member);
+  /** Returns the fields that the requester entered; null if the request does not exist. */
+  public MoneyRequest.Input getInput() {
+    return found == null ? null : found.request().input();
   }
 
   /** The units that are to return to the stock; a dash for none. */
   public String getReturned() {
-    return found
-        .request()
-        .details()
-        .getOrDefault("returnLines", JsonValue.EMPTY_JSON_ARRAY)
-        .asJsonArray()
-        .getValuesAs(JsonObject.class)
-        .stream()
-        .map(line -> line.getInt("quantity") + " × " + line.getString("sku"))
+    return getInput().returnLines().stream()
+        .map(line -> line.quantity() + " × " + line.sku())
         .reduce((some, more) -> some + ", " + more)
         .orElse("–");
-  }
-
-  /** The shares of a split; none for other requests. */
-  public List<JsonObject> getShares() {
-    return found == null
-        ? List.of()
-        : found
-            .request()
-            .details()
-            .getOrDefault("shares", JsonValue.EMPTY_JSON_ARRAY)
-            .asJsonArray()
-            .getValuesAs(JsonObject.class);
   }
 
   public String approve() {

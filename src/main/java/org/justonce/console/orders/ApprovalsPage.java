@@ -3,7 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -78,8 +77,8 @@ public class ApprovalsPage extends ListPage<Approval> {
             .toList();
   }
 
-  /** Those that wait, of a payment or refund as the API shows it; none for null. */
-  public List<Approval> of(JsonObject subject) {
-    return subject == null ? List.of() : store.waitingFor(subject.getString("id"));
+  /** Returns the waiting requests about a payment or refund; EL passes null as an empty id. */
+  public List<Approval> of(String subjectId) {
+    return subjectId == null || subjectId.isEmpty() ? List.of() : store.waitingFor(subjectId);
   }
 }

@@ -2,10 +2,10 @@ package org.justonce.console.orders;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.inquiry.OrderList;
+import org.justonce.order.PaymentView;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.StoredText;
 
@@ -38,10 +38,10 @@ public class Candidates {
    * @param payment one with readable data
    * @param proposed the id of an order; null for none
    */
-  List<Candidate> of(JsonObject payment, String proposed) {
-    long amount = payment.getJsonNumber("amountMinor").longValueExact();
-    String currency = payment.getString("currency");
-    List<OrderList.Row> named = named(payment.getString("claimedOrderId", null));
+  List<Candidate> of(PaymentView payment, String proposed) {
+    long amount = payment.amountMinor();
+    String currency = payment.currency();
+    List<OrderList.Row> named = named(payment.claimedOrderId());
     return Stream.of(named(proposed), named, orders.waitingFor(amount, currency, MOST))
         .flatMap(List::stream)
         .distinct()

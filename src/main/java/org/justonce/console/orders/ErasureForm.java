@@ -6,6 +6,7 @@ import jakarta.inject.Named;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.order.MetadataErasure;
+import org.justonce.order.Payment;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
@@ -23,7 +24,7 @@ public class ErasureForm {
     if (order.getOrder() == null || !ConsolePage.isReason(order.getReason(), MAX_REASON)) {
       return null;
     }
-    String id = order.getOrder().getString("id");
+    String id = order.getOrder().id();
     audit.noting(
         AuditAction.METADATA_ERASED,
         id,
@@ -32,8 +33,7 @@ public class ErasureForm {
         isThere -> isThere);
     ConsolePage.done("The personal data is erased.");
     if (order.getPayments().stream()
-        .anyMatch(
-            one -> one.isNull("providerRef") && one.getString("status").equals("UNAPPLIED"))) {
+        .anyMatch(one -> one.providerRef() == null && one.status() == Payment.Status.UNAPPLIED)) {
       ConsolePage.warn(
           "The event of an unreadable payment is kept as evidence. Resolve that payment, then erase again.");
     }

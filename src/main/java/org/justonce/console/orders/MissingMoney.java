@@ -4,7 +4,6 @@ import jakarta.ejb.EJB;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +22,7 @@ import org.justonce.inquiry.Span;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.messaging.OutboxRelay;
 import org.justonce.order.Payment;
+import org.justonce.order.PaymentView;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
@@ -67,28 +67,26 @@ public class MissingMoney {
 
   private Stream<Clue> unapplied() {
     return order.getPayments().stream()
-        .filter(payment -> payment.getString("status").equals(Payment.Status.UNAPPLIED.name()))
+        .filter(payment -> payment.status() == Payment.Status.UNAPPLIED)
         .map(
             payment ->
                 new Clue(
                     "%s arrived for this order, but was not applied: %s."
                         .formatted(
-                            payment.isNull("amountMinor")
+                            payment.amountMinor() == null
                                 ? "A payment"
-                                : new Amounts().of(payment, "amountMinor"),
+                                : Amounts.written(payment.amountMinor(), payment.currency()),
                             why(payment)),
                     "Open the payment",
-                    Address.of("payment", "id", payment.getString("id"))));
+                    Address.of("payment", "id", payment.id())));
   }
 
-  private String why(JsonObject payment) {
-    String reason = payment.getString("reason");
+  private String why(PaymentView payment) {
+    String reason = payment.reason();
     if (reason.equals("amount-mismatch")
         && order.isWaiting()
-        && payment.getString("currency").equals(order.currencyOfOrder())) {
-      long more =
-          payment.getJsonNumber("amountMinor").longValueExact()
-              - order.getOrder().getJsonNumber("dueMinor").longValueExact();
+        && payment.currency().equals(order.currencyOfOrder())) {
+      long more = payment.amountMinor() - order.getOrder().dueMinor();
       return more == 0
           ? "another amount was due then"
           : "it is %s %s than is due"
@@ -101,7 +99,7 @@ public class MissingMoney {
 
   /** Unapplied payments that name the shop's number in place of the order's id. */
   private Stream<Clue> byNumber() {
-    String number = order.getOrder().getString("reference", null);
+    String number = order.getOrder().reference();
     if (number == null) {
       return Stream.empty();
     }
@@ -164,12 +162,10 @@ public class MissingMoney {
 
   /** Money for an order that there is not; what names another order is probably that one's. */
   private Stream<Clue> sameAmount() {
-    long due = order.getOrder().getJsonNumber("dueMinor").longValueExact();
+    long due = order.getOrder().dueMinor();
     return payments.unapplied(due, order.currencyOfOrder(), new Span(placed(), null), MOST).stream()
         .filter(payment -> !order.getId().equals(payment.order()))
-        .filter(
-            payment ->
-                !Objects.equals(payment.order(), order.getOrder().getString("reference", null)))
+        .filter(payment -> !Objects.equals(payment.order(), order.getOrder().reference()))
         .map(
             payment ->
                 check(
@@ -203,6 +199,6 @@ public class MissingMoney {
   }
 
   private Instant placed() {
-    return Instant.parse(order.getOrder().getString("createdAt"));
+    return order.getOrder().createdAt();
   }
 }

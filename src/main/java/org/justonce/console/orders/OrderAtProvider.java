@@ -3,7 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -11,6 +10,8 @@ import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.inquiry.DisputeList;
+import org.justonce.order.OrderView;
+import org.justonce.order.PaymentView;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.OperatorInquiries;
@@ -41,13 +42,13 @@ public class OrderAtProvider {
 
   /** What stands beside its status. */
   public List<String> getBadges() {
-    JsonObject shown = order.getOrder();
+    OrderView shown = order.getOrder();
     return shown == null
         ? List.of()
         : new Labels()
             .badges(
-                shown.getJsonNumber("paidMinor").longValue(),
-                shown.getJsonNumber("refundedMinor").longValue(),
+                shown.paidMinor(),
+                shown.refundedMinor(),
                 getDisputes().stream()
                     .filter(one -> one.state() != DisputeList.State.WON)
                     .mapToLong(DisputeList.Row::amountMinor)
@@ -57,8 +58,8 @@ public class OrderAtProvider {
   /** Whether it has an attempt or a payment at a provider with lookups. */
   public boolean isAskable() {
     return Stream.concat(
-            attempts.getItems().stream().map(PaymentAttemptsPart.Attempt::provider),
-            order.getPayments().stream().map(payment -> payment.getString("provider")))
+            attempts.getItems().stream().map(attempt -> attempt.view().provider()),
+            order.getPayments().stream().map(PaymentView::provider))
         .distinct()
         .flatMap(name -> providers.find(name).stream())
         .anyMatch(PaymentProvider::canBeAsked);
@@ -78,6 +79,6 @@ public class OrderAtProvider {
   }
 
   private String id() {
-    return order.getOrder().getString("id");
+    return order.getOrder().id();
   }
 }

@@ -3,7 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +70,7 @@ public class OrderPage {
     if (found.isPresent()) {
       if (!ConsolePage.isPostback()) {
         currency = currencyOfOrder();
-        amount = Amounts.writtenNumber(getOrder().get("dueMinor"), currency);
+        amount = Amounts.writtenNumber(getOrder().dueMinor(), currency);
       }
       payments = ledger.ofOrder(id, LIMIT + 1);
       history =
@@ -86,8 +85,8 @@ public class OrderPage {
   }
 
   /** Null when there is none. */
-  public JsonObject getOrder() {
-    return found.map(OrderView::json).orElse(null);
+  public OrderView getOrder() {
+    return found.orElse(null);
   }
 
   public String getTenant() {
@@ -120,12 +119,12 @@ public class OrderPage {
 
   /** Of all its amounts; null when there is no order. */
   String currencyOfOrder() {
-    return found.map(one -> one.json().getString("currency")).orElse(null);
+    return found.map(OrderView::currency).orElse(null);
   }
 
   /** The first that came, settling it or claiming it. */
-  public List<JsonObject> getPayments() {
-    return payments.stream().limit(LIMIT).map(PaymentView::json).toList();
+  public List<PaymentView> getPayments() {
+    return payments.stream().limit(LIMIT).toList();
   }
 
   public boolean isMorePayments() {
@@ -142,12 +141,12 @@ public class OrderPage {
     List<Timeline.Entry> entries = entries().stream().map(Timeline::entry).toList();
     return entries.isEmpty()
         ? entries
-        : Timeline.page(entries, LIMIT, approvals.ofOrder(getOrder().getString("id")));
+        : Timeline.page(entries, LIMIT, approvals.ofOrder(getOrder().id()));
   }
 
-  /** This page of the history, as the API shows it. */
-  List<JsonObject> entries() {
-    return history.stream().map(HistoryView::json).toList();
+  /** This page of the history. */
+  List<HistoryView> entries() {
+    return history;
   }
 
   /** The names that payments usually come by. */
@@ -167,12 +166,7 @@ public class OrderPage {
   }
 
   private boolean is(OrderStatus status) {
-    return found.filter(one -> one.json().getString("status").equals(status.name())).isPresent();
-  }
-
-  /** A member as people read it; a dash when there is none. */
-  public String show(JsonObject of, String member) {
-    return ConsolePage.show(of, member);
+    return found.filter(one -> one.status() == status).isPresent();
   }
 
   /**
@@ -210,11 +204,14 @@ public class OrderPage {
 
   /** What a payment has made of its order. */
   static String paid(OrderView order) {
-    JsonObject json = order.json();
-    return json.getJsonNumber("dueMinor").longValueExact() == 0
+    return paid(order.dueMinor(), order.currency());
+  }
+
+  static String paid(long dueMinor, String currency) {
+    return dueMinor == 0
         ? "The order is paid."
         : "Partial payment recorded. %s is still due."
-            .formatted(Amounts.written(json.get("dueMinor"), json.getString("currency")));
+            .formatted(Amounts.written(dueMinor, currency));
   }
 
   private FormMembers members() {

@@ -3,18 +3,18 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.console.page.Amounts;
 import org.justonce.inquiry.OrderList;
+import org.justonce.order.OrderView;
 import org.justonce.order.search.MetadataIndex;
+import org.justonce.order.value.Adjustment;
 
 /**
  * The part of an order's page that shows its items and sums, its metadata, and its customer's other
@@ -51,27 +51,23 @@ public class OrderSummary {
   /** None before the order is read. */
   public List<Item> getItems() {
     if (items == null && page.getOrder() != null) {
-      List<JsonObject> lines = page.getOrder().getJsonArray("lines").getValuesAs(JsonObject.class);
+      List<OrderView.Line> lines = page.getOrder().lines();
       Map<String, Product> named =
-          products.named(
-              lines.stream()
-                  .filter(line -> line.containsKey("sku"))
-                  .map(line -> line.getString("sku"))
-                  .toList());
+          products.named(lines.stream().map(OrderView.Line::sku).filter(Objects::nonNull).toList());
       items = lines.stream().map(line -> item(line, named, page.currencyOfOrder())).toList();
     }
     return items == null ? List.of() : items;
   }
 
-  private static Item item(JsonObject line, Map<String, Product> products, String currency) {
-    String sku = line.getString("sku", null);
+  private static Item item(OrderView.Line line, Map<String, Product> products, String currency) {
+    String sku = line.sku();
     String name =
         Optional.ofNullable(sku)
             .map(products::get)
             .map(Product::name)
-            .orElse(line.getString("name", sku));
-    long price = line.getJsonNumber("unitPriceMinor").longValueExact();
-    int quantity = line.getInt("quantity");
+            .orElse(sku == null ? line.name() : sku);
+    long price = line.unitPriceMinor();
+    int quantity = line.quantity();
     return new Item(
         name,
         sku,
@@ -85,23 +81,23 @@ public class OrderSummary {
   }
 
   /** Of an order as the API shows it. Sums that say nothing are left out. */
-  static List<Sum> sums(JsonObject order) {
-    String currency = order.getString("currency");
-    ToLongFunction<String> minor = field -> order.getJsonNumber(field).longValueExact();
+  static List<Sum> sums(OrderView order) {
+    String currency = order.currency();
+
     List<Sum> sums = new ArrayList<>();
-    long subtotal = minor.applyAsLong("totalMinor");
-    for (JsonObject adjustment : order.getJsonArray("adjustments").getValuesAs(JsonObject.class)) {
-      long amount = adjustment.getJsonNumber("amountMinor").longValueExact();
+    long subtotal = order.totalMinor();
+    for (Adjustment adjustment : order.adjustments()) {
+      long amount = adjustment.amountMinor();
       subtotal -= amount;
-      sums.add(new Sum(adjustment.getString("label"), Amounts.written(amount, currency), false));
+      sums.add(new Sum(adjustment.label(), Amounts.written(amount, currency), false));
     }
     if (!sums.isEmpty()) {
       sums.add(0, new Sum("Subtotal", Amounts.written(subtotal, currency), false));
     }
-    long paid = minor.applyAsLong("paidMinor");
-    long refunded = minor.applyAsLong("refundedMinor");
-    long disputed = minor.applyAsLong("disputedMinor");
-    sums.add(new Sum("Total", Amounts.written(minor.applyAsLong("totalMinor"), currency), true));
+    long paid = order.paidMinor();
+    long refunded = order.refundedMinor();
+    long disputed = order.disputedMinor();
+    sums.add(new Sum("Total", Amounts.written(order.totalMinor(), currency), true));
     sums.add(new Sum("Paid", Amounts.written(paid, currency), false));
     if (refunded > 0) {
       sums.add(new Sum("Refunded", Amounts.written(-refunded, currency), false));
@@ -112,20 +108,20 @@ public class OrderSummary {
     sums.add(
         refunded + disputed > 0
             ? new Sum("Net", Amounts.written(paid - refunded - disputed, currency), true)
-            : new Sum("Due", Amounts.written(minor.applyAsLong("dueMinor"), currency), true));
+            : new Sum("Due", Amounts.written(order.dueMinor(), currency), true));
     return sums;
   }
 
   public List<Field> getMetadata() {
-    JsonObject metadata = metadata();
-    return metadata.keySet().stream().map(key -> new Field(key, metadata.getString(key))).toList();
+    Map<String, String> metadata = metadata();
+    return metadata.keySet().stream().map(key -> new Field(key, metadata.get(key))).toList();
   }
 
   /** The first searchable key that the order has, with its value; null for none. */
   public Field getSearchable() {
     return index
         .firstKeyIn(metadata())
-        .map(key -> new Field(key, metadata().getString(key)))
+        .map(key -> new Field(key, metadata().get(key)))
         .orElse(null);
   }
 
@@ -133,7 +129,7 @@ public class OrderSummary {
   public List<OrderList.Row> getRelated() {
     Field same = getSearchable();
     if (related == null && same != null) {
-      String id = page.getOrder().getString("id");
+      String id = page.getOrder().id();
       related =
           orders.withMetadata(page.getTenant(), same.key(), same.value(), MOST_RELATED + 1).stream()
               .filter(order -> !order.id().equals(id))
@@ -143,9 +139,7 @@ public class OrderSummary {
     return related == null ? List.of() : related;
   }
 
-  private JsonObject metadata() {
-    return page.getOrder() == null
-        ? JsonValue.EMPTY_JSON_OBJECT
-        : page.getOrder().getJsonObject("metadata");
+  private Map<String, String> metadata() {
+    return page.getOrder() == null ? Map.of() : page.getOrder().metadata();
   }
 }

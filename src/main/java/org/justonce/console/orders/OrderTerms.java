@@ -3,7 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -14,6 +13,7 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
 import org.justonce.order.ChangeResult;
+import org.justonce.order.authorization.AuthorizationView;
 import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Deadlines;
@@ -37,16 +37,12 @@ public class OrderTerms {
   private String amount;
 
   /** Null for none. */
-  public JsonObject getAuthorization() {
-    return order.getOrder() != null
-            && order.getOrder().get("authorization") instanceof JsonObject hold
-        ? hold
-        : null;
+  public AuthorizationView getAuthorization() {
+    return order.getOrder() == null ? null : order.getOrder().authorization();
   }
 
   private boolean is(AuthorizationStatus status) {
-    return getAuthorization() != null
-        && getAuthorization().getString("status").equals(status.name());
+    return getAuthorization() != null && getAuthorization().status() == status;
   }
 
   public boolean isHeld() {
@@ -61,19 +57,17 @@ public class OrderTerms {
   public boolean isSecured() {
     return isHeld()
         || isCapturing()
-        || (order.getOrder() != null && order.getOrder().getBoolean("paymentProcessing"));
+        || (order.getOrder() != null && order.getOrder().paymentProcessing());
   }
 
   public boolean isOverdue() {
-    return order.getOrder() != null && order.getOrder().getBoolean("overdue", false);
+    return order.getOrder() != null && order.getOrder().overdue();
   }
 
   /** Null when it will not expire as it is. */
   public Instant getExpiry() {
     Instant expiry =
-        order.isWaiting() && !isHeld() && !isCapturing()
-            ? Instant.parse(order.getOrder().getString("expiresAt"))
-            : null;
+        order.isWaiting() && !isHeld() && !isCapturing() ? order.getOrder().expiresAt() : null;
     return Deadlines.NEVER.equals(expiry) ? null : expiry;
   }
 
@@ -113,9 +107,7 @@ public class OrderTerms {
     }
     try {
       return command
-          .apply(
-              order.getOrder().getString("id"),
-              new Decision(ConsolePage.operator(), order.getReason()))
+          .apply(order.getOrder().id(), new Decision(ConsolePage.operator(), order.getReason()))
           .map(result -> tell(result, done, repeated), ApprovalPage::leadTo);
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, Map.of("amountMinor", "Amount"));
@@ -136,7 +128,7 @@ public class OrderTerms {
   public String getAmount() {
     return address.isSent("capture") || getAuthorization() == null
         ? amount
-        : Amounts.writtenNumber(getAuthorization().get("amountMinor"), order.currencyOfOrder());
+        : Amounts.writtenNumber(getAuthorization().amountMinor(), order.currencyOfOrder());
   }
 
   public void setAmount(String amount) {

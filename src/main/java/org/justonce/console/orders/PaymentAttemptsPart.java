@@ -5,8 +5,6 @@ import static java.util.Map.entry;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
+import org.justonce.order.HistoryView;
 import org.justonce.order.Payment;
+import org.justonce.order.PaymentView;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
+import org.justonce.provider.checkout.PaymentAttemptView;
 import org.justonce.provider.checkout.PaymentAttempts;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
@@ -52,28 +53,18 @@ public class PaymentAttemptsPart {
   private String reason;
 
   /**
-   * An attempt as the page shows it.
+   * A row of the table of attempts.
    *
-   * @param name tells it from the others of the order
-   * @param paymentId the provider's; a dash for none
-   * @param endedAt a dash while it has not ended
+   * @param name identifies the attempt within its order, as in {@code stripe:2}
    */
-  public record Attempt(
-      String name,
-      String provider,
-      int number,
-      String begunAt,
-      String paymentId,
-      String result,
-      String endedAt,
-      boolean isUnderWay) {}
+  public record Attempt(String name, PaymentAttemptView view, String result, boolean isUnderWay) {}
 
   /** The first ones first. */
   public List<Attempt> getItems() {
     if (order.getOrder() == null) {
       return List.of();
     }
-    List<JsonObject> payments = order.getPayments();
+    List<PaymentView> payments = order.getPayments();
     return attempts.list(order.getId()).stream().map(one -> attempt(one, payments)).toList();
   }
 
@@ -84,56 +75,52 @@ public class PaymentAttemptsPart {
 
   /** What has become of the newest attempt, for an order that is not paid. */
   public String getLastResult() {
-    Optional<JsonObject> report =
+    Optional<HistoryView> report =
         order.entries().stream()
-            .filter(entry -> entry.getString("type").matches("payment-(failed|expired|cancelled)"))
+            .filter(entry -> entry.type().matches("payment-(failed|expired|cancelled)"))
             .reduce((earlier, later) -> later);
     Optional<Attempt> last =
-        getItems().stream().max(Comparator.comparing(attempt -> Instant.parse(attempt.begunAt())));
+        getItems().stream().max(Comparator.comparing(attempt -> attempt.view().begunAt()));
     if (last.isEmpty()) {
       return report
           .map(
               entry ->
                   "Last report of the provider: %s%s."
-                      .formatted(new Labels().of(entry.getString("type")), why(entry)))
+                      .formatted(new Labels().of(entry.type()), why(entry)))
           .orElse("No payment was started through Justonce.");
     }
     Attempt attempt = last.get();
+    String paymentId = attempt.view().providerPaymentId();
     String why =
         report
-            .filter(entry -> attempt.paymentId().equals(entry.getString("providerRef", null)))
+            .filter(entry -> paymentId != null && paymentId.equals(entry.providerRef()))
             .map(PaymentAttemptsPart::why)
             .orElse("");
     return attempt.isUnderWay()
-        ? "A payment was started at %s, but not completed.".formatted(attempt.provider())
-        : "Last payment attempt, at %s: %s%s.".formatted(attempt.provider(), attempt.result(), why);
+        ? "A payment was started at %s, but not completed.".formatted(attempt.view().provider())
+        : "Last payment attempt, at %s: %s%s."
+            .formatted(attempt.view().provider(), attempt.result(), why);
   }
 
-  private static String why(JsonObject entry) {
-    return entry.containsKey("reason") ? " (" + Timeline.why(entry.getString("reason")) + ")" : "";
+  private static String why(HistoryView entry) {
+    return entry.reason() != null ? " (" + Timeline.why(entry.reason()) + ")" : "";
   }
 
-  static Attempt attempt(JsonObject json, List<JsonObject> payments) {
-    boolean isPaid = payments.stream().anyMatch(payment -> isOf(payment, json));
-    boolean isEnded = !json.isNull("endedAt");
-    String result =
-        isEnded ? ENDS.getOrDefault(json.getString("endReason"), "Closed") : "In progress";
-    return new Attempt(
-        json.getString("provider") + ":" + json.getInt("attempt"),
-        json.getString("provider"),
-        json.getInt("attempt"),
-        json.getString("begunAt"),
-        ConsolePage.show(json, "providerPaymentId"),
-        isPaid ? "Paid" : result,
-        ConsolePage.show(json, "endedAt"),
-        !isPaid && !isEnded);
+  static Attempt attempt(PaymentAttemptView view, List<PaymentView> payments) {
+    String name = view.provider() + ":" + view.attempt();
+    if (payments.stream().anyMatch(payment -> isOf(payment, view))) {
+      return new Attempt(name, view, "Paid", false);
+    }
+    return view.endedAt() == null
+        ? new Attempt(name, view, "In progress", true)
+        : new Attempt(name, view, ENDS.getOrDefault(view.endReason(), "Closed"), false);
   }
 
   /** Whether the payment has reached the order by this attempt. */
-  private static boolean isOf(JsonObject payment, JsonObject attempt) {
-    return payment.getString("status").equals(Payment.Status.APPLIED.name())
-        && payment.get("provider").equals(attempt.get("provider"))
-        && payment.get("providerRef").equals(attempt.get("providerPaymentId"));
+  private static boolean isOf(PaymentView payment, PaymentAttemptView attempt) {
+    return payment.status() == Payment.Status.APPLIED
+        && payment.provider().equals(attempt.provider())
+        && payment.providerRef().equals(attempt.providerPaymentId());
   }
 
   /** The name of the attempt that was chosen; null before. */

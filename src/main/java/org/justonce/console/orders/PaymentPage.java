@@ -3,14 +3,11 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.TenantScope;
@@ -29,6 +26,7 @@ import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
+import org.justonce.provider.ProviderEvents;
 
 /** One payment in the console: what has become of it, and the ways to resolve it that can work. */
 @Named("payment")
@@ -51,13 +49,13 @@ public class PaymentPage {
   private String orderId;
   private boolean acceptDifference;
   private String reason;
-  private JsonObject payment;
+  private PaymentView payment;
   private long missingMinor;
   private List<Candidates.Candidate> candidates = List.of();
 
   /** Reads the payment that the parameter names, and the orders that could take it. */
   public void load() {
-    payment = Optional.ofNullable(id).flatMap(payments::find).map(PaymentView::json).orElse(null);
+    payment = Optional.ofNullable(id).flatMap(payments::find).orElse(null);
     if (isUnapplied() && isReadable() && !isOfOtherApplication()) {
       missingMinor = payments.missingMinor(id);
       candidates = search.of(payment, ConsolePage.request().getParameter("for"));
@@ -65,54 +63,60 @@ public class PaymentPage {
   }
 
   /** Null when there is none. */
-  public JsonObject getFound() {
+  public PaymentView getFound() {
     return payment;
   }
 
-  /** A member as text; a dash when it has none. */
-  public String show(String member) {
-    return ConsolePage.show(payment, member);
+  /** Which field of the payment's event cannot be read; null for none. */
+  public String getFault() {
+    return Optional.ofNullable(payment)
+        .map(PaymentView::rawEvent)
+        .flatMap(body -> ProviderEvents.faultOf(payment.provider(), body))
+        .orElse(null);
   }
 
   /** Why it was not applied when it came. */
   public String getWhy() {
-    return payment.isNull("reason") ? "–" : Timeline.why(payment.getString("reason"));
+    return payment.reason() == null ? "–" : Timeline.why(payment.reason());
   }
 
   /** How much of it was given back or is disputed; null for nothing. */
   public String getMissing() {
-    return missingMinor == 0 ? null : Amounts.written(missingMinor, payment.getString("currency"));
+    return missingMinor == 0 ? null : Amounts.written(missingMinor, payment.currency());
   }
 
   /** Which operator has resolved it, how, when and why; a dash when none has. */
   public String getResolution() {
-    return payment.get("resolution") instanceof JsonObject resolution
+    PaymentView.Resolution resolution = payment.resolution();
+    return resolution != null
         ? "%s by %s at %s. Reason: %s"
             .formatted(
-                RESOLVED.get(resolution.getString("action")),
-                resolution.getString("by"),
-                Times.exactly(Instant.parse(resolution.getString("at"))),
-                resolution.getString("note"))
+                RESOLVED.get(resolution.action().wireName()),
+                resolution.by(),
+                Times.exactly(resolution.at()),
+                resolution.note())
         : "–";
   }
 
   public boolean isUnapplied() {
-    return payment != null && payment.getString("status").equals(Payment.Status.UNAPPLIED.name());
+    return payment != null && payment.status() == Payment.Status.UNAPPLIED;
   }
 
   public boolean isOfOtherApplication() {
-    return isUnapplied() && show("reason").equals(Payment.OTHER_APPLICATION);
+    return isUnapplied() && Payment.OTHER_APPLICATION.equals(payment.reason());
   }
 
   /** Whether it waits, and came under the reference of another payment. */
   public boolean isShare() {
-    return isUnapplied() && !payment.isNull("bookedRef") && !payment.containsKey("splitFrom");
+    return isUnapplied() && payment.bookedRef() != null && payment.splitFrom() == null;
   }
 
   /** Whether it can pay an order: reference, amount and currency are known. */
   public boolean isReadable() {
     return payment != null
-        && Stream.of("providerRef", "amountMinor", "currency").noneMatch(payment::isNull);
+        && payment.providerRef() != null
+        && payment.amountMinor() != null
+        && payment.currency() != null;
   }
 
   /**
@@ -123,8 +127,8 @@ public class PaymentPage {
         && isReadable()
         && !isOfOtherApplication()
         && !isShare()
-        && !payment.containsKey("splitFrom")
-        && !show("reason").equals("order-not-found")
+        && payment.splitFrom() == null
+        && !"order-not-found".equals(payment.reason())
         && candidates.stream().noneMatch(Candidates.Candidate::isNamed);
   }
 

@@ -27,7 +27,7 @@ public class PaymentRefundForm {
     return payment.isUnapplied()
         && payment.isReadable()
         && !payment.isOfOtherApplication()
-        && providers.find(payment.show("provider")).isPresent();
+        && providers.find(payment.getFound().provider()).isPresent();
   }
 
   /** Refunds it once, however often the form is sent. */

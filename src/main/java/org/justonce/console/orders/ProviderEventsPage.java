@@ -3,7 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +10,6 @@ import org.justonce.admin.NamedOrder;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Asked;
-import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ListedPage;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEvents;
@@ -53,7 +51,7 @@ public class ProviderEventsPage {
 
   private String id;
   private ListedPage<ProviderEvent> found = ListedPage.empty();
-  private Optional<JsonObject> event = Optional.empty();
+  private Optional<ProviderEvent> event = Optional.empty();
 
   /** Reads the page that the parameters name. */
   public void load() {
@@ -70,11 +68,11 @@ public class ProviderEventsPage {
 
   /** Reads the event that the parameter names. */
   public void loadOne() {
-    event = Optional.ofNullable(id).flatMap(events::find).map(ProviderEvent::withBody);
+    event = Optional.ofNullable(id).flatMap(events::find);
   }
 
-  public List<JsonObject> getItems() {
-    return found.items().stream().map(ProviderEvent::json).toList();
+  public List<ProviderEvent> getItems() {
+    return found.items();
   }
 
   /** The cursor of the next page; null on the last. */
@@ -83,23 +81,18 @@ public class ProviderEventsPage {
   }
 
   /** Null when there is none. */
-  public JsonObject getEvent() {
+  public ProviderEvent getEvent() {
     return event.orElse(null);
   }
 
   /** The order that its body names; null for none. */
   public String getOrderId() {
-    return NamedOrder.in(getEvent().getString("body", null)).orElse(null);
+    return NamedOrder.in(getEvent().body()).orElse(null);
   }
 
   /** A sentence that says what to do about an event. */
-  public String advice(JsonObject of) {
-    return ADVICE.get(of.getString("reason"));
-  }
-
-  /** A member as people read it; a dash when there is none. */
-  public String show(JsonObject of, String member) {
-    return ConsolePage.show(of, member);
+  public String advice(ProviderEvent of) {
+    return ADVICE.get(of.reason());
   }
 
   public String getId() {
@@ -114,11 +107,11 @@ public class ProviderEventsPage {
     return ProviderEvents.Reason.values();
   }
 
-  /** Which field of the body that is kept in this field cannot be read; null for none. */
-  public String fault(JsonObject kept, String field) {
-    return Optional.ofNullable(kept)
-        .map(found -> found.getString(field, null))
-        .flatMap(body -> ProviderEvents.faultOf(kept.getString("provider"), body))
+  /** Which field of the event's body cannot be read; null for none. */
+  public String getFault() {
+    return event
+        .map(ProviderEvent::body)
+        .flatMap(body -> ProviderEvents.faultOf(getEvent().provider(), body))
         .orElse(null);
   }
 }

@@ -3,7 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import org.justonce.admin.NamedOrder;
@@ -87,15 +86,11 @@ public class ProvidersPage {
   }
 
   /** The newest of its events that only polling has found. */
-  public List<JsonObject> getMissed() {
+  public List<ProviderEvent> getMissed() {
     return getOne() == null
         ? List.of()
-        : events
-            .list(
-                getOne().provider().name(), ProviderEvents.Reason.WEBHOOK_MISSED, null, MOST_MISSED)
-            .stream()
-            .map(ProviderEvent::withBody)
-            .toList();
+        : events.list(
+            getOne().provider().name(), ProviderEvents.Reason.WEBHOOK_MISSED, null, MOST_MISSED);
   }
 
   /** The items that have failed longest. */
@@ -104,8 +99,8 @@ public class ProvidersPage {
   }
 
   /** The order that an event names; null for none. */
-  public String orderOf(JsonObject event) {
-    return NamedOrder.in(event.getString("body", null)).orElse(null);
+  public String orderOf(ProviderEvent event) {
+    return NamedOrder.in(event.body()).orElse(null);
   }
 
   public String checkNow() {

@@ -3,8 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +19,8 @@ import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
 import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
 
 /** The refunds on the page of an order, and the form that asks for one more. */
@@ -38,7 +38,7 @@ public class RefundForm {
   @Inject private OrderSummary summary;
   @Inject private Address address;
 
-  private List<JsonObject> requested;
+  private List<RefundView> requested;
   private String amount;
   private String reason;
 
@@ -46,11 +46,11 @@ public class RefundForm {
   private String reference = "console-" + UUID.randomUUID();
 
   /** Those of the order that were requested here, the first ones first. */
-  public List<JsonObject> getItems() {
+  public List<RefundView> getItems() {
     if (requested == null && order.isPaid()) {
       requested =
           refunds.ofOrder(TenantScope.ALL, order.getId()).orElse(List.of()).stream()
-              .map(Refund::json)
+              .map(Refund::view)
               .toList();
     }
     return requested == null ? List.of() : requested;
@@ -72,7 +72,7 @@ public class RefundForm {
       ConsolePage.refusedHere("This order does not exist. Nothing was changed.");
       return null;
     }
-    List<JsonObject> returned = returned();
+    List<String> returned = returnedSkus();
     try {
       AskRefund command =
           new FormMembers()
@@ -80,7 +80,7 @@ public class RefundForm {
               .with("reason", reason)
               .with("paymentId", getPayment())
               .with("reference", reference)
-              .withObjects("returnLines", returned)
+              .withObjects("returnLines", returned.stream().map(this::returnLine).toList())
               .read(AskRefund::read);
       if (command.reason() == null) {
         ConsolePage.refusedHere("Give a reason. Nothing was changed.");
@@ -110,12 +110,12 @@ public class RefundForm {
   }
 
   /** Of the fields, by the names of the members. */
-  private static Map<String, String> labels(List<JsonObject> returned) {
+  private static Map<String, String> labels(List<String> returned) {
     Map<String, String> labels = new HashMap<>();
     labels.put("amountMinor", "Amount");
     labels.put("returnLines", "Returned units");
     for (int i = 0; i < returned.size(); i++) {
-      String label = "Returned units of " + returned.get(i).getString("sku");
+      String label = "Returned units of " + returned.get(i);
       labels.put("returnLines[" + i + "].sku", label);
       labels.put("returnLines[" + i + "].quantity", label);
     }
@@ -132,22 +132,17 @@ public class RefundForm {
     return ConsolePage.request().getParameter(RETURNED + sku);
   }
 
-  private static List<JsonObject> returned() {
-    List<JsonObject> lines = new ArrayList<>();
-    ConsolePage.request()
-        .getParameterMap()
-        .forEach(
-            (name, values) -> {
-              String quantity = values[0].strip();
-              if (name.startsWith(RETURNED) && !quantity.isEmpty() && !quantity.equals("0")) {
-                lines.add(
-                    new FormMembers()
-                        .with("sku", name.substring(RETURNED.length()))
-                        .withNumber("quantity", quantity)
-                        .json());
-              }
-            });
-    return lines;
+  /** Returns the SKUs for which a returned quantity was entered. */
+  private List<String> returnedSkus() {
+    return ConsolePage.request().getParameterMap().keySet().stream()
+        .filter(name -> name.startsWith(RETURNED))
+        .map(name -> name.substring(RETURNED.length()))
+        .filter(sku -> !returnedOf(sku).strip().matches("0?"))
+        .toList();
+  }
+
+  private FormMembers returnLine(String sku) {
+    return new FormMembers().with("sku", sku).withNumber("quantity", returnedOf(sku).strip());
   }
 
   /** What was typed in, else all that is left. */
@@ -179,10 +174,9 @@ public class RefundForm {
   public int unitsLeft(OrderSummary.Item item) {
     return item.quantity()
         - getItems().stream()
-            .flatMap(
-                refund -> refund.getJsonArray("returnLines").getValuesAs(JsonObject.class).stream())
-            .filter(line -> line.getString("sku").equals(item.sku()))
-            .mapToInt(line -> line.getInt("quantity"))
+            .flatMap(refund -> refund.returnLines().stream())
+            .filter(line -> line.sku().equals(item.sku()))
+            .mapToInt(PlaceOrder.Line::quantity)
             .sum();
   }
 

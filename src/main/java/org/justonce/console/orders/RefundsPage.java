@@ -3,8 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
-import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.console.page.ConsolePage;
@@ -13,7 +11,7 @@ import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
@@ -40,8 +38,8 @@ public class RefundsPage {
   }
 
   /** Null when there is none. */
-  public JsonObject getRefund() {
-    return refund.map(Refund::forOperators).orElse(null);
+  public RefundView getRefund() {
+    return refund.map(Refund::view).orElse(null);
   }
 
   /** Whether an operator can say how it ended: the provider is not being asked. */
@@ -49,32 +47,20 @@ public class RefundsPage {
     return refund.filter(one -> one.isPending() && !one.isToBeTried()).isPresent();
   }
 
-  /** A member as people read it; a dash when there is none. */
-  public String show(JsonObject of, String member) {
-    return ConsolePage.show(of, member);
-  }
-
-  /** The pieces that came back with it. */
-  public List<JsonObject> getReturned() {
-    return refund
-        .map(one -> one.json().getJsonArray("returnLines").getValuesAs(JsonObject.class))
-        .orElse(List.of());
-  }
-
   /** What happens next, in a sentence. */
-  public String next(JsonObject of) {
-    if (of.getBoolean("needsOperator")) {
+  public String next(RefundView of) {
+    if (of.needsOperator()) {
       return "Needs manual action: the provider is not connected, or has not confirmed the refund.";
     }
-    return switch (RefundStatus.valueOf(of.getString("status"))) {
+    return switch (of.status()) {
       case PENDING ->
-          of.isNull("refundRef") ? "Being sent to the provider." : "Processing at the provider.";
+          of.refundRef() == null ? "Being sent to the provider." : "Processing at the provider.";
       case DONE ->
-          of.getJsonNumber("amountMinor").longValue() == 0
+          of.amountMinor() == 0
               ? "Items were returned without a refund."
               : "Refunded to the customer.";
       case FAILED ->
-          OrderProblem.REFUND_TOO_HIGH.code().equals(of.getString("failure", null))
+          OrderProblem.REFUND_TOO_HIGH.code().equals(of.failure())
               ? "Not sent: less was left of the payment by then."
               : "Failed. The money was not refunded.";
     };

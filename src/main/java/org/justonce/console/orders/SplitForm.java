@@ -3,7 +3,6 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,10 +31,8 @@ public class SplitForm {
   @Inject private OrderList orders;
 
   /** The shares into which the payment was split; none if it was not. */
-  public List<JsonObject> getShares() {
-    return payment.getFound() == null
-        ? List.of()
-        : payments.sharesOf(payment.getId()).stream().map(PaymentView::json).toList();
+  public List<PaymentView> getShares() {
+    return payment.getFound() == null ? List.of() : payments.sharesOf(payment.getId());
   }
 
   /** The numbers of its rows. */
@@ -53,7 +50,7 @@ public class SplitForm {
     if (!payment.isReadable()) {
       return payment.stay("This payment's data cannot be read. Nothing was changed.");
     }
-    String currency = payment.getFound().getString("currency");
+    String currency = payment.getFound().currency();
     Map<String, PaymentShare> shares = new LinkedHashMap<>();
     for (int row : getRows()) {
       String order = typed("shareOrder", row);

@@ -1,6 +1,5 @@
 package org.justonce.console.orders;
 
-import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +13,8 @@ import org.justonce.admin.approval.Approval;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.order.AttemptOutcome;
+import org.justonce.order.HistoryView;
+import org.justonce.order.value.Door;
 
 /** Gives each entry of an order's history a short title, and its details. */
 public final class Timeline {
@@ -58,49 +59,45 @@ public final class Timeline {
   /**
    * An entry as people read it.
    *
-   * @param at as RFC 3339 has it
    * @param details empty for none
    * @param layer that has stopped a duplicate; null for any other entry
    * @param note in an operator's words; null for none
    */
-  public record Entry(String at, String title, String details, String layer, String note) {}
+  public record Entry(Instant at, String title, String details, String layer, String note) {}
 
   /** Of an entry as the API shows it. One of a type that is not known is called by that. */
-  static Entry entry(JsonObject json) {
-    String type = json.getString("type");
+  static Entry entry(HistoryView view) {
+    String type = view.type();
     String amount =
-        json.containsKey("amountMinor")
-            ? Amounts.written(json.get("amountMinor"), json.getString("currency", null))
-            : null;
-    AttemptOutcome outcome =
-        json.containsKey("outcome") ? AttemptOutcome.valueOf(json.getString("outcome")) : null;
+        view.amountMinor() != null ? Amounts.written(view.amountMinor(), view.currency()) : null;
+    AttemptOutcome outcome = view.outcome();
     String repeat = outcome == null ? null : REPEATS.get(outcome);
-    String door = json.getString("door", "OPERATOR");
+    Door door = view.door();
     String details =
         Stream.of(
-                json.containsKey("reason") ? why(json.getString("reason")) : repeat,
+                view.reason() != null ? why(view.reason()) : repeat,
                 repeat == null ? null : amount,
-                door.equals("OPERATOR")
+                door == null || door == Door.OPERATOR
                     ? null
                     : "via "
-                        + (door.equals("API")
+                        + (door == Door.API
                             ? door
                             : new Labels().of(door).toLowerCase(Locale.ROOT)),
-                json.getString("provider", null),
-                json.getString("providerRef", null),
-                json.containsKey("actor") ? "by " + json.getString("actor") : null)
+                view.provider(),
+                view.providerRef(),
+                view.actor() != null ? "by " + view.actor() : null)
             .filter(Objects::nonNull)
             .collect(Collectors.joining(" · "));
     return new Entry(
-        json.getString("at"),
+        view.at(),
         outcome == null
             ? TITLES
                 .getOrDefault(type, new Labels().of(type).replace("%", "%%"))
                 .formatted(Objects.toString(amount, "–"))
             : ofPayment(type, outcome, amount == null ? "" : " of " + amount),
         details,
-        repeat == null ? null : json.getString("stoppedBy", null),
-        json.getString("note", null));
+        repeat == null ? null : view.stoppedBy(),
+        view.note());
   }
 
   /**
@@ -111,8 +108,8 @@ public final class Timeline {
   static List<Entry> page(List<Entry> entries, int limit, List<Approval> approvals) {
     List<Entry> page = new ArrayList<>();
     for (int i = 0; i < Math.min(limit, entries.size()); i++) {
-      Instant from = Instant.parse(entries.get(i).at());
-      Instant until = i + 1 < entries.size() ? Instant.parse(entries.get(i + 1).at()) : Instant.MAX;
+      Instant from = entries.get(i).at();
+      Instant until = i + 1 < entries.size() ? entries.get(i + 1).at() : Instant.MAX;
       page.add(entries.get(i));
       approvals.stream()
           .filter(one -> one.decidedAt() != null)
@@ -131,7 +128,7 @@ public final class Timeline {
           default -> "rejected";
         };
     return new Entry(
-        approval.decidedAt().toString(),
+        approval.decidedAt(),
         "Request " + decided,
         "%s · %s · requested by %s · decided by %s"
             .formatted(

@@ -2,8 +2,6 @@ package org.justonce.console.page;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Currency;
@@ -41,11 +39,6 @@ public class Amounts {
     return written(minor, currency);
   }
 
-  /** As {@link #text}, of a member of an object that has the member {@code currency}. */
-  public String of(JsonObject json, String member) {
-    return written(json.get(member), json.getString("currency", null));
-  }
-
   public static String written(Object minor, String currency) {
     BigDecimal amount = decimal(minor, currency);
     if (amount == null) {
@@ -66,7 +59,7 @@ public class Amounts {
 
   /** With the decimals of its currency; null for none. */
   public static BigDecimal decimal(Object minor, String currency) {
-    return minor == null || minor == JsonValue.NULL || currency == null
+    return minor == null || currency == null
         ? null
         : new BigDecimal(new BigInteger(minor.toString()), digits(currency));
   }

@@ -3,9 +3,6 @@ package org.justonce.console.page;
 import jakarta.faces.application.FacesMessage;
 import jakarta.faces.context.ExternalContext;
 import jakarta.faces.context.FacesContext;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonString;
-import jakarta.json.JsonValue;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -198,15 +195,6 @@ public final class ConsolePage {
   /** Whether a form of the page was sent. */
   public static boolean isPostback() {
     return FacesContext.getCurrentInstance().isPostback();
-  }
-
-  /** A member as text; a dash when there is none. */
-  public static String show(JsonObject of, String member) {
-    JsonValue value = of.getOrDefault(member, JsonValue.NULL);
-    if (value == JsonValue.NULL) {
-      return "–";
-    }
-    return value instanceof JsonString string ? string.getString() : value.toString();
   }
 
   /** Whether the reason can be kept; if not, the operator is told, on this page. */

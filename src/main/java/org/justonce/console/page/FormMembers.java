@@ -3,7 +3,6 @@ package org.justonce.console.page;
 import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -72,19 +71,17 @@ public final class FormMembers {
   }
 
   /** Objects that were typed in likewise; none are absent. */
-  public FormMembers withObjects(String name, List<JsonObject> objects) {
+  public FormMembers withObjects(String name, List<FormMembers> objects) {
     if (!objects.isEmpty()) {
-      json.add(name, JSON.createArrayBuilder(objects));
+      json.add(
+          name,
+          JSON.createArrayBuilder(objects.stream().map(object -> object.json.build()).toList()));
     }
     return this;
   }
 
-  public JsonObject json() {
-    return json.build();
-  }
-
   public RequestDocument document() {
-    return new RequestDocument(json());
+    return new RequestDocument(json.build());
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.justonce.platform.Identifiers;
 
 /** Shows the names of states, actions and problem codes as words. Filters and the API keep them. */
@@ -162,5 +163,9 @@ public class Labels {
           "open";
       default -> "plain";
     };
+  }
+
+  public String orDash(Object value) {
+    return Objects.toString(value, "–");
   }
 }

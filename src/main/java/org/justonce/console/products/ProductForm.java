@@ -1,7 +1,7 @@
 package org.justonce.console.products;
 
-import jakarta.json.JsonObject;
 import java.util.Map;
+import org.justonce.catalogue.ProductView;
 import org.justonce.catalogue.PutProduct;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.FormMembers;
@@ -20,11 +20,11 @@ public final class ProductForm {
   private boolean untracked;
 
   /** As the product is now. */
-  void fill(JsonObject product) {
-    name = product.isNull("name") ? null : product.getString("name");
-    currency = product.getString("currency");
-    untracked = !product.getBoolean("trackStock");
-    price = Amounts.writtenNumber(product.get("priceMinor"), currency);
+  void fill(ProductView product) {
+    name = product.name();
+    currency = product.currency();
+    untracked = !product.trackStock();
+    price = Amounts.writtenNumber(product.priceMinor(), currency);
   }
 
   /**

@@ -5,10 +5,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonString;
-import jakarta.json.JsonValue;
 import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,6 +18,7 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.platform.ProblemException;
 import org.justonce.productfiles.ImportOptions;
 import org.justonce.productfiles.ImportState;
+import org.justonce.productfiles.ImportView;
 import org.justonce.productfiles.ProductImport;
 import org.justonce.productfiles.ProductImports;
 
@@ -94,8 +91,8 @@ public class ProductImportPage {
   }
 
   /** Null when there is none. */
-  public JsonObject getFound() {
-    return shown.map(ProductImport::json).orElse(null);
+  public ImportView getFound() {
+    return shown.map(ProductImport::view).orElse(null);
   }
 
   /** Reads the file and leads to what it would change. */
@@ -125,9 +122,10 @@ public class ProductImportPage {
   public record Field(String key, String label, String title) {}
 
   public List<Field> getFields() {
-    return getFound() != null && getFound().get("columns") instanceof JsonObject columns
+    ImportView report = getFound();
+    return report != null && report.columns() != null
         ? ImportOptions.FIELDS.stream()
-            .map(key -> new Field(key, FIELDS.get(key), columns.getString(key, null)))
+            .map(key -> new Field(key, FIELDS.get(key), report.columns().get(key)))
             .toList()
         : List.of();
   }
@@ -137,17 +135,10 @@ public class ProductImportPage {
   }
 
   public List<String> getTitles() {
-    return Stream.concat(getTaken().stream().map(Field::title), texts("ignoredColumns").stream())
+    return Stream.concat(
+            getTaken().stream().map(Field::title), getFound().ignoredColumns().stream())
         .distinct()
         .toList();
-  }
-
-  public List<String> getSheets() {
-    return texts("sheets");
-  }
-
-  public List<JsonObject> getWarnings() {
-    return objects("warnings");
   }
 
   /** Whether it waits to be imported. */
@@ -167,27 +158,26 @@ public class ProductImportPage {
 
   /** Where it stands, in words. */
   public String getSummary() {
-    JsonObject json = getFound();
-    int wrong = json.getInt("wrong", 0);
-    int hidden = json.getInt("hiddenRows", 0);
+    ImportView report = getFound();
+    int wrong = report.wrong();
+    int hidden = report.hiddenRows();
     String counts =
         "%d new, %d changed, %d unchanged"
-                .formatted(
-                    json.getInt("made", 0), json.getInt("changed", 0), json.getInt("unchanged", 0))
-            + (json.getInt("skipped", 0) == 0 ? "" : ", " + json.getInt("skipped") + " skipped")
+                .formatted(report.made(), report.changed(), report.unchanged())
+            + (report.skipped() == 0 ? "" : ", " + report.skipped() + " skipped")
             + (hidden == 0 ? "" : " (hidden rows included: " + hidden + ")");
     return switch (shown.orElseThrow().state()) {
-      case READING -> "The file is being read: %d rows so far.".formatted(json.getInt("rowsRead"));
+      case READING -> "The file is being read: %d rows so far.".formatted(report.rowsRead());
       case REFUSED ->
           "%d %s wrong%s. Nothing was changed. Change how the file is read, or correct it and send it again."
               .formatted(
                   wrong,
                   wrong == 1 ? "thing is" : "things are",
-                  wrong > getProblems().size() ? "; these are the first" : "");
+                  wrong > report.problems().size() ? "; these are the first" : "");
       case PREVIEWED -> "Nothing was changed yet. The import would make this: " + counts + ".";
       case APPLYING ->
           "The products are being changed: %d of %d."
-              .formatted(json.getInt("rowsApplied"), json.getInt("rowsRead"));
+              .formatted(report.rowsApplied(), report.rowsRead());
       case DONE -> "Imported: " + counts + ".";
       case LOST ->
           "The server stopped or failed before it had read the file. Nothing was changed. Send it again.";
@@ -197,63 +187,32 @@ public class ProductImportPage {
   /** What of the file was not read; null for nothing. */
   public String getIgnored() {
     List<String> ignored = new ArrayList<>();
-    ignored.addAll(texts("ignoredColumns"));
-    texts("ignoredSheets").forEach(name -> ignored.add("sheet " + name));
+    ignored.addAll(getFound().ignoredColumns());
+    getFound().ignoredSheets().forEach(name -> ignored.add("sheet " + name));
     return ignored.isEmpty() ? null : "Ignored: " + String.join(", ", ignored) + ".";
   }
 
-  private List<String> texts(String member) {
-    JsonArray array = getFound().getJsonArray(member);
-    return array == null
-        ? List.of()
-        : array.getValuesAs(JsonString.class).stream().map(JsonString::getString).toList();
-  }
-
-  /** What is wrong, as far as it is listed. */
-  public List<JsonObject> getProblems() {
-    return objects("problems");
-  }
-
-  private List<JsonObject> objects(String member) {
-    JsonArray array = getFound().getJsonArray(member);
-    return array == null ? List.of() : array.getValuesAs(JsonObject.class);
-  }
-
-  /** A change of one product. */
-  public record Change(int row, String sku, String text) {}
-
   /** What changes, as far as it is listed. */
-  public List<Change> getChanges() {
-    if (shown.orElseThrow().state() == ImportState.REFUSED) {
-      return List.of();
-    }
-    return objects("changes").stream()
-        .map(
-            change ->
-                new Change(
-                    change.getInt("row"),
-                    change.getString("sku"),
-                    (change.getBoolean("new") ? "New product. " : "") + differences(change)))
-        .toList();
+  public List<ImportView.Change> getChanges() {
+    return shown.orElseThrow().state() == ImportState.REFUSED ? List.of() : getFound().changes();
   }
 
-  private static String differences(JsonObject change) {
-    String currency = change.getString("currency");
-    return change.getJsonObject("changes").entrySet().stream()
-        .map(difference -> text(difference, currency))
-        .collect(Collectors.joining(", "));
+  public String describe(ImportView.Change change) {
+    return change.differences().stream()
+        .map(difference -> text(difference, change.currency()))
+        .collect(Collectors.joining(", ", change.isNew() ? "New product. " : "", ""));
   }
 
-  private static String text(Map.Entry<String, JsonValue> difference, String currency) {
-    JsonObject values = difference.getValue().asJsonObject();
-    String before = values.getString("from");
-    String after = values.getString("to");
-    if (difference.getKey().equals("priceMinor")) {
+  private static String text(ImportView.Difference difference, String currency) {
+
+    String before = difference.from();
+    String after = difference.to();
+    if (difference.field().equals("priceMinor")) {
       before = before.isEmpty() ? "" : Amounts.writtenNumber(before, currency);
       after = Amounts.written(after, currency);
     }
     return "%s %s%s"
-        .formatted(MEMBERS.get(difference.getKey()), before.isEmpty() ? "" : before + " → ", after);
+        .formatted(MEMBERS.get(difference.field()), before.isEmpty() ? "" : before + " → ", after);
   }
 
   public String getId() {

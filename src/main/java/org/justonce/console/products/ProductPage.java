@@ -3,11 +3,11 @@ package org.justonce.console.products;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.justonce.catalogue.AuditedCatalogue;
 import org.justonce.catalogue.MoveStock;
@@ -58,7 +58,7 @@ public class ProductPage {
 
   /** The form that changes the product shows it as it is, unless that form was sent. */
   private void fill() {
-    product.ifPresent(found -> form.fill(found.json()));
+    product.ifPresent(form::fill);
   }
 
   /** Where its forms are sent to, so that a refused one stays at its product. */
@@ -67,32 +67,29 @@ public class ProductPage {
   }
 
   /** Null when there is none. */
-  public JsonObject getFound() {
-    return product.map(ProductView::json).orElse(null);
+  public ProductView getFound() {
+    return product.orElse(null);
   }
 
   public boolean isTracked() {
-    return product.filter(found -> found.json().getBoolean("trackStock")).isPresent();
+    return product.filter(ProductView::trackStock).isPresent();
   }
 
   public boolean isWithdrawable() {
-    return product.filter(found -> !found.json().getBoolean("withdrawn")).isPresent();
+    return product.filter(found -> !found.withdrawn()).isPresent();
   }
 
   /** The id of the order from which a movement has returned units; null for any other movement. */
-  public String orderOf(JsonObject movement) {
-    String reason = movement.getString("reason", "");
-    return movement.getString("actor").equals("refund")
-            && reason.startsWith(RefundService.RETURN_REASON)
+  public String orderOf(StockMovement movement) {
+    String reason = Objects.toString(movement.reason(), "");
+    return movement.actor().equals("refund") && reason.startsWith(RefundService.RETURN_REASON)
         ? reason.substring(RefundService.RETURN_REASON.length())
         : null;
   }
 
   /** What came and went last. */
-  public List<JsonObject> getMovements() {
-    return queries.movements(sku, null, LAST_MOVEMENTS).orElse(List.of()).stream()
-        .map(StockMovement::json)
-        .toList();
+  public List<StockMovement> getMovements() {
+    return queries.movements(sku, null, LAST_MOVEMENTS).orElse(List.of());
   }
 
   /** Gives the product another name or price. */

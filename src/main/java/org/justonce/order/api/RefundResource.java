@@ -30,6 +30,7 @@ import org.justonce.order.RefundService;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.RefundView;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.KeyHeader;
@@ -69,7 +70,7 @@ public class RefundResource {
     RefundResult result = refunds.ask(TenantScope.of(tenant), orderId, command, Arrival.byApi());
     if (result instanceof RefundResult.Asked accepted) {
       String order = Identifiers.inSmallLetters(orderId);
-      String currency = accepted.parts().get(0).json().getString("currency");
+      String currency = accepted.parts().get(0).view().currency();
       audit.noteMoney(
           CurrentCaller.get().name(),
           AuditAction.ORDER_REFUNDED,
@@ -77,7 +78,7 @@ public class RefundResource {
           command.reason(),
           new AuditedMoney(order, command.amountMinor(), currency, AuditedMoney.Outcome.REQUESTED));
     }
-    return toResponse(result, Response.Status.CREATED, Refund::json);
+    return toResponse(result, Response.Status.CREATED, RefundView::json);
   }
 
   /**
@@ -87,7 +88,7 @@ public class RefundResource {
    * @param json renders the fields of a refund that the caller may see
    */
   public static Response toResponse(
-      RefundResult result, Response.Status success, Function<Refund, JsonObject> json) {
+      RefundResult result, Response.Status success, Function<RefundView, JsonObject> json) {
     if (result instanceof RefundResult.Asked accepted) {
       return Response.status(success).entity(combinedJson(accepted.parts(), json)).build();
     }
@@ -98,8 +99,9 @@ public class RefundResource {
   }
 
   /** Renders the first part. Several parts are listed, with their total and overall status. */
-  private static JsonObject combinedJson(List<Refund> parts, Function<Refund, JsonObject> json) {
-    JsonObject first = json.apply(parts.get(0));
+  private static JsonObject combinedJson(
+      List<Refund> parts, Function<RefundView, JsonObject> json) {
+    JsonObject first = json.apply(parts.get(0).view());
     if (parts.size() == 1) {
       return first;
     }
@@ -111,7 +113,7 @@ public class RefundResource {
     return JSON.createObjectBuilder(first)
         .add("status", status.name())
         .add("amountMinor", parts.stream().mapToLong(Refund::amountMinor).sum())
-        .add("parts", JSON.createArrayBuilder(parts.stream().map(json).toList()))
+        .add("parts", JSON.createArrayBuilder(parts.stream().map(Refund::view).map(json).toList()))
         .build();
   }
 
@@ -122,7 +124,7 @@ public class RefundResource {
     return listOf(
         refunds.ofOrder(TenantScope.of(CallerTenant.require(request)), orderId),
         orderId,
-        Refund::json);
+        RefundView::json);
   }
 
   /**
@@ -132,12 +134,12 @@ public class RefundResource {
    * @param json renders the fields of a refund that the caller may see
    */
   public static Response listOf(
-      Optional<List<Refund>> found, String orderId, Function<Refund, JsonObject> json) {
+      Optional<List<Refund>> found, String orderId, Function<RefundView, JsonObject> json) {
     if (found.isEmpty()) {
       return Refusals.orderNotFound(orderId);
     }
     JsonArrayBuilder items = JSON.createArrayBuilder();
-    found.get().forEach(refund -> items.add(json.apply(refund)));
+    found.get().forEach(refund -> items.add(json.apply(refund.view())));
     return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
   }
 }

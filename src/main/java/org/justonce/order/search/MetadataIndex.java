@@ -6,6 +6,7 @@ import java.text.Normalizer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.application.Configured;
@@ -55,8 +56,8 @@ public class MetadataIndex {
   }
 
   /** The first searchable key under which an order's metadata has a value. */
-  public Optional<String> firstKeyIn(JsonObject metadata) {
-    return keys.stream().filter(key -> value(metadata, key).isPresent()).findFirst();
+  public Optional<String> firstKeyIn(Map<String, String> metadata) {
+    return keys.stream().filter(key -> !metadata.getOrDefault(key, "").isBlank()).findFirst();
   }
 
   /** The statements that index a new order; none if it has no searchable key. */

@@ -1,8 +1,6 @@
 package org.justonce.provider.checkout;
 
-import static org.justonce.platform.SharedJson.JSON;
 
-import jakarta.json.JsonObject;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -12,7 +10,6 @@ import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
 import org.justonce.application.json.Nfc;
-import org.justonce.application.json.NullableText;
 import org.justonce.platform.StoredInstant;
 
 /** An attempt to collect an order's payment at a provider, with its own idempotency key. */
@@ -161,16 +158,9 @@ public class PaymentAttempt {
     return reason.equals(endReason);
   }
 
-  /** The attempt as operators see it. */
-  JsonObject json(String openPaymentId) {
-    return JSON.createObjectBuilder()
-        .add("provider", provider)
-        .add("attempt", attempt)
-        .add("begunAt", begunAt.toString())
-        .add("providerPaymentId", NullableText.of(isEnded() ? providerPaymentId : openPaymentId))
-        .add("endedAt", NullableText.of(isEnded() ? endedAt.toString() : null))
-        .add("endReason", NullableText.of(endReason))
-        .build();
+  PaymentAttemptView view(String openPaymentId) {
+    String paymentId = isEnded() ? providerPaymentId : openPaymentId;
+    return new PaymentAttemptView(provider, attempt, begunAt, paymentId, endedAt, endReason);
   }
 
   String provider() {

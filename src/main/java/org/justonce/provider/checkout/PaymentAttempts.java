@@ -2,7 +2,6 @@ package org.justonce.provider.checkout;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import jakarta.transaction.Transactional;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,7 @@ public class PaymentAttempts {
   @Inject private Database database;
 
   /** All attempts of an order, oldest first. Transaction: required. */
-  public List<JsonObject> list(String orderId) {
+  public List<PaymentAttemptView> list(String orderId) {
     database.connect();
     List<PaymentAttempt> attempts = new ArrayList<>(store.attempts(orderId));
     List<PaymentRequest> openRequests = store.open(orderId);
@@ -31,7 +30,7 @@ public class PaymentAttempts {
             PaymentAttempt.ofOldRelease(orderId, request.provider(), atProvider.size() + 1));
       }
     }
-    return attempts.stream().map(each -> each.json(openPaymentId(each, openRequests))).toList();
+    return attempts.stream().map(each -> each.view(openPaymentId(each, openRequests))).toList();
   }
 
   private static String openPaymentId(PaymentAttempt attempt, List<PaymentRequest> openRequests) {

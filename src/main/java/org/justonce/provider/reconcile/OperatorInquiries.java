@@ -2,7 +2,6 @@ package org.justonce.provider.reconcile;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,14 +71,11 @@ public class OperatorInquiries {
     for (PaymentProvider one : providers.all()) {
       lookUp(one.name(), provider -> holds.lookUp(provider, orderId)).ifPresent(errors::add);
     }
-    for (JsonObject payment :
+    for (PaymentView payment :
         payments.ofOrder(orderId, MAX_PAYMENTS).stream()
-            .map(PaymentView::json)
-            .filter(one -> orderId.equals(one.getString("orderId", null)))
+            .filter(one -> orderId.equals(one.orderId()))
             .toList()) {
-      lookUp(
-              payment.getString("provider"),
-              provider -> checks.refunds(provider, payment.getString("providerRef")))
+      lookUp(payment.provider(), provider -> checks.refunds(provider, payment.providerRef()))
           .ifPresent(errors::add);
     }
     return errors;

@@ -1,36 +1,28 @@
 package org.justonce.console.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.platform.SharedJson.JSON;
 
-import jakarta.json.JsonObject;
-import java.io.StringReader;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.order.Payment;
+import org.justonce.order.PaymentView;
+import org.justonce.provider.checkout.PaymentAttemptView;
 
 class PaymentAttemptsPartTest {
 
-  private static JsonObject json(String text) {
-    return JSON.createReader(new StringReader(text.replace('\'', '"'))).readObject();
-  }
-
-  private static PaymentAttemptsPart.Attempt attempt(String end, JsonObject... payments) {
-    JsonObject json =
-        json(
-            "{'provider':'demo','attempt':2,'begunAt':'b','providerPaymentId':'p-1',%s}"
-                .formatted(end));
-    return PaymentAttemptsPart.attempt(json, List.of(payments));
-  }
+  private static final PaymentAttemptView OPEN =
+      new PaymentAttemptView("demo", 2, Instant.EPOCH, "p-1", null, null);
 
   @Test
   void anAttemptIsUnderWayUntilItEnds() {
-    assertThat(attempt("'endedAt':null,'endReason':null"))
-        .isEqualTo(
-            new PaymentAttemptsPart.Attempt(
-                "demo:2", "demo", 2, "b", "p-1", "In progress", "–", true));
-    PaymentAttemptsPart.Attempt ended = attempt("'endedAt':'e','endReason':'payment-expired'");
+    assertThat(PaymentAttemptsPart.attempt(OPEN, List.of()))
+        .isEqualTo(new PaymentAttemptsPart.Attempt("demo:2", OPEN, "In progress", true));
+    PaymentAttemptView expired =
+        new PaymentAttemptView("demo", 2, Instant.EPOCH, "p-1", Instant.EPOCH, "payment-expired");
+    PaymentAttemptsPart.Attempt ended = PaymentAttemptsPart.attempt(expired, List.of());
     assertThat(ended.result()).isEqualTo("Expired at the provider");
     assertThat(ended.isUnderWay()).isFalse();
   }
@@ -43,12 +35,12 @@ class PaymentAttemptsPartTest {
     "APPLIED, demo, p-2, In progress"
   })
   void anAttemptWhosePaymentHasReachedTheOrderIsPaid(
-      String status, String provider, String reference, String result) {
-    JsonObject payment =
-        json(
-            "{'status':'%s','provider':'%s','providerRef':'%s'}"
-                .formatted(status, provider, reference));
-    PaymentAttemptsPart.Attempt attempt = attempt("'endedAt':null,'endReason':null", payment);
+      Payment.Status status, String provider, String reference, String result) {
+    PaymentView payment =
+        new PaymentView(
+            "id", status, provider, reference, null, 1L, "EUR", null, null, null, null, null, null,
+            null, null);
+    PaymentAttemptsPart.Attempt attempt = PaymentAttemptsPart.attempt(OPEN, List.of(payment));
     assertThat(attempt.result()).isEqualTo(result);
     assertThat(attempt.isUnderWay()).isEqualTo(result.equals("In progress"));
   }

@@ -1,39 +1,47 @@
 package org.justonce.console.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.platform.SharedJson.JSON;
 
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
+import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.order.AttemptOutcome;
+import org.justonce.order.HistoryView;
+import org.justonce.order.value.Door;
 
 class TimelineTest {
 
-  private static JsonObjectBuilder money(String type) {
-    return JSON.createObjectBuilder()
-        .add("type", type)
-        .add("at", "t")
-        .add("amountMinor", 2580)
-        .add("currency", "EUR");
+  private static final Instant AT = Instant.EPOCH;
+
+  private static Timeline.Entry entry(
+      String type, AttemptOutcome outcome, String actor, String note) {
+    return Timeline.entry(
+        new HistoryView(
+            "", type, AT, null, outcome, null, null, null, 2580L, "EUR", null, actor, note));
   }
 
   @Test
   void aPaymentSaysWhereItCameFromAndWhatBecameOfIt() {
-    JsonObject entry =
-        money("payment-attempt")
-            .add("provider", "demo")
-            .add("providerRef", "100%s")
-            .add("door", "CALLBACK")
-            .add("outcome", "UNAPPLIED")
-            .add("reason", "amount-mismatch")
-            .build();
+    HistoryView entry =
+        new HistoryView(
+            "",
+            "payment-attempt",
+            AT,
+            Door.CALLBACK,
+            AttemptOutcome.UNAPPLIED,
+            "amount-mismatch",
+            "demo",
+            "100%s",
+            2580L,
+            "EUR",
+            null,
+            null,
+            null);
 
     assertThat(Timeline.entry(entry))
         .isEqualTo(
             new Timeline.Entry(
-                "t",
+                AT,
                 "Payment of €25.80 not applied",
                 "another amount or currency is due · via webhook · demo · 100%s",
                 null,
@@ -44,8 +52,7 @@ class TimelineTest {
   void eachOutcomeReadsDifferently() {
     assertThat(
             Stream.of(AttemptOutcome.values())
-                .map(
-                    outcome -> Timeline.entry(money("paid").add("outcome", outcome.name()).build()))
+                .map(outcome -> entry("paid", outcome, null, null))
                 .map(entry -> entry.title() + " " + entry.details()))
         .doesNotHaveDuplicates()
         .allMatch(text -> text.contains("€25.80"));
@@ -53,37 +60,27 @@ class TimelineTest {
 
   @Test
   void onlyADuplicateIsMarkedByItsLayer() {
-    JsonObject duplicate =
-        money("payment-attempt").add("outcome", "ALREADY_PAID").add("stoppedBy", "domain").build();
-    assertThat(Timeline.entry(duplicate))
+    assertThat(entry("payment-attempt", AttemptOutcome.ALREADY_PAID, null, null))
         .isEqualTo(
             new Timeline.Entry(
-                "t",
+                AT,
                 "Duplicate payment ignored",
                 "same payment reference · €25.80",
                 "domain",
                 null));
-    assertThat(
-            Timeline.entry(JSON.createObjectBuilder(duplicate).add("outcome", "REFUSED").build())
-                .layer())
-        .isNull();
+    assertThat(entry("payment-attempt", AttemptOutcome.REFUSED, null, null).layer()).isNull();
   }
 
   @Test
   void anOperatorIsNamedWithTheReason() {
-    assertThat(
-            Timeline.entry(
-                money("refund-requested")
-                    .add("actor", "night-shift")
-                    .add("note", "too small")
-                    .build()))
+    assertThat(entry("refund-requested", null, "night-shift", "too small"))
         .isEqualTo(
             new Timeline.Entry(
-                "t", "Refund of €25.80 requested", "by night-shift", null, "too small"));
+                AT, "Refund of €25.80 requested", "by night-shift", null, "too small"));
   }
 
   @Test
   void whatALaterReleaseNotesIsCalledByItsType() {
-    assertThat(Timeline.entry(money("fee-kept").build()).title()).isEqualTo("Fee kept");
+    assertThat(entry("fee-kept", null, null, null).title()).isEqualTo("Fee kept");
   }
 }

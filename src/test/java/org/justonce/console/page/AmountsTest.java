@@ -2,7 +2,6 @@ package org.justonce.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import jakarta.json.JsonValue;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,9 +31,7 @@ class AmountsTest {
   @Test
   void whatIsNoAmountIsShownAsADash() {
     assertThat(amounts.text(null, "EUR")).isEqualTo("–");
-    assertThat(amounts.text(JsonValue.NULL, "EUR")).isEqualTo("–");
     assertThat(amounts.text(1, null)).isEqualTo("–");
-    assertThat(amounts.of(JsonValue.EMPTY_JSON_OBJECT, "amountMinor")).isEqualTo("–");
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package org.justonce.it.archive;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Named;
+import java.time.Instant;
 import java.util.List;
 import org.justonce.console.orders.Timeline;
 
@@ -12,9 +13,15 @@ public class ExampleTimeline {
 
   public List<Timeline.Entry> getEntries() {
     return List.of(
-        new Timeline.Entry("2026-01-31T12:00:00Z", "A short title", "its details", null, null),
-        new Timeline.Entry("2026-01-31T12:01:00Z", "A duplicate", "", "domain", null),
         new Timeline.Entry(
-            "2026-01-31T12:05:00Z", "An operator's action", "by demo-ops", null, "its reason"));
+            Instant.parse("2026-01-31T12:00:00Z"), "A short title", "its details", null, null),
+        new Timeline.Entry(
+            Instant.parse("2026-01-31T12:01:00Z"), "A duplicate", "", "domain", null),
+        new Timeline.Entry(
+            Instant.parse("2026-01-31T12:05:00Z"),
+            "An operator's action",
+            "by demo-ops",
+            null,
+            "its reason"));
   }
 }

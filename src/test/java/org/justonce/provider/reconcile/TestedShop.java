@@ -18,7 +18,6 @@ import org.justonce.application.LoopbackListeners;
 import org.justonce.application.TenantScope;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.ChangeResult;
-import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.authorization.AuthorizationStore;
@@ -313,7 +312,7 @@ public final class TestedShop implements AutoCloseable {
   /** As the API lists them. */
   List<JsonObject> refunds(String order) {
     return books.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow().stream()
-        .map(Refund::json)
+        .map(refund -> refund.view().json())
         .toList();
   }
 
