@@ -50,12 +50,12 @@ class InvoicesTest {
   }
 
   @BeforeEach
-  void name() {
+  void chooseId() {
     id = UUID.randomUUID().toString();
   }
 
-  private PlaceResult place(String members, String... lines) {
-    String json = "{'currency':'EUR',%s'lines':[%s]}".formatted(members, String.join(",", lines));
+  private PlaceResult place(String fields, String... lines) {
+    String json = "{'currency':'EUR',%s'lines':[%s]}".formatted(fields, String.join(",", lines));
     try (JsonReader reader = Json.createReader(new StringReader(json.replace('\'', '"')))) {
       return shop.orders.place(TENANT, PlaceOrder.read(new RequestDocument(reader.readObject())));
     }
@@ -98,16 +98,16 @@ class InvoicesTest {
   }
 
   @Test
-  void aCancellationReleasesWhatWasReservedWhateverIsTrackedByThen() {
+  void aCancellationReleasesItsReservationEvenIfStockTrackingHasChanged() {
     String sku = shop.product(10);
-    String holding = placed(line(sku, 2), CONSULTING);
+    String reservingOrder = placed(line(sku, 2), CONSULTING);
     track(sku, false);
     track(sku, null);
-    String free = placed(line(sku, 500));
+    String untrackedOrder = placed(line(sku, 500));
 
-    shop.orders.cancel(TenantScope.of(TENANT), holding, Arrival.byApi());
+    shop.orders.cancel(TenantScope.of(TENANT), reservingOrder, Arrival.byApi());
     track(sku, true);
-    shop.orders.cancel(TenantScope.of(TENANT), free, Arrival.byApi());
+    shop.orders.cancel(TenantScope.of(TENANT), untrackedOrder, Arrival.byApi());
 
     assertThat(shop.available(sku)).isEqualTo(10);
   }
@@ -131,7 +131,7 @@ class InvoicesTest {
   }
 
   @RepeatedTest(5)
-  void concurrentInvoicesWithOneReferenceAreOne() {
+  void concurrentInvoicesWithOneReferenceCreateOneOrder() {
     String reference = "'reference':'" + id + "',";
     try (Rivals rivals = new Rivals()) {
       assertThat(rivals.race(6, () -> place(reference, CONSULTING).getClass().getSimpleName()))
@@ -146,7 +146,7 @@ class InvoicesTest {
   }
 
   @Test
-  void onlyAnOrderWithoutStockWaitsForMonths() {
+  void onlyAnOrderThatReservesNoStockMayStayUnpaidForMonths() {
     JsonObject invoice = shop.order(placed(CONSULTING));
 
     assertThat(
@@ -154,13 +154,13 @@ class InvoicesTest {
                 Instant.parse(invoice.getString("createdAt")),
                 Instant.parse(invoice.getString("expiresAt"))))
         .hasDays(90);
-    assertThat(place(dueIn(89), CONSULTING)).isInstanceOf(PlaceResult.Placed.class);
-    assertThat(place(dueIn(91), CONSULTING)).isInstanceOf(PlaceResult.Invalid.class);
-    assertThat(place(dueIn(15), CONSULTING, line(shop.product(1), 1)))
+    assertThat(place(expiresIn(89), CONSULTING)).isInstanceOf(PlaceResult.Placed.class);
+    assertThat(place(expiresIn(91), CONSULTING)).isInstanceOf(PlaceResult.Invalid.class);
+    assertThat(place(expiresIn(15), CONSULTING, line(shop.product(1), 1)))
         .isInstanceOf(PlaceResult.Invalid.class);
   }
 
-  private static String dueIn(int days) {
+  private static String expiresIn(int days) {
     return "'expiresAt':'" + StoredInstant.now().plus(Duration.ofDays(days)) + "',";
   }
 
@@ -176,13 +176,13 @@ class InvoicesTest {
         "'sku':'x','unitPriceMinor':1|unitPriceMinor",
         "'sku':null|sku"
       })
-  void aLineHasASkuOrNameAndPrice(String members, String wrong) {
-    assertThatThrownBy(() -> place("", "{'quantity':1," + members + "}"))
+  void aLineHasASkuOrNameAndPrice(String fields, String invalidField) {
+    assertThatThrownBy(() -> place("", "{'quantity':1," + fields + "}"))
         .isInstanceOfSatisfying(
             ProblemException.class,
             e ->
                 assertThat(e.problem().errors())
                     .extracting(FieldError::field)
-                    .containsExactly("lines[0]." + wrong));
+                    .containsExactly("lines[0]." + invalidField));
   }
 }

@@ -27,7 +27,7 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 
-/** On which day money counts, and as what, on any database. */
+/** Tests on which day and in which column the reconciliation report counts each amount. */
 @OnEachDatabase
 class MoneyByDayTest {
 
@@ -45,8 +45,8 @@ class MoneyByDayTest {
   private String order;
 
   @BeforeEach
-  void place(TestDatabase itsDatabase) {
-    database = itsDatabase;
+  void place(TestDatabase testDatabase) {
+    database = testDatabase;
     order = Identifiers.next();
     database.run(
         em -> {
@@ -63,7 +63,7 @@ class MoneyByDayTest {
         });
   }
 
-  /** A payment, at noon or at the given time. */
+  /** Inserts a payment, at noon unless {@code day} includes a time, and returns its id. */
   private String paid(String day, String status, String reference, Long amount) {
     String id = Identifiers.next();
     boolean isApplied = status.equals("APPLIED");
@@ -99,7 +99,7 @@ class MoneyByDayTest {
         time(FRIDAY), settled, payment);
   }
 
-  private void told(String day, String kind, String state, String payment, long amount) {
+  private void reversal(String day, String kind, String state, String payment, long amount) {
     insert(
         """
         INSERT INTO money_back (id, order_id, kind, provider, back_ref, provider_ref, amount_minor,
@@ -117,18 +117,18 @@ class MoneyByDayTest {
   }
 
   private void insert(String sql, Object... values) {
-    Object[] written =
+    Object[] literals =
         Stream.of(values)
             .map(one -> one == null ? "NULL" : one instanceof Long ? one : "'" + one + "'")
             .toArray();
-    database.execute(sql.formatted(written));
+    database.execute(sql.formatted(literals));
   }
 
-  private <T> T read(Function<MoneyByDay, T> question) {
-    return database.commit((EntityManager em) -> question.apply(new MoneyByDay(em)));
+  private <T> T read(Function<MoneyByDay, T> query) {
+    return database.commit((EntityManager em) -> query.apply(new MoneyByDay(em)));
   }
 
-  /** For example {@code 2026-03-02 arrived 100 applied 100}; sums of nothing are left out. */
+  /** The report's rows, such as {@code 2026-03-02 arrived 100 applied 100}, without zero sums. */
   private List<String> list() {
     return read(ALL::list).stream()
         .filter(one -> one.provider().equals(provider))
@@ -151,7 +151,7 @@ class MoneyByDayTest {
   }
 
   @Test
-  void aPaymentCountsOnItsDayAsWhatItIsNow() {
+  void aPaymentCountsOnItsArrivalDayWithItsCurrentStatus() {
     paid(MONDAY + " 00:00:00", "APPLIED", "a", 1L);
     paid(MONDAY + " 23:59:59.999999", "UNAPPLIED", "b", 20L);
     paid(TUESDAY + " 00:00:00", "APPLIED", "c", 300L);
@@ -169,13 +169,13 @@ class MoneyByDayTest {
     insert(
         "UPDATE payment SET reason = 'other-application' WHERE id = %s",
         paid(MONDAY, "UNAPPLIED", "theirs", 700L));
-    told(MONDAY, "REFUND", "DONE", "theirs", 100);
-    told(MONDAY, "DISPUTE", "OPEN", "theirs", 600);
+    reversal(MONDAY, "REFUND", "DONE", "theirs", 100);
+    reversal(MONDAY, "DISPUTE", "OPEN", "theirs", 600);
     assertThat(list()).containsExactly("2026-03-02 arrived 20 waiting 20");
   }
 
   @Test
-  void moneyThatWasBookedAnewCountsOnceOnTheDayOnWhichItCame() {
+  void aRebookedPaymentCountsOnceOnItsArrivalDay() {
     String first = paid(MONDAY, "UNAPPLIED", "tx-1", 70L);
     settledAs(first, paid(TUESDAY, "APPLIED", provider + ":tx-1", 70L));
     assertThat(list()).containsExactly("2026-03-02 arrived 70 applied 70");
@@ -213,13 +213,13 @@ class MoneyByDayTest {
   }
 
   @Test
-  void whatGoesBackCountsOnTheDayOnWhichItIsTold() {
+  void refundsAndDisputesCountOnTheDayTheyAreReported() {
     paid(MONDAY, "APPLIED", "tx-1", 100L);
-    told(TUESDAY, "REFUND", "DONE", "tx-1", 30);
-    told(TUESDAY, "REFUND", "FAILED", "tx-1", 5);
-    told(FRIDAY, "DISPUTE", "OPEN", "tx-1", 20);
-    told(FRIDAY, "DISPUTE", "LOST", "tx-1", 1);
-    told(FRIDAY, "DISPUTE", "WON", "tx-1", 7);
+    reversal(TUESDAY, "REFUND", "DONE", "tx-1", 30);
+    reversal(TUESDAY, "REFUND", "FAILED", "tx-1", 5);
+    reversal(FRIDAY, "DISPUTE", "OPEN", "tx-1", 20);
+    reversal(FRIDAY, "DISPUTE", "LOST", "tx-1", 1);
+    reversal(FRIDAY, "DISPUTE", "WON", "tx-1", 7);
     assertThat(list())
         .containsExactly(
             "2026-03-06 disputed 21",
@@ -231,25 +231,25 @@ class MoneyByDayTest {
   }
 
   @Test
-  void whatAnOperatorHasSentBackCountsOnceWhoeverTellsOfIt() {
+  void aManualRefundCountsOnceEvenIfTheProviderAlsoReportsIt() {
     paid(MONDAY, "REFUNDED", "tx-1", 100L);
     assertThat(list())
         .containsExactly("2026-03-06 given_back 100", "2026-03-02 arrived 100 returned 100");
-    told(TUESDAY, "REFUND", "DONE", "tx-1", 30);
+    reversal(TUESDAY, "REFUND", "DONE", "tx-1", 30);
     assertThat(list())
         .containsExactly(
             "2026-03-06 given_back 70",
             "2026-03-03 given_back 30",
             "2026-03-02 arrived 100 returned 100");
-    told(TUESDAY, "REFUND", "DONE", "tx-1", 70);
+    reversal(TUESDAY, "REFUND", "DONE", "tx-1", 70);
     assertThat(list())
         .containsExactly("2026-03-03 given_back 100", "2026-03-02 arrived 100 returned 100");
   }
 
   @Test
-  void aRefundThatEndedAPaymentAndFailedIsNotTakenForAnOperatorsWord() {
+  void aFailedProviderRefundDoesNotCountAsAManualRefund() {
     String payment = paid(MONDAY, "REFUNDED", "tx-1", 100L);
-    told(FRIDAY, "REFUND", "FAILED", "tx-1", 100);
+    reversal(FRIDAY, "REFUND", "FAILED", "tx-1", 100);
     insert(
         "UPDATE payment SET resolved_by = %s WHERE id = %s",
         PaymentReversalLedger.BY_PROVIDER + provider, payment);
@@ -257,10 +257,10 @@ class MoneyByDayTest {
   }
 
   @Test
-  void aRefundThatIsToldUnderTheProvidersNameIsFoundForMoneyThatWasBookedAnew() {
+  void aRefundUnderTheOriginalReferenceIsMatchedToTheRebookedPayment() {
     settledAs(
         paid(MONDAY, "UNAPPLIED", "tx-1", 70L), paid(TUESDAY, "REFUNDED", provider + ":tx-1", 70L));
-    told(TUESDAY, "REFUND", "DONE", "tx-1", 60);
+    reversal(TUESDAY, "REFUND", "DONE", "tx-1", 60);
     assertThat(list())
         .containsExactly(
             "2026-03-06 given_back 10",
@@ -273,11 +273,11 @@ class MoneyByDayTest {
     for (int i = 0; i < 5; i++) {
       paid(MONDAY + " 12:00:0" + i / 2, "APPLIED", "tx-" + i, 1L);
     }
-    told(MONDAY, "REFUND", "DONE", "tx-1", 1);
+    reversal(MONDAY, "REFUND", "DONE", "tx-1", 1);
     List<MoneyMovement> all = movements(MONDAY);
     assertThat(all).hasSize(6);
     for (int size = 1; size <= 6; size++) {
-      assertThat(walk(size)).as("pages of %d", size).isEqualTo(all);
+      assertThat(readAllPages(size)).as("pages of %d", size).isEqualTo(all);
     }
     List<MoneyMovement> dollars =
         read(
@@ -286,7 +286,7 @@ class MoneyByDayTest {
     assertThat(dollars).isEmpty();
   }
 
-  private List<MoneyMovement> walk(int size) {
+  private List<MoneyMovement> readAllPages(int size) {
     List<MoneyMovement> seen = new ArrayList<>();
     List<MoneyMovement> page = List.of();
     do {
@@ -301,9 +301,8 @@ class MoneyByDayTest {
     return seen;
   }
 
-  /** More than fits a number of 64 bits. */
   @Test
-  void sumsMayBeLargerThanAnyPayment() {
+  void sumsMayExceedTheRangeOfALong() {
     paid(MONDAY, "UNAPPLIED", "tx-1", Long.MAX_VALUE);
     paid(MONDAY, "UNAPPLIED", "tx-2", Long.MAX_VALUE);
     assertThat(list())

@@ -38,9 +38,9 @@ class OrderServiceTest {
   private String order;
 
   @BeforeDatabase
-  void wire(TestDatabase own) {
-    database = own;
-    shop = new TestedOrders(own);
+  void wire(TestDatabase testDatabase) {
+    database = testDatabase;
+    shop = new TestedOrders(testDatabase);
   }
 
   @BeforeEach
@@ -76,7 +76,7 @@ class OrderServiceTest {
     return shop.strings("SELECT status FROM payment WHERE provider_ref LIKE ?", sku + "%");
   }
 
-  private void letItsTimePass() {
+  private void backdateExpiry() {
     database.execute(
         "UPDATE customer_order SET expires_at = '2020-01-01 00:00:00' WHERE id = '" + order + "'");
   }
@@ -111,7 +111,7 @@ class OrderServiceTest {
 
   @ParameterizedTest
   @EnumSource(Door.class)
-  void aPaymentWaitsForTheLockOfItsOrderAndSeesWhatTheHolderDid(Door channel) {
+  void aPaymentWaitsForTheOrderLockAndSeesAConcurrentCancellation(Door channel) {
     Future<String> payment =
         shop.transactions.commit(
             () -> {
@@ -188,7 +188,7 @@ class OrderServiceTest {
   @Test
   void anOrderExpiresOnceAndOnlyAfterItsTime() {
     assertThat(shop.orders.expire(order)).isFalse();
-    letItsTimePass();
+    backdateExpiry();
 
     assertThat(callers.race(CALLERS, () -> shop.orders.expire(order))).containsOnlyOnce(true);
     assertThat(shop.available(sku)).isEqualTo(10);
@@ -198,7 +198,7 @@ class OrderServiceTest {
 
   @Test
   void anOverdueOrderThatIsPaidNeitherExpiresNorIsCancelled() {
-    letItsTimePass();
+    backdateExpiry();
 
     assertThat(pay(Door.QUEUE, order, "a", 200)).isEqualTo("applied");
     assertThat(shop.orders.expire(order)).isFalse();

@@ -35,7 +35,7 @@ import org.justonce.platform.Rivals;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Metadata is found through its index, whoever has placed the order, until it is erased. */
+/** Tests the search by metadata, and the erasure of personal data from orders and events. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class PersonalDataTest {
@@ -46,13 +46,13 @@ class PersonalDataTest {
   private String email;
 
   @BeforeDatabase
-  void wire(TestDatabase rows) {
-    shop = new TestedOrders(rows);
+  void wire(TestDatabase testDatabase) {
+    shop = new TestedOrders(testDatabase);
     database = shop.transactions.database;
   }
 
   @BeforeEach
-  void name() {
+  void chooseEmail() {
     email = "ann." + UUID.randomUUID() + "@example.org";
   }
 
@@ -124,7 +124,7 @@ class PersonalDataTest {
   }
 
   @Test
-  void anOrderThatAnotherNodeCommitsLateIsIndexedWhenItHasSettled() {
+  void anOrderThatAnotherNodeCommitsLateIsIndexedByALaterRun() {
     String key = UUID.randomUUID().toString();
     MetadataIndexing indexing = indexing(key);
     Instant now = StoredInstant.now();
@@ -164,7 +164,7 @@ class PersonalDataTest {
   }
 
   @Test
-  void whatAnOlderReleaseHasErasedIsNotFound() {
+  void metadataThatAnOlderReleaseErasedIsNotFound() {
     run("UPDATE customer_order SET metadata = '{}' WHERE id = ?", place("email"));
 
     assertThat(find("email", email)).isEmpty();
@@ -176,14 +176,14 @@ class PersonalDataTest {
         .formatted(email, subject);
   }
 
-  private void arrive(String providerRef, String named) {
+  private void receivePayment(String providerRef, String claimedOrder) {
     shop.orders.markPaid(
         TenantScope.ALL,
-        new PaymentFact("bank", providerRef, named, 99, "EUR"),
-        new Arrival(Door.CALLBACK, providerRef, event("\"orderId\":\"" + named + "\"")));
+        new PaymentFact("bank", providerRef, claimedOrder, 99, "EUR"),
+        new Arrival(Door.CALLBACK, providerRef, event("\"orderId\":\"" + claimedOrder + "\"")));
   }
 
-  private String keep(String provider, String body) {
+  private String storeEvent(String provider, String body) {
     String id = Identifiers.next();
     run(
         "INSERT INTO provider_event (id, provider, reason, body, times, received_at, repeated_at) VALUES (?, ?, 'unknown-type', ?, 1, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)",
@@ -198,7 +198,7 @@ class PersonalDataTest {
     return id;
   }
 
-  private List<String> stillPersonal(String table, String id, String body) {
+  private List<String> rowsWithEmail(String table, String id, String body) {
     return shop.strings(
         "SELECT %s FROM %s WHERE %s LIKE ?".formatted(id, table, body), "%" + email + "%");
   }
@@ -208,30 +208,30 @@ class PersonalDataTest {
     String reference = "W-" + UUID.randomUUID();
     String order = place(TestedOrders.TENANT, reference, "email", email);
     String other = place("email");
-    arrive("pi_" + order.substring(9), order);
-    arrive("by-" + reference, reference);
-    arrive("of-" + other, other);
+    receivePayment("pi_" + order.substring(9), order);
+    receivePayment("by-" + reference, reference);
+    receivePayment("of-" + other, other);
     String ofPayment = event("\"providerRef\":\"pi_" + order.substring(9) + "\"");
-    keep("bank", event("\"orderId\":\"" + order.toUpperCase(Locale.ROOT) + "\""));
-    keep("bank", "order=" + order + "&payer=" + email);
-    keep("bank", ofPayment);
-    keep("cards", event("\"reference\":\"" + reference + "\""));
-    keep("bank", event("\"object\":{\"payment_intent\":\"pi_" + order.substring(9) + "\"}"));
-    keep("queue", ofPayment.replace("\"amountMinor", "\"provider\":\"bank\",\"amountMinor"));
+    storeEvent("bank", event("\"orderId\":\"" + order.toUpperCase(Locale.ROOT) + "\""));
+    storeEvent("bank", "order=" + order + "&payer=" + email);
+    storeEvent("bank", ofPayment);
+    storeEvent("cards", event("\"reference\":\"" + reference + "\""));
+    storeEvent("bank", event("\"object\":{\"payment_intent\":\"pi_" + order.substring(9) + "\"}"));
+    storeEvent("queue", ofPayment.replace("\"amountMinor", "\"provider\":\"bank\",\"amountMinor"));
     List<String> foreign =
         List.of(
-            keep("cards", ofPayment),
-            keep("bank", ofPayment.replace("providerRef", "comment")),
-            keep(
+            storeEvent("cards", ofPayment),
+            storeEvent("bank", ofPayment.replace("providerRef", "comment")),
+            storeEvent(
                 "bank",
                 ofPayment.replace("\"amountMinor", "\"orderId\":\"" + other + "\",\"amountMinor")),
-            keep("bank", event("\"orderId\":\"" + other + "\"")));
+            storeEvent("bank", event("\"orderId\":\"" + other + "\"")));
 
     shop.erasure.erase(order);
 
-    assertThat(stillPersonal("payment", "claimed_order_id", "raw_event")).containsExactly(other);
-    assertThat(stillPersonal("provider_event", "id", "body")).hasSameElementsAs(foreign);
-    assertThat(stillPersonal("closed_message", "id", "body")).hasSameElementsAs(foreign);
+    assertThat(rowsWithEmail("payment", "claimed_order_id", "raw_event")).containsExactly(other);
+    assertThat(rowsWithEmail("provider_event", "id", "body")).hasSameElementsAs(foreign);
+    assertThat(rowsWithEmail("closed_message", "id", "body")).hasSameElementsAs(foreign);
     assertThat(shop.strings("SELECT raw_event FROM payment WHERE claimed_order_id = ?", order))
         .containsExactly(
             """
@@ -246,12 +246,12 @@ class PersonalDataTest {
         "bank", order, new Arrival(Door.CALLBACK, order, event("\"sum\":\"1,00\"")));
 
     shop.erasure.erase(order);
-    List<String> kept = stillPersonal("payment", "id", "raw_event");
+    List<String> kept = rowsWithEmail("payment", "id", "raw_event");
     assertThat(kept).hasSize(1);
 
     shop.resolutions.dismiss(kept.get(0), new Decision("ann", "no money"));
     shop.erasure.erase(order);
-    assertThat(stillPersonal("payment", "id", "raw_event")).isEmpty();
+    assertThat(rowsWithEmail("payment", "id", "raw_event")).isEmpty();
   }
 
   @Test
@@ -259,11 +259,11 @@ class PersonalDataTest {
     String reference = "W-" + UUID.randomUUID();
     String order = place(TestedOrders.TENANT, reference, "email", email);
     place("globex", reference, "note", "theirs");
-    arrive("by-" + reference, reference);
+    receivePayment("by-" + reference, reference);
 
     shop.erasure.erase(order);
 
-    assertThat(stillPersonal("payment", "claimed_order_id", "raw_event"))
+    assertThat(rowsWithEmail("payment", "claimed_order_id", "raw_event"))
         .containsExactly(reference);
   }
 }

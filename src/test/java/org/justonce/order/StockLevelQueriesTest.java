@@ -23,7 +23,7 @@ import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 
-/** Where pieces are that nobody has counted when they came, on any database. */
+/** Tests the stock levels of products that have no recorded opening stock. */
 @OnEachDatabase
 class StockLevelQueriesTest {
 
@@ -31,14 +31,14 @@ class StockLevelQueriesTest {
 
   private final String sku = UUID.randomUUID().toString();
   private TestDatabase database;
-  private String reserved;
+  private String unpaidOrder;
 
-  /** As an earlier release has left it: 10 on the shelf, 3 reserved, 2 sold, 4 given back. */
+  /** A product from an earlier release: 10 units available, 3 reserved, 2 sold, 4 cancelled. */
   @BeforeEach
-  void sell(TestDatabase itsDatabase) {
-    database = itsDatabase;
+  void sell(TestDatabase testDatabase) {
+    database = testDatabase;
     database.run(em -> em.persist(new Product(sku, "EUR", 100, 10)));
-    reserved = order(3, "INVENTORY_RESERVED");
+    unpaidOrder = order(3, "INVENTORY_RESERVED");
     order(2, "PAID");
     order(4, "CANCELLED");
   }
@@ -73,16 +73,15 @@ class StockLevelQueriesTest {
 
   private void count() {
     Map<String, Long> uncounted = database.commit(em -> new StockLevelQueries(em).uncounted());
-    uncounted.forEach(this::open);
+    uncounted.forEach(this::storeOpeningStock);
   }
 
-  private void open(String product, long pieces) {
-    database.run(em -> new StockLevelQueries(em).open(product, pieces));
+  private void storeOpeningStock(String product, long units) {
+    database.run(em -> new StockLevelQueries(em).open(product, units));
   }
 
-  /** What was sold before is not known. */
   @Test
-  void whatIsSoldIsCountedFromTheFirstCountOn() {
+  void onlySalesAfterTheOpeningCountAreCounted() {
     assertThat(level()).isEqualTo(new StockLevel(10, 3, 0));
     count();
     assertThat(level()).isEqualTo(new StockLevel(10, 3, 0));
@@ -97,17 +96,15 @@ class StockLevelQueriesTest {
   }
 
   @Test
-  void whoeverFillsTheShelfBySqlGetsNoNumberBelowNothing() {
+  void restockingBySqlDoesNotMakeSoldUnitsNegative() {
     count();
     database.execute("UPDATE product SET available = 60 WHERE sku = '" + sku + "'");
     assertThat(level()).isEqualTo(new StockLevel(60, 3, 0));
   }
 
-  /**
-   * A payment may need a lock on another order than its own: Derby locks an index key's neighbour.
-   */
+  /** A payment may also need another order's lock, since Derby locks an index key's neighbour. */
   @Test
-  void whileTheCountWaitsForOneOrderItHoldsNoOther() {
+  void whileTheCountWaitsForOneOrderItLocksNoOther() {
     List<String> orders = Stream.generate(() -> order(1, "INVENTORY_RESERVED")).limit(3).toList();
     String pay = "UPDATE customer_order SET status = 'PAID' WHERE id = ?";
     try (Rivals rivals = new Rivals()) {
@@ -117,12 +114,12 @@ class StockLevelQueriesTest {
                 Database payments = new Database(em);
                 payments.execute(
                     "UPDATE customer_order SET version = version + 1 WHERE id = ?", orders.get(1));
-                Future<Map<String, Long>> begun =
+                Future<Map<String, Long>> running =
                     rivals.start(
                         () -> database.commit(other -> new StockLevelQueries(other).uncounted()));
-                await().until(() -> begun.isDone() || database.someoneWaitsForALock());
+                await().until(() -> running.isDone() || database.someoneWaitsForALock());
                 orders.forEach(order -> payments.execute(pay, order));
-                return begun;
+                return running;
               });
       assertThat(Rivals.result(count).get(sku))
           .as("each was paid before the count or after it")
@@ -131,21 +128,21 @@ class StockLevelQueriesTest {
   }
 
   @Test
-  void aCancellationGetsItsProductWhileItIsCounted() {
-    besideACancellation(callable(this::count));
+  void aCancellationDoesNotDeadlockWithTheOpeningCount() {
+    duringACancellation(callable(this::count));
     count();
     assertThat(opening()).isEqualTo(13);
   }
 
   @Test
-  void aCancellationGetsItsProductWhileItsLevelIsRead() {
-    assertThat(besideACancellation(this::level))
+  void aCancellationDoesNotDeadlockWithReadingALevel() {
+    assertThat(duringACancellation(this::level))
         .isIn(new StockLevel(10, 3, 0), new StockLevel(13, 0, 0));
     assertThat(level()).isEqualTo(new StockLevel(13, 0, 0));
   }
 
   @Test
-  void aLevelIsOfOneMomentWhileOrdersComeAndGo() {
+  void aLevelIsConsistentWhileOrdersChangeConcurrently() {
     count();
     try (Rivals rivals = new Rivals()) {
       Future<?> orders =
@@ -165,7 +162,7 @@ class StockLevelQueriesTest {
   }
 
   @Test
-  void whoeverHasReadALevelHoldsNeitherProductNorOrder() {
+  void readingALevelLeavesNoProductOrOrderLocked() {
     try (Rivals rivals = new Rivals()) {
       database.run(
           em -> {
@@ -179,32 +176,32 @@ class StockLevelQueriesTest {
 
   @Test
   void aPaymentThatIsRolledBackDoesNotFalsifyTheCount() {
-    long pieces = database.commit(em -> new StockLevelQueries(em).uncounted()).get(sku);
+    long units = database.commit(em -> new StockLevelQueries(em).uncounted()).get(sku);
     try (Rivals rivals = new Rivals()) {
       database.rollBack(
           em -> {
             new Database(em)
-                .execute("UPDATE customer_order SET status = 'PAID' WHERE id = ?", reserved);
-            return Rivals.result(rivals.start(callable(() -> open(sku, pieces))));
+                .execute("UPDATE customer_order SET status = 'PAID' WHERE id = ?", unpaidOrder);
+            return Rivals.result(rivals.start(callable(() -> storeOpeningStock(sku, units))));
           });
     }
     count();
     assertThat(opening()).isEqualTo(13);
   }
 
-  /** The look begins when the cancellation has its order, and not yet its product. */
-  private <T> T besideACancellation(Callable<T> look) {
+  /** Starts the query when a cancellation has locked its order, but not yet its product. */
+  private <T> T duringACancellation(Callable<T> query) {
     try (Rivals rivals = new Rivals()) {
       return Rivals.result(
           database.commit(
               em -> {
                 Database cancellation = new Database(em);
                 cancellation.execute(
-                    "UPDATE customer_order SET version = version + 1 WHERE id = ?", reserved);
-                Future<T> begun = rivals.start(look);
-                await().until(() -> begun.isDone() || database.someoneWaitsForALock());
+                    "UPDATE customer_order SET version = version + 1 WHERE id = ?", unpaidOrder);
+                Future<T> running = rivals.start(query);
+                await().until(() -> running.isDone() || database.someoneWaitsForALock());
                 cancel(cancellation);
-                return begun;
+                return running;
               }));
     }
   }
@@ -213,9 +210,9 @@ class StockLevelQueriesTest {
     change(transaction, 3, "CANCELLED");
   }
 
-  private void change(Database transaction, int pieces, String status) {
-    transaction.execute("UPDATE product SET available = available + ? WHERE sku = ?", pieces, sku);
-    transaction.execute("UPDATE customer_order SET status = ? WHERE id = ?", status, reserved);
+  private void change(Database transaction, int units, String status) {
+    transaction.execute("UPDATE product SET available = available + ? WHERE sku = ?", units, sku);
+    transaction.execute("UPDATE customer_order SET status = ? WHERE id = ?", status, unpaidOrder);
   }
 
   private long opening() {
@@ -223,7 +220,7 @@ class StockLevelQueriesTest {
   }
 
   @Test
-  void noProductHasNoLevel() {
+  void anEmptyListOfSkusYieldsNoLevels() {
     Map<String, StockLevel> none = database.commit(em -> new StockLevelQueries(em).of(List.of()));
     assertThat(none).isEmpty();
   }

@@ -24,11 +24,11 @@ import org.justonce.platform.Rivals;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Holds, beside what {@link CaptureFailuresTest} covers. */
+/** Tests authorization holds. {@link CaptureFailuresTest} has further failure cases. */
 class AuthorizationsTest extends HeldOrderContract {
 
   @Test
-  void onlyAHeldOrderIsCapturedAndAtMostItsHold() {
+  void aCaptureRequiresAHoldAndCannotExceedIt() {
     authorize("plain");
     assertThat(outcome(shop.capture(order, null))).isEqualTo("capture-conflict");
     assertThat(outcome(shop.capture(shop.place(false), null))).isEqualTo("capture-conflict");
@@ -57,8 +57,9 @@ class AuthorizationsTest extends HeldOrderContract {
 
   @ParameterizedTest
   @CsvSource({"stripe,40,amount_too_small", "asked,300,failed", "plain,300,failed"})
-  void aRejectedCaptureLeavesTheHoldForAnother(String at, long amount, String reason) {
-    hold(at);
+  void aHoldCanBeCapturedAgainAfterARejectedCapture(
+      String providerName, long amount, String reason) {
+    hold(providerName);
     shop.generic.values().forEach(one -> one.rejected.add(300));
     shop.capture(order, amount);
     work();
@@ -74,8 +75,8 @@ class AuthorizationsTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked"})
-  void afterACancellationInTheDashboardTheCustomerCanPayAgain(String at) {
-    hold(at);
+  void afterACancellationInTheDashboardTheCustomerCanPayAgain(String providerName) {
+    hold(providerName);
     cancelByStaff();
     shop.passMinutes(4);
     assertThat(state()).isEqualTo("INVENTORY_RESERVED RELEASED 0");
@@ -89,8 +90,8 @@ class AuthorizationsTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked"})
-  void aCaptureOfAHoldThatHasJustEndedFails(String at) {
-    hold(at);
+  void aCaptureOfAHoldThatHasJustEndedFails(String providerName) {
+    hold(providerName);
     cancelByStaff();
 
     shop.capture(order, null);
@@ -123,7 +124,7 @@ class AuthorizationsTest extends HeldOrderContract {
 
   @ParameterizedTest
   @CsvSource({"1300,PAID RELEASED 1300", "900,INVENTORY_RESERVED HELD 0"})
-  void otherMoneyPaysOnlyTheTotalAndThenReleasesTheHold(long amount, String state) {
+  void anotherPaymentReleasesTheHoldOnlyIfItPaysTheTotal(long amount, String state) {
     hold("plain");
 
     account.report(new GenericAccount.Paid("transfer", order, amount));
@@ -152,8 +153,9 @@ class AuthorizationsTest extends HeldOrderContract {
 
   @ParameterizedTest
   @CsvSource({"plain,LOST,CAPTURED", "asked,FAILED_BEFORE,RELEASED"})
-  void anOperatorsCancellationDoesNotLoseACaptureThatWasSent(String at, Fault fault, String end) {
-    hold(at);
+  void anOperatorsCancellationDoesNotLoseACaptureThatWasSent(
+      String providerName, Fault fault, String end) {
+    hold(providerName);
     failCaptures(fault);
     shop.capture(order, null);
     work();
@@ -194,10 +196,10 @@ class AuthorizationsTest extends HeldOrderContract {
     assertThat(state()).isEqualTo("CANCELLED RELEASED 0");
   }
 
-  /** Half is captured, and a day later refunded; we hear of both only then. */
+  /** Half is captured, and refunded a day later. Both are reported only after the refund. */
   @ParameterizedTest
   @CsvSource({"true,true", "true,false", "false,true", "false,false"})
-  void aRefundIsToldFromAReleaseOfTheSameAmountByStripesOwnTimes(
+  void stripesTimestampsDistinguishARefundFromAReleaseOfTheSameAmount(
       boolean isOldVersion, boolean isLookedUp) {
     hold("stripe");
     shop.stripe.holds.makeRefundObjects(isOldVersion);
@@ -219,8 +221,8 @@ class AuthorizationsTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"asked", "plain"})
-  void capturedMoneyMayHaveAReferenceOfItsOwn(String at) {
-    hold(at);
+  void capturedMoneyMayHaveAReferenceOfItsOwn(String providerName) {
+    hold(providerName);
     account.renamesMoney = true;
 
     captureByStaff(900);
@@ -229,7 +231,7 @@ class AuthorizationsTest extends HeldOrderContract {
     assertThat(state()).isEqualTo("PAID CAPTURED 900");
   }
 
-  /** Before 2025-03-31, what is not captured becomes a refund object. */
+  /** Before API version 2025-03-31, Stripe reports the uncaptured amount as a refund. */
   @ParameterizedTest
   @ValueSource(ints = {0, 400, 650, 900})
   void stripesEventsGiveTheSameBooksInAnyOrder(int captured) {
@@ -273,7 +275,7 @@ class AuthorizationsTest extends HeldOrderContract {
   }
 
   @Test
-  void aLaterRefundOfJustWhatWasNotCapturedIsReal() {
+  void aLaterRefundThatEqualsTheUncapturedAmountIsBooked() {
     hold("stripe");
     shop.capture(order, 900L);
     shop.passMinutes(2);
@@ -286,8 +288,8 @@ class AuthorizationsTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
-  void aCaptureThatIsRepeatedAfterARestoreTakesNoMore(String at) {
-    hold(at);
+  void aCaptureThatIsRepeatedAfterARestoreTakesNoMore(String providerName) {
+    hold(providerName);
     shop.dump();
     shop.capture(order, 600L);
     work();
@@ -301,7 +303,7 @@ class AuthorizationsTest extends HeldOrderContract {
   }
 
   @Test
-  void anOrderThatAskedForNoHoldLeavesOneToItsShopAndShowsNothingNew() {
+  void aHoldDoesNotChangeAnOrderWithoutManualCapture() {
     shop.reset(List.of("plain"));
     order = shop.place(false);
     JsonObject before = shop.books.order(order);

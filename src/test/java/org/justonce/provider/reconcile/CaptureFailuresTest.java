@@ -21,8 +21,8 @@ class CaptureFailuresTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"asked", "plain"})
-  void aCaptureThatFailsIsKeptAndRetriedUnderItsKey(String at) {
-    hold(at);
+  void aCaptureThatFailsIsKeptAndRetriedUnderItsKey(String providerName) {
+    hold(providerName);
     List<String> keys = watchKeys();
     failCaptures(Fault.FAILED_BEFORE, Fault.RATE_LIMITED, Fault.LOST, Fault.LOST);
     shop.capture(order, 600L);
@@ -52,8 +52,8 @@ class CaptureFailuresTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
-  void anErrorAfterTheCaptureStillPaysTheOrderOnce(String at) {
-    hold(at);
+  void anErrorAfterTheCaptureStillPaysTheOrderOnce(String providerName) {
+    hold(providerName);
     failCaptures(Fault.FAILED_AFTER, Fault.FAILED_AFTER);
     shop.capture(order, 600L);
 
@@ -66,8 +66,8 @@ class CaptureFailuresTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
-  void whileACaptureIsUnknownNoSecondOneBeginsAndTheShopCannotCancel(String at) {
-    hold(at);
+  void whileACaptureIsUnknownNoSecondOneBeginsAndTheShopCannotCancel(String providerName) {
+    hold(providerName);
     failCaptures(Fault.FINISHED_LATE);
     assertThat(outcome(shop.capture(order, 600L))).isEqualTo("done");
     work();
@@ -84,8 +84,8 @@ class CaptureFailuresTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
-  void responseAndWebhookCountOnce(String at) {
-    hold(at);
+  void responseAndWebhookCountOnce(String providerName) {
+    hold(providerName);
     shop.stripe.holds.turnSessionsPaid(true);
     shop.capture(order, 900L);
     work();
@@ -121,12 +121,12 @@ class CaptureFailuresTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
-  void aLapseIsNoticedWithoutAWebhookAndNothingCanBeCapturedThen(String at) {
-    hold(at);
+  void aLapseIsNoticedWithoutAWebhookAndNothingCanBeCapturedThen(String providerName) {
+    hold(providerName);
     shop.pass(5, Duration.ofDays(1));
-    assertThat(lapsing()).isZero();
+    assertThat(holdsAboutToLapse()).isZero();
     shop.pass(1, Duration.ofHours(25));
-    assertThat(lapsing()).isOne();
+    assertThat(holdsAboutToLapse()).isOne();
 
     shop.clock.advance(Duration.ofDays(1));
     assertThat(outcome(shop.capture(order, null))).isEqualTo("capture-conflict");
@@ -134,18 +134,18 @@ class CaptureFailuresTest extends HeldOrderContract {
 
     assertThat(state()).isEqualTo("EXPIRED LAPSED 0");
     assertThat(events()).containsExactly("authorized", "authorization-ended", "expired");
-    assertThat(lapsing()).isZero();
+    assertThat(holdsAboutToLapse()).isZero();
   }
 
-  private long lapsing() {
+  private long holdsAboutToLapse() {
     Transactions container = shop.books.transactions;
     return container.commit(() -> new Backlogs(container.database).lapsingAuthorizations().count());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked"})
-  void theTimerForUnpaidOrdersLeavesAHoldAloneThatNoWebhookHasReported(String at) {
-    authorize(at);
+  void anOrderWithAHoldDoesNotExpireEvenIfTheWebhookWasLost(String providerName) {
+    authorize(providerName);
 
     shop.pass(3, Duration.ofDays(1));
 
@@ -156,7 +156,7 @@ class CaptureFailuresTest extends HeldOrderContract {
             StoredInstant.now().plus(Duration.ofHours(95)),
             StoredInstant.now().plus(Duration.ofHours(97)));
     assertThat(shop.books.order(order).getBoolean("paymentProcessing")).isFalse();
-    assertThat(shop.open(order, at)).isEmpty();
+    assertThat(shop.open(order, providerName)).isEmpty();
   }
 
   @ParameterizedTest
@@ -168,8 +168,9 @@ class CaptureFailuresTest extends HeldOrderContract {
     "asked,false",
     "plain,false"
   })
-  void aCancellationReleasesTheMoneyAlsoIfTheHoldIsKnownOnlyLater(String at, boolean isKnown) {
-    authorize(at);
+  void aCancellationReleasesTheMoneyAlsoIfTheHoldIsKnownOnlyLater(
+      String providerName, boolean isKnown) {
+    authorize(providerName);
     if (isKnown) {
       shop.deliverAll();
     }
@@ -197,8 +198,8 @@ class CaptureFailuresTest extends HeldOrderContract {
 
   @ParameterizedTest
   @CsvSource({"stripe,true", "asked,true", "stripe,false", "asked,false"})
-  void aPartThatStaffCaptureInTheDashboardPaysTheOrder(String at, boolean isKnown) {
-    authorize(at);
+  void aPartialCaptureInTheDashboardPaysTheOrder(String providerName, boolean isKnown) {
+    authorize(providerName);
     if (isKnown) {
       shop.deliverAll();
       work();
@@ -216,8 +217,8 @@ class CaptureFailuresTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
-  void refundsAreLimitedByWhatWasCaptured(String at) {
-    hold(at);
+  void refundsAreLimitedByWhatWasCaptured(String providerName) {
+    hold(providerName);
     shop.capture(order, 900L);
     work();
 

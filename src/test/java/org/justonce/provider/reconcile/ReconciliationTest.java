@@ -25,7 +25,7 @@ import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Payments and their pages at Stripe, when webhooks or calls fail. */
+/** Tests payments and payment pages at Stripe when webhooks or calls fail. */
 class ReconciliationTest extends StripeShopContract {
 
   @Test
@@ -41,7 +41,7 @@ class ReconciliationTest extends StripeShopContract {
   }
 
   @Test
-  void whatWebhooksHaveBroughtRaisesNoAlertAndEndsItsAttempt() {
+  void aPaymentReportedByWebhookRaisesNoAlertAndEndsItsAttempt() {
     pay();
     shop.refund(order, 400, null, null);
     shop.work();
@@ -65,10 +65,10 @@ class ReconciliationTest extends StripeShopContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"PT70S", "P40D"})
-  void aPageIsLookedUpBeforeItsOrderExpiresHoweverLongNoNodeRan(Duration later) {
+  void aPageIsLookedUpBeforeItsOrderExpiresHoweverLongNoNodeRan(Duration downtime) {
     shop.pass(1, Duration.ofMinutes(29));
     stripe.pay(session);
-    shop.pass(1, later);
+    shop.pass(1, downtime);
 
     assertThat(status()).isEqualTo("PAID");
   }
@@ -191,7 +191,7 @@ class ReconciliationTest extends StripeShopContract {
   }
 
   @Test
-  void aKeyThatMayNotReadStillPaysRefundsAndLetsOrdersExpire() {
+  void paymentsRefundsAndExpiryWorkWithAnApiKeyThatMayNotRead() {
     shop.api.behave(call -> call.startsWith("GET") ? Fault.FORBIDDEN : Fault.NONE);
     String unpaid = shop.place();
     shop.open(unpaid);
@@ -216,7 +216,7 @@ class ReconciliationTest extends StripeShopContract {
   }
 
   @Test
-  void whatStripeRejectsIsNotRetryableAndHasItsReason() {
+  void aRejectionByStripeIsNotRetryableAndIncludesTheReason() {
     payByGiftCard(TestedShop.TOTAL - 1);
 
     assertThatThrownBy(() -> shop.open(order))
@@ -240,7 +240,7 @@ class ReconciliationTest extends StripeShopContract {
   }
 
   @Test
-  void moneyOfOtherApplicationsAndInstallationsIsKeptApartAndOursOfALostOrderIsNot() {
+  void foreignPaymentsAreSetAsideButOurPaymentForALostOrderIsNot() {
     shop.dump();
     stripe.pay(shop.open(shop.place()).orElseThrow());
     shop.restore();
@@ -258,7 +258,7 @@ class ReconciliationTest extends StripeShopContract {
   }
 
   @Test
-  void aKeyThatMayNotReadGetsOneWarning() {
+  void anApiKeyThatMayNotReadCausesOneWarning() {
     shop.api.behave(call -> Fault.FORBIDDEN);
     try (LoggedLines log = new LoggedLines(PaymentProvider.class)) {
       shop.pass(4, Duration.ofMinutes(10));
@@ -267,7 +267,7 @@ class ReconciliationTest extends StripeShopContract {
   }
 
   @Test
-  void testModeShowsAtTheStart() {
+  void testModeIsLoggedAtStartup() {
     try (LoggedLines log = new LoggedLines(PaymentProviders.class)) {
       shop.reset();
       assertThat(log.all()).anyMatch(line -> line.contains("stripe is in test mode"));
@@ -275,7 +275,7 @@ class ReconciliationTest extends StripeShopContract {
   }
 
   @Test
-  void anOperatorWhoAsksGetsPaymentAndRefundsWithoutAPoll() {
+  void anOperatorsLookupBooksPaymentAndRefundsWithoutAPoll() {
     stripe.refund(stripe.pay(session), 400, "succeeded", Map.of());
 
     assertThat(shop.operator.askAbout(order)).isEmpty();

@@ -34,8 +34,8 @@ import org.justonce.provider.generic.GenericAccount.Paid;
 @OnEachDatabase
 class SharedMoneyTest {
 
-  private static final Decision WHY = new Decision("ann", "the statement shows it");
-  private static final List<String> TWO = List.of("stripe", "stripe-b");
+  private static final Decision DECISION = new Decision("ann", "the statement shows it");
+  private static final List<String> TWO_PROVIDERS = List.of("stripe", "stripe-b");
 
   private TestedShop shop;
 
@@ -49,11 +49,11 @@ class SharedMoneyTest {
     shop.close();
   }
 
-  private List<String> waiting() {
+  private List<String> unappliedIds() {
     return shop.books.strings("SELECT id FROM payment WHERE status = 'UNAPPLIED'");
   }
 
-  /** Pays an order in full, and reports the same reference twice for this one or another. */
+  /** Pays an order in full, then reports that reference twice more, for this or another order. */
   private List<String> shareAReference(boolean isOtherOrder, long amount) {
     shop.reset(List.of("pay"));
     String first = shop.place();
@@ -68,23 +68,25 @@ class SharedMoneyTest {
 
   @ParameterizedTest
   @CsvSource({"true, 500", "true, 1300", "false, 500"})
-  void aKnownReferenceWithAnotherOrderOrAmountWaitsOnceAndCanBeDismissed(
+  void aReusedReferenceBecomesOneUnappliedPaymentThatCanBeDismissed(
       boolean isOtherOrder, int amount) {
     List<String> orders = shareAReference(isOtherOrder, amount);
-    assertThat(waiting()).hasSize(1);
-    JsonObject kept = shop.books.paymentQueries.find(waiting().get(0)).orElseThrow().json();
+    assertThat(unappliedIds()).hasSize(1);
+    JsonObject kept = shop.books.paymentQueries.find(unappliedIds().get(0)).orElseThrow().json();
     assertThat(List.of("providerRef", "reason", "claimedOrderId"))
         .extracting(kept::getString)
         .containsExactly("tx", "payment-reference-used", orders.get(1));
     assertThat(kept.getInt("amountMinor")).isEqualTo(amount);
-    shop.books.resolutions.dismiss(kept.getString("id"), WHY);
-    assertThat(waiting()).isEmpty();
+    shop.books.resolutions.dismiss(kept.getString("id"), DECISION);
+    assertThat(unappliedIds()).isEmpty();
   }
 
   @Test
-  void aFurtherSharePaysItsOrderAndIsRefundedUnderTheProvidersReference() {
+  void aSecondPaymentWithOneReferencePaysItsOrderAndIsRefundedUnderThatReference() {
     List<String> orders = shareAReference(true, TestedShop.TOTAL);
-    assertThat(shop.books.resolutions.apply(waiting().get(0), orders.get(1), null, false, WHY))
+    assertThat(
+            shop.books.resolutions.apply(
+                unappliedIds().get(0), orders.get(1), null, false, DECISION))
         .isInstanceOf(ResolutionResult.Resolved.class);
     shop.refund(orders.get(1), 400, null, null);
     shop.work();
@@ -98,23 +100,23 @@ class SharedMoneyTest {
   }
 
   @Test
-  void whatOverdrawsTheFirstPaymentIsNotLeftOfItsShare() {
+  void anExcessRefundOfTheFirstPaymentReducesTheRefundableAmountOfTheSecond() {
     shareAReference(true, 500);
     shop.generic.get("pay").refundByStaff("tx", TestedShop.TOTAL + 200);
     shop.deliverAll();
     RefundResult.Asked refund =
-        (RefundResult.Asked) shop.books.unapplied.refund(waiting().get(0), WHY);
+        (RefundResult.Asked) shop.books.unapplied.refund(unappliedIds().get(0), DECISION);
     assertThat(refund.parts().get(0).amountMinor()).isEqualTo(300);
   }
 
   @Test
-  void whatOverdrawsAShareIsNotLeftOfTheFirstPayment() {
+  void anExcessRefundOfTheSecondPaymentReducesTheRefundableAmountOfTheFirst() {
     List<String> orders = shareAReference(true, 500);
-    PaymentFact gone = new PaymentFact("pay", "tx", orders.get(1), 1700, "EUR");
+    PaymentFact refunded = new PaymentFact("pay", "tx", orders.get(1), 1700, "EUR");
     shop.books.transactions.commit(
         () ->
             shop.books.moneyBack.take(
-                new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, gone, "re", null),
+                new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, refunded, "re", null),
                 Arrival.byNobody()));
     assertThat(shop.books.order(orders.get(0)).getInt("refundedMinor")).isZero();
     assertThat(shop.refund(orders.get(0), 101, null, null))
@@ -125,7 +127,7 @@ class SharedMoneyTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void twoProvidersOnOneAccountBookAPaymentAndItsRefundOnce(boolean isRefundFirst) {
-    shop.reset(TWO);
+    shop.reset(TWO_PROVIDERS);
     String order = shop.place();
     String intent = shop.stripe.pay(shop.open(order, "stripe-b").orElseThrow());
     shop.stripe.refund(intent, 400, "succeeded", Map.of("orderId", order));
@@ -136,12 +138,12 @@ class SharedMoneyTest {
     shop.pass(2, Duration.ofMinutes(17));
     assertThat(shop.books.strings("SELECT provider FROM payment WHERE amount_minor = 1300"))
         .containsExactly("stripe-b");
-    assertThat(waiting()).as("the other application's").hasSize(1);
+    assertThat(unappliedIds()).as("the other application's").hasSize(1);
     assertThat(shop.books.order(order).getInt("refundedMinor")).isEqualTo(400);
   }
 
   @Test
-  void aPaymentWithoutAMarkEndsAtTheProviderOfItsOrdersTenant() {
+  void aPaymentWithoutAnInstallationIdIsBookedAtTheTenantsProvider() {
     shop.reset(List.of("stripe", "stripe-of-globex"));
     String order = shop.place();
     shop.stripe.payElsewhere(TestedShop.TOTAL, Map.of("orderId", order));
@@ -149,12 +151,12 @@ class SharedMoneyTest {
     shop.deliver("stripe-of-globex", event);
     shop.deliver("stripe", event);
     assertThat(shop.books.order(order).getString("status")).isEqualTo("PAID");
-    assertThat(waiting()).isEmpty();
+    assertThat(unappliedIds()).isEmpty();
   }
 
   @Test
   void aReferenceThatTheShopHasReportedAtTheOtherProviderLosesNoMoney() {
-    shop.reset(TWO);
+    shop.reset(TWO_PROVIDERS);
     String intent = shop.stripe.pay(shop.open(shop.place()).orElseThrow());
     shop.books.orders.markPaid(
         TenantScope.ALL,
@@ -166,11 +168,11 @@ class SharedMoneyTest {
   }
 
   @Test
-  void theUpgradeDismissesTheCopiesThatWereKeptBefore() throws IOException {
-    shop.reset(TWO);
+  void theMigrationDismissesDuplicatesOfAStripePayment() throws IOException {
+    shop.reset(TWO_PROVIDERS);
     String order = shop.place();
     for (String reference : List.of("pi_1", "tx-1")) {
-      for (String provider : TWO) {
+      for (String provider : TWO_PROVIDERS) {
         shop.books.orders.markPaid(
             TenantScope.ALL,
             new PaymentFact(provider, reference, order, 600, "EUR"),
@@ -181,7 +183,8 @@ class SharedMoneyTest {
         shop.books
             .strings("SELECT id FROM payment WHERE provider = 'stripe-b' AND provider_ref = 'pi_1'")
             .get(0);
-    assertThat(shop.books.unapplied.refund(copy, WHY)).isInstanceOf(RefundResult.Refused.class);
+    assertThat(shop.books.unapplied.refund(copy, DECISION))
+        .isInstanceOf(RefundResult.Refused.class);
     String migration = Files.readString(Path.of("sql/migration/V42__shared_references.sql"));
     shop.clock.database.execute(migration.substring(migration.indexOf("UPDATE")).replace(";", ""));
     assertThat(shop.books.strings("SELECT status FROM payment ORDER BY provider_ref, provider"))
@@ -189,7 +192,7 @@ class SharedMoneyTest {
   }
 
   @Test
-  void aPaymentWithoutOurMarkIsAnotherApplicationsUnlessItNamesAnOrderOfOurs() {
+  void aPaymentWithoutOurInstallationIdIsForeignUnlessItNamesOurOrder() {
     shop.reset();
     String order = shop.place();
     String page = shop.open(order).orElseThrow();
@@ -199,7 +202,7 @@ class SharedMoneyTest {
     shop.work();
     assertThat(shop.books.strings("SELECT reason FROM payment ORDER BY amount_minor"))
         .containsExactly("other-application", null);
-    assertThat(shop.books.unapplied.refund(waiting().get(0), WHY))
+    assertThat(shop.books.unapplied.refund(unappliedIds().get(0), DECISION))
         .isInstanceOf(RefundResult.Refused.class);
     assertThat(shop.stripe.isOpen(page)).as("our page, which has not brought it").isFalse();
   }

@@ -42,15 +42,15 @@ class StripeRefundsTest extends StripeShopContract {
   }
 
   private RefundResult markFailed() {
-    return end(false);
+    return decideAsOperator(false);
   }
 
-  private RefundResult end(boolean isMade) {
+  private RefundResult decideAsOperator(boolean isRefunded) {
     ApiClient operator = new ApiClient("operator", null, Set.of(Roles.OPS), "operator", "test");
     DualControl money =
         TestedGate.of(shop.books, shop.providers, shop.operator, null, null).money();
     return TestedCaller.as(
-            operator, () -> money.endRefund(refund().getString("id"), isMade, null, DECISION))
+            operator, () -> money.endRefund(refund().getString("id"), isRefunded, null, DECISION))
         .result()
         .orElseThrow();
   }
@@ -83,7 +83,7 @@ class StripeRefundsTest extends StripeShopContract {
   }
 
   @Test
-  void aRefundThatAnEarlierReleaseGaveANewKeyIsOnlyLookedFor() {
+  void aRefundWhoseKeyAnEarlierReleaseChangedIsLookedUpButNotSent() {
     pay();
     shop.refund(order, 400, null, null);
     shop.clock.database.execute("UPDATE refund SET key_number = 1");
@@ -125,7 +125,7 @@ class StripeRefundsTest extends StripeShopContract {
 
   @ParameterizedTest
   @CsvSource({", ,", "key-1, key-2,", "key-1, key-2, R-2"})
-  void anEqualRefundOfAnotherIdentityAfterARestoreWaitsForAnOperator(
+  void aRefundOfTheSameAmountWithANewIdAfterARestoreWaitsForAnOperator(
       String key, String newKey, String newReference) {
     String intent = pay();
     shop.dump();
@@ -138,7 +138,7 @@ class StripeRefundsTest extends StripeShopContract {
 
     assertThat(stripe.refunds(intent)).hasSize(1);
     assertThat(refund().getBoolean("needsOperator")).isTrue();
-    end(true);
+    decideAsOperator(true);
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);
   }
 
@@ -156,7 +156,7 @@ class StripeRefundsTest extends StripeShopContract {
   }
 
   @Test
-  void aPendingRefundIsFollowedWithoutEventsAndKeepsWhyItFailed() {
+  void aPendingRefundIsLookedUpWithoutEventsAndRecordsItsFailureCode() {
     pay();
     shop.api.behave(call -> call.endsWith("events") ? Fault.FORBIDDEN : Fault.SLOW);
     shop.pass(1, Duration.ofMinutes(17));
@@ -278,9 +278,9 @@ class StripeRefundsTest extends StripeShopContract {
         threads.race(
             8,
             () -> {
-              RefundRequest own = claimed.remove();
-              shop.books.answers.take(own, "re_" + own.id(), RefundStatus.DONE, null);
-              return own;
+              RefundRequest request = claimed.remove();
+              shop.books.answers.take(request, "re_" + request.id(), RefundStatus.DONE, null);
+              return request;
             });
       }
     }

@@ -18,7 +18,7 @@ import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;
 
-/** Pages and refunds at a generic provider with lookups, each with attempts of its own. */
+/** Tests that page lookups and refunds at a generic provider are retried independently. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class WorkItemsTest {
@@ -57,7 +57,7 @@ class WorkItemsTest {
   }
 
   @Test
-  void pagesThatFailForGoodDelayNoOtherAndAreShownAsStuck() {
+  void aLookupThatAlwaysFailsDelaysNoOtherAndIsShownAsStuck() {
     provider.odd.put(page, new Response(404, "", false));
     String stuck = order;
     order = shop.place();
@@ -174,7 +174,7 @@ class WorkItemsTest {
     }
   }
 
-  private String payAndRefundAtTheProviderInSilence() {
+  private String payAndRefundWithoutARefundWebhook() {
     String ref = provider.pay(page);
     shop.deliverAll();
     provider.refundByStaff(ref, 400);
@@ -183,7 +183,7 @@ class WorkItemsTest {
 
   @Test
   void aRefundIsDecidedAfterTheLookupEvenIfThatIsForbiddenOnce() {
-    payAndRefundAtTheProviderInSilence();
+    payAndRefundWithoutARefundWebhook();
     shop.refund(order, TestedShop.TOTAL, null, null);
     provider.behave(() -> provider.calls.size() == 2 ? Fault.FORBIDDEN : Fault.NONE);
     shop.passMinutes(2);
@@ -193,7 +193,7 @@ class WorkItemsTest {
   }
 
   @Test
-  void aRefundThatMayHaveBeenMadeIsLeftToAnOperatorWhenLessIsLeft() {
+  void aSentRefundIsLeftToAnOperatorWhenTheRefundableAmountDrops() {
     String ref = provider.pay(page);
     shop.deliverAll();
     shop.refund(order, TestedShop.TOTAL, null, null);
