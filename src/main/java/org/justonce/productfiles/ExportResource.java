@@ -17,7 +17,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
 
-/** All products as a file for spreadsheets. */
+/** The REST resource that exports all products as a CSV or xlsx file. */
 @Path("/v1/products/export")
 @RequestScoped
 @RolesAllowed({Roles.CATALOGUE, Roles.OPS})
@@ -25,18 +25,18 @@ public class ExportResource {
 
   @Inject private ProductExport export;
 
-  /** 200 with the file, by default CSV; 400. */
+  /** Responds 200 with the file, by default CSV, or 400 for an unknown format. */
   @GET
   public Response write(
-      @QueryParam("format") String format, @HeaderParam("Accept-Language") String languages)
+      @QueryParam("format") String format, @HeaderParam("Accept-Language") String acceptLanguage)
       throws IOException {
-    TableFormat kind = kind(format);
-    Locale language = FirstLanguage.of(languages);
-    java.nio.file.Path file = export.write(kind, language);
-    return FileAnswer.of(file, kind.mediaType(), kind.fileName("products"));
+    TableFormat tableFormat = parseFormat(format);
+    Locale language = FirstLanguage.of(acceptLanguage);
+    java.nio.file.Path file = export.write(tableFormat, language);
+    return FileAnswer.of(file, tableFormat.mediaType(), tableFormat.fileName("products"));
   }
 
-  private static TableFormat kind(String format) {
+  private static TableFormat parseFormat(String format) {
     if (format == null || format.isEmpty() || format.equals("csv")) {
       return TableFormat.CSV;
     }

@@ -19,18 +19,16 @@ import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.TableChoices;
 
 /**
- * What the sender says of a file of products.
+ * The options with which a product file is uploaded.
  *
- * @param currency of new products for which the file names none; null for none
- * @param allowsSimilarSkus whether a new sku may look like a changed form of another
+ * @param currency the default currency of new products, or null
+ * @param allowsSimilarSkus whether a new SKU may look like a mistyped or reformatted SKU
  * @param skipsUnpriced whether new products without a price are left out, such as the parents of
  *     variants
  */
 public record ImportOptions(
     TableChoices table, String currency, boolean allowsSimilarSkus, boolean skipsUnpriced) {
-  /**
-   * What a column can be mapped to, by the parameter of this name with {@code Column} behind it.
-   */
+  /** The fields that a column can be mapped to, by parameters such as {@code priceColumn}. */
   public static final List<String> FIELDS = ProductColumns.ALL.stream().map(Column::key).toList();
 
   static final List<String> PARAMETERS =
@@ -40,22 +38,22 @@ public record ImportOptions(
           .toList();
 
   /**
-   * Reads them.
+   * Parses the options from request parameters.
    *
-   * @param parameters gives null or an empty text for one that is left out
+   * @param parameters looks up a parameter; returns null or an empty string if it is absent
    * @throws ProblemException 400 {@code invalid-parameter}
    */
   public static ImportOptions read(UnaryOperator<String> parameters) {
-    Function<String, Optional<String>> given =
+    Function<String, Optional<String>> parameter =
         name ->
             Optional.ofNullable(parameters.apply(name))
                 .map(String::strip)
                 .filter(text -> !text.isEmpty());
     Predicate<String> isTrue =
-        name -> given.apply(name).map(text -> QueryParameter.truth(name, text)).orElse(false);
+        name -> parameter.apply(name).map(text -> QueryParameter.truth(name, text)).orElse(false);
     Map<String, String> titles = new HashMap<>();
     FIELDS.forEach(
-        field -> given.apply(field + "Column").ifPresent(title -> titles.put(field, title)));
+        field -> parameter.apply(field + "Column").ifPresent(title -> titles.put(field, title)));
     Map.copyOf(titles)
         .forEach(
             (field, title) -> {
@@ -66,7 +64,7 @@ public record ImportOptions(
             });
     return new ImportOptions(
         new TableChoices(
-            charset(parameters.apply("encoding")), given.apply("sheet").orElse(null), titles),
+            charset(parameters.apply("encoding")), parameter.apply("sheet").orElse(null), titles),
         currency(parameters.apply("currency")),
         isTrue.test("allowSimilarSkus"),
         isTrue.test("skipUnpriced"));
@@ -88,11 +86,11 @@ public record ImportOptions(
     if (code == null || code.isBlank()) {
       return null;
     }
-    String known = code.strip().toUpperCase(Locale.ROOT);
-    if (!ProductLines.isCurrency(known)) {
+    String normalizedCode = code.strip().toUpperCase(Locale.ROOT);
+    if (!ProductRowParser.isCurrency(normalizedCode)) {
       throw new ProblemException(
           CommonProblem.INVALID_PARAMETER, "'currency' must be a code such as EUR.");
     }
-    return known;
+    return normalizedCode;
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
 
-/** Why an import cannot be had, or applied. */
+/** The problem types of the product import API. */
 public enum ImportProblem implements ProblemType {
   IMPORT_NOT_FOUND(
       "import-not-found",
@@ -32,7 +32,7 @@ public enum ImportProblem implements ProblemType {
     return description;
   }
 
-  /** The pages of these problems. */
+  /** Registers these problem types for their documentation pages. */
   @ApplicationScoped
   public static class Catalog implements ProblemCatalog {
     @Override

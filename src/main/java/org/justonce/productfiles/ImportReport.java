@@ -14,38 +14,38 @@ import java.util.Objects;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductChange;
 import org.justonce.catalogue.StockLevel;
-import org.justonce.spreadsheet.ReadTable;
 import org.justonce.spreadsheet.TableProblem;
+import org.justonce.spreadsheet.TableSummary;
 
-/** What a file would change, and what is wrong with it, row by row; only the first ones of each. */
+/** The changes, problems and warnings of an import. All are counted; only the first are listed. */
 final class ImportReport {
 
-  private static final int MOST = 100;
+  private static final int MAX_LISTED = 100;
 
   private final List<TableProblem> problems = new ArrayList<>();
   private final JsonArrayBuilder changes = JSON.createArrayBuilder();
   private final JsonArrayBuilder warnings = JSON.createArrayBuilder();
-  private final Map<String, Integer> warned = new HashMap<>();
-  private int wrong;
-  private int made;
-  private int changed;
-  private int unchanged;
-  private ReadTable table;
+  private final Map<String, Integer> warningCounts = new HashMap<>();
+  private int problemCount;
+  private int createdCount;
+  private int changedCount;
+  private int unchangedCount;
+  private TableSummary table;
 
-  void found(ReadTable read) {
-    table = read;
+  void setTable(TableSummary summary) {
+    table = summary;
   }
 
-  void refuse(TableProblem problem) {
-    wrong++;
-    if (problems.size() < MOST) {
+  void addProblem(TableProblem problem) {
+    problemCount++;
+    if (problems.size() < MAX_LISTED) {
       problems.add(problem);
     }
   }
 
-  /** Notes what does not stop the import. Many of one code hide none of another. */
+  /** Adds a warning. The limit applies per code, so frequent warnings do not hide rare ones. */
   void warn(int row, String column, String code, String detail) {
-    if (warned.merge(code, 1, Integer::sum) <= MOST) {
+    if (warningCounts.merge(code, 1, Integer::sum) <= MAX_LISTED) {
       warnings.add(
           JSON.createObjectBuilder()
               .add("row", row)
@@ -59,73 +59,78 @@ final class ImportReport {
     warn(warning.row(), warning.column(), code(warning), warning.detail());
   }
 
-  boolean makesProducts() {
-    return made > 0;
+  boolean createsProducts() {
+    return createdCount > 0;
   }
 
-  boolean isRight() {
-    return wrong == 0;
+  boolean isValid() {
+    return problemCount == 0;
   }
 
   /**
-   * Notes what a row changes.
+   * Records how a row would change its product.
    *
-   * @param known the product; null when it is new
-   * @return whether it changes anything
+   * @param existing the product; null when it is new
+   * @return whether the row changes anything
    */
-  boolean add(ProductLine line, Product known, StockLevel level) {
-    ProductChange wanted = line.product();
+  boolean addRow(ProductLine line, Product existing, StockLevel level) {
+    ProductChange change = line.product();
     JsonObjectBuilder differences = JSON.createObjectBuilder();
-    boolean differs = known == null;
-    differs |= differ(differences, "name", known == null ? null : known.name(), wanted.name());
+    boolean differs = existing == null;
     differs |=
-        differ(
+        addIfDifferent(
+            differences, "name", existing == null ? null : existing.name(), change.name());
+    differs |=
+        addIfDifferent(
             differences,
             "priceMinor",
-            known == null ? null : known.priceMinor(),
-            wanted.priceMinor());
+            existing == null ? null : existing.priceMinor(),
+            change.priceMinor());
     differs |=
-        differ(
+        addIfDifferent(
             differences,
             "available",
             level.available(),
-            wanted.count() == null ? null : level.available() + wanted.count().units());
+            change.count() == null ? null : level.available() + change.count().units());
     differs |=
-        differ(
-            differences, "trackStock", known == null || known.tracksStock(), wanted.trackStock());
-    differs |= differ(differences, "withdrawn", isWithdrawn(known), wanted.withdrawn());
+        addIfDifferent(
+            differences,
+            "trackStock",
+            existing == null || existing.tracksStock(),
+            change.trackStock());
+    differs |= addIfDifferent(differences, "withdrawn", isWithdrawn(existing), change.withdrawn());
     if (!differs) {
-      unchanged++;
+      unchangedCount++;
       return false;
     }
-    if (made + changed < MOST) {
+    if (createdCount + changedCount < MAX_LISTED) {
       changes.add(
           JSON.createObjectBuilder()
               .add("row", line.row())
-              .add("sku", wanted.sku())
-              .add("new", known == null)
-              .add("currency", wanted.currency())
+              .add("sku", change.sku())
+              .add("new", existing == null)
+              .add("currency", change.currency())
               .add("changes", differences));
     }
-    if (known == null) {
-      made++;
+    if (existing == null) {
+      createdCount++;
     } else {
-      changed++;
+      changedCount++;
     }
     return true;
   }
 
-  private static Boolean isWithdrawn(Product known) {
-    return known != null && known.isWithdrawn();
+  private static Boolean isWithdrawn(Product existing) {
+    return existing != null && existing.isWithdrawn();
   }
 
-  private static boolean differ(
-      JsonObjectBuilder differences, String member, Object before, Object after) {
+  private static boolean addIfDifferent(
+      JsonObjectBuilder differences, String field, Object before, Object after) {
     if (after == null || Objects.equals(before, after)) {
       return false;
     }
     differences.add(
-        member, JSON.createObjectBuilder().add("from", text(before)).add("to", text(after)));
+        field, JSON.createObjectBuilder().add("from", text(before)).add("to", text(after)));
     return true;
   }
 
@@ -134,28 +139,30 @@ final class ImportReport {
   }
 
   JsonObject json() {
-    JsonArrayBuilder refused = JSON.createArrayBuilder();
-    problems.forEach(problem -> refused.add(json(problem)));
+    JsonArrayBuilder problemArray = JSON.createArrayBuilder();
+    problems.forEach(problem -> problemArray.add(json(problem)));
     JsonObjectBuilder json =
         JSON.createObjectBuilder()
-            .add("made", made)
-            .add("changed", changed)
-            .add("unchanged", unchanged)
-            .add("wrong", wrong)
-            .add("problems", refused)
+            .add("made", createdCount)
+            .add("changed", changedCount)
+            .add("unchanged", unchangedCount)
+            .add("wrong", problemCount)
+            .add("problems", problemArray)
             .add("changes", changes)
-            .add("skipped", warned.getOrDefault("skipped", 0))
-            .add("hiddenRows", warned.getOrDefault("hidden-row", 0))
+            .add("skipped", warningCounts.getOrDefault("skipped", 0))
+            .add("hiddenRows", warningCounts.getOrDefault("hidden-row", 0))
             .add("warnings", warnings);
     if (table != null) {
       json.add(
               "ignoredSheets",
               JSON.createArrayBuilder(
-                  table.sheets().stream().filter(sheet -> !sheet.equals(table.place())).toList()))
+                  table.sheets().stream()
+                      .filter(sheet -> !sheet.equals(table.displayName()))
+                      .toList()))
           .add("sheets", JSON.createArrayBuilder(table.sheets()));
     }
-    if (table != null && table.place() != null) {
-      json.add("place", table.place())
+    if (table != null && table.displayName() != null) {
+      json.add("place", table.displayName())
           .add("headerRow", table.headerRow())
           .add("columns", JSON.createObjectBuilder(table.labels()))
           .add("ignoredColumns", JSON.createArrayBuilder(table.unknownColumns()));

@@ -26,7 +26,7 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.Roles;
 
-/** Products from a CSV or xlsx file, as people save them. */
+/** The REST resource that imports products from a CSV or xlsx file. */
 @Path("/v1/products/import")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -38,27 +38,28 @@ public class ImportResource {
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
-  /** 202 with Location and the import, whose file is read now; 400, 413. */
+  /** Starts a background import and responds 202 with its Location; otherwise 400 or 413. */
   @POST
   @Idempotent
   @FileBody
   @Consumes(MediaType.WILDCARD)
   public Response begin(@QueryParam("dryRun") String dryRun) {
-    refuseOthers(uri.getQueryParameters().keySet());
+    rejectUnknownParameters(uri.getQueryParameters().keySet());
     boolean isDryRun = Boolean.TRUE.equals(QueryParameter.truth("dryRun", dryRun));
     ImportOptions options = ImportOptions.read(uri.getQueryParameters()::getFirst);
     ProductFile file = new ProductFile(FileUpload.take(request), options);
-    ProductImport begun = imports.begin(file, isDryRun, request.getUserPrincipal().getName());
-    return Response.accepted(begun.json())
+    ProductImport productImport =
+        imports.begin(file, isDryRun, request.getUserPrincipal().getName());
+    return Response.accepted(productImport.json())
         .header(
             HttpHeaders.LOCATION,
-            request.getContextPath() + "/api/v1/products/import/" + begun.id())
+            request.getContextPath() + "/api/v1/products/import/" + productImport.id())
         .build();
   }
 
-  /** A parameter that is misspelt must not change what it was to leave alone. */
-  private static void refuseOthers(Set<String> given) {
-    for (String name : given) {
+  /** If it were ignored, a misspelt parameter such as {@code dryrun} would change products. */
+  private static void rejectUnknownParameters(Set<String> names) {
+    for (String name : names) {
       if (!name.equals("dryRun") && !ImportOptions.PARAMETERS.contains(name)) {
         throw new ProblemException(
             CommonProblem.INVALID_PARAMETER,
@@ -67,7 +68,7 @@ public class ImportResource {
     }
   }
 
-  /** 200 with the import, how far it is and what it changes; 404. */
+  /** Responds 200 with the import's progress and report, or 404. */
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id) {
@@ -80,7 +81,7 @@ public class ImportResource {
                     .toResponse());
   }
 
-  /** 200 with the import, whose products are changed now, or were before; 404, 409. */
+  /** Confirms a dry run and responds 200, also if it was confirmed before; otherwise 404 or 409. */
   @POST
   @Path("{id}/confirmation")
   @Idempotent

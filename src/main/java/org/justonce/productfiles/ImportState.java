@@ -1,14 +1,14 @@
 package org.justonce.productfiles;
 
-/** How far an import is. */
+/** The state of a product import. */
 public enum ImportState {
   /** The file is being read. Nothing was changed. */
   READING,
   /** Something is wrong with the file. Nothing was changed. */
   REFUSED,
-  /** It was read, and can be applied. Nothing was changed. */
+  /** The file of a dry run is valid and awaits confirmation. Nothing was changed. */
   PREVIEWED,
-  /** All its rows are right, and the products are being changed. */
+  /** All rows are valid, and the products are being changed. */
   APPLYING,
   /** All its rows are applied. */
   DONE,

@@ -11,28 +11,28 @@ import java.util.Optional;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
-/** Imports and how far they are. */
+/** Stores product imports, their state and their progress. */
 @ApplicationScoped
 class ImportStore {
 
-  /** After so long without a sign of its reader an import is lost. */
-  static final Duration ALIVE = Duration.ofSeconds(60);
+  /** An import is lost if the node that reads its file sends no heartbeat for this long. */
+  static final Duration READING_LEASE = Duration.ofSeconds(60);
 
-  /** As long as one batch may take, and then another node goes on. */
-  private static final Duration APPLYING = Duration.ofSeconds(30);
+  /** The time allowed for one batch, after which another node continues the import. */
+  private static final Duration APPLYING_LEASE = Duration.ofSeconds(30);
 
-  static final Duration LONGEST_PREVIEW = Duration.ofHours(1);
+  static final Duration PREVIEW_LIFETIME = Duration.ofHours(1);
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
   @Inject private Database database;
-  @Inject private ImportRows rows;
+  @Inject private StagedRowStore rows;
 
   /** For the container. */
   ImportStore() {}
 
-  ImportStore(EntityManager entityManager, Database database, ImportRows rows) {
+  ImportStore(EntityManager entityManager, Database database, StagedRowStore rows) {
     this.entityManager = entityManager;
     this.database = database;
     this.rows = rows;
@@ -41,9 +41,10 @@ class ImportStore {
   /** Begins an import. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   ProductImport begin(String actor, boolean dryRun) {
-    ProductImport begun = new ProductImport(actor, dryRun, StoredInstant.now().plus(ALIVE));
-    entityManager.persist(begun);
-    return begun;
+    ProductImport productImport =
+        new ProductImport(actor, dryRun, StoredInstant.now().plus(READING_LEASE));
+    entityManager.persist(productImport);
+    return productImport;
   }
 
   /** Transaction: required. */
@@ -54,29 +55,29 @@ class ImportStore {
   }
 
   /**
-   * Keeps rows that were read.
+   * Stages a batch of rows and renews the import's lease.
    *
    * <p>Transaction: a new one.
    *
-   * @throws IllegalStateException when the import was given up
+   * @throws IllegalStateException if the import was marked as lost
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void stage(String id, List<StagedLine> lines) {
-    int reading =
+    int updatedRows =
         database.execute(
             """
             UPDATE product_import SET rows_read = rows_read + ?, alive_until = %s
             WHERE id = ? AND state = 'READING'"""
-                .formatted(database.nowPlus(ALIVE)),
+                .formatted(database.nowPlus(READING_LEASE)),
             lines.size(),
             id);
-    if (reading != 1) {
+    if (updatedRows != 1) {
       throw new IllegalStateException("the import was given up");
     }
     rows.add(id, lines);
   }
 
-  /** Ends the reading of a file, unless the import was given up. Transaction: a new one. */
+  /** Stores the report and the next state, unless the import is lost. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void endReading(String id, ImportReport report) {
     database.execute(
@@ -87,62 +88,59 @@ class ImportStore {
         WHERE id = ? AND state = 'READING'"""
             .formatted(database.now()),
         report.json().toString(),
-        report.isRight() ? 1 : 0,
+        report.isValid() ? 1 : 0,
         id);
   }
 
   /**
-   * Lets a previewed import be applied, unless it is too old: the stock that somebody has counted
-   * is no longer true then. Transaction: mandatory.
+   * Releases a previewed import for applying, unless the preview has expired and its stock counts
+   * are stale. Transaction: mandatory.
    *
-   * @return whether it is being applied now
+   * @return whether the import is now being applied
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  boolean confirm(ProductImport previewed) {
+  boolean confirm(ProductImport productImport) {
     boolean isConfirmed =
         database.execute(
                 """
                 UPDATE product_import SET state = 'APPLYING'
                 WHERE id = ? AND state = 'PREVIEWED' AND started_at > %s"""
-                    .formatted(database.nowPlus(LONGEST_PREVIEW.negated())),
-                previewed.id())
+                    .formatted(database.nowPlus(PREVIEW_LIFETIME.negated())),
+                productImport.id())
             == 1;
-    entityManager.refresh(previewed);
-    return isConfirmed || previewed.state() == ImportState.APPLYING;
+    entityManager.refresh(productImport);
+    return isConfirmed || productImport.state() == ImportState.APPLYING;
   }
 
-  /** Says that the files of these imports are still to be read. Transaction: a new one. */
+  /** Renews the leases of imports whose files are still to be read. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void keepAlive(List<String> ids) {
     if (!ids.isEmpty()) {
       database.executeBatch(
           "UPDATE product_import SET alive_until = %s WHERE id = ? AND state = 'READING'"
-              .formatted(database.nowPlus(ALIVE)),
+              .formatted(database.nowPlus(READING_LEASE)),
           ids.stream().map(id -> new Object[] {id}).toList());
     }
   }
 
   /** Gives up an import whose file could not be read to its end. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void giveUp(String id) {
+  void markLost(String id) {
     database.execute(
         "UPDATE product_import SET state = 'LOST' WHERE id = ? AND state = 'READING'", id);
   }
 
-  /** Gives up what no server reads any more. Transaction: a new one. */
+  /** Marks imports as lost whose reading lease has expired. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void giveUpLost() {
+  void markExpiredLost() {
     database.execute(
         "UPDATE product_import SET state = 'LOST' WHERE state = 'READING' AND alive_until < "
             + database.now());
   }
 
-  /**
-   * Imports that wait to be applied, and those that a server has left in the middle. Transaction: a
-   * new one.
-   */
+  /** Finds the imports that wait to be applied or were interrupted. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<ProductImport> toApply() {
+  List<ProductImport> findReadyToApply() {
     database.connect();
     return entityManager
         .createQuery(
@@ -153,33 +151,32 @@ class ImportStore {
   }
 
   /**
-   * Applies the next rows, and forgets them in the same transaction. Nobody else applies rows of
-   * the import meanwhile.
+   * Applies and deletes the next batch of rows, under a lock on the import.
    *
    * <p>Transaction: a new one.
    *
-   * @return whether there may be more
+   * @return whether more rows may be left
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  boolean applyNext(ProductImport ready, ImportApplication.Change change) {
-    String id = ready.id();
-    boolean isMine =
+  boolean applyNext(ProductImport productImport, ImportApplier.BatchHandler handler) {
+    String id = productImport.id();
+    boolean isLocked =
         database.execute(
                 "UPDATE product_import SET alive_until = %s WHERE id = ? AND state = 'APPLYING'"
-                    .formatted(database.nowPlus(APPLYING)),
+                    .formatted(database.nowPlus(APPLYING_LEASE)),
                 id)
             == 1;
-    List<ProductLine> next = isMine ? rows.next(ready) : List.of();
-    if (!next.isEmpty()) {
-      change.apply(next);
-      rows.remove(id, next);
+    List<ProductLine> batch = isLocked ? rows.nextBatch(productImport) : List.of();
+    if (!batch.isEmpty()) {
+      handler.apply(batch);
+      rows.remove(id, batch);
       database.execute(
           "UPDATE product_import SET rows_applied = rows_applied + ? WHERE id = ?",
-          next.size(),
+          batch.size(),
           id);
-    } else if (isMine) {
+    } else if (isLocked) {
       database.execute("UPDATE product_import SET state = 'DONE' WHERE id = ?", id);
     }
-    return !next.isEmpty();
+    return !batch.isEmpty();
   }
 }

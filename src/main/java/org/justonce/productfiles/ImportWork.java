@@ -37,9 +37,9 @@ public class ImportWork {
           "state NOT IN ('READING', 'APPLYING')");
 
   @Inject private ImportStore store;
-  @Inject private ImportRows rows;
-  @Inject private FileReading reading;
-  @Inject private ImportApplication application;
+  @Inject private StagedRowStore rows;
+  @Inject private ProductFileReader reading;
+  @Inject private ImportApplier application;
   @Inject private MeasuredPurge purge;
 
   private final ConcurrentLinkedDeque<ReceivedFile> files = new ConcurrentLinkedDeque<>();
@@ -52,8 +52,8 @@ public class ImportWork {
         "Care for imports",
         () -> {
           store.keepAlive(files.stream().map(ReceivedFile::id).toList());
-          store.giveUpLost();
-          while (rows.forgetSome() && !Thread.currentThread().isInterrupted()) {
+          store.markExpiredLost();
+          while (rows.purgeBatch() && !Thread.currentThread().isInterrupted()) {
             // one batch after another
           }
         });
@@ -81,9 +81,9 @@ public class ImportWork {
         delete(file);
       }
       // the next file is compared with what this one leaves
-      store.toApply().forEach(this::apply);
+      store.findReadyToApply().forEach(this::apply);
     }
-    store.toApply().forEach(this::apply);
+    store.findReadyToApply().forEach(this::apply);
   }
 
   /** One that fails holds up no other, and is tried again when its time is over. */
@@ -100,7 +100,7 @@ public class ImportWork {
       store.endReading(file.id(), reading.read(file.id(), file.file()));
     } catch (IOException | RuntimeException e) {
       LOG.error("Cannot read a file of products", e);
-      store.giveUp(file.id());
+      store.markLost(file.id());
     }
   }
 

@@ -12,45 +12,47 @@ import java.util.stream.Stream;
 import org.justonce.spreadsheet.Cell;
 import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.CurrencySigns;
-import org.justonce.spreadsheet.ReadTable;
 import org.justonce.spreadsheet.TableProblem.Code;
+import org.justonce.spreadsheet.TableSummary;
 
 /**
- * What the title of a price column says about its amounts. That holds for a mapped column too.
+ * The currency and unit that the title of a price column states, as in "Price (EUR)". They apply
+ * even if the user mapped the column explicitly.
  *
- * @param currencies codes and signs
+ * @param currencies the currency codes and symbols in the title
  */
-record PriceTitle(List<String> currencies, boolean saysCents) {
+record PriceTitle(List<String> currencies, boolean isInCents) {
   private static final Pattern WORD = Pattern.compile("\\p{Sc}|\\p{L}+");
   private static final Pattern CENTS =
       Pattern.compile("(?i)(?<!\\p{L})(cents?|ct|pence|centimes|Rappen)(?!\\p{L})|¢");
 
-  /** Remarks that leave it what a customer pays for one unit. */
-  private static final Pattern HARMLESS =
+  /** Qualifiers with which a price still means the amount that a customer pays for one unit. */
+  private static final Pattern UNIT_PRICE_QUALIFIER =
       Pattern.compile(
           "|in|vk|each|perunit|gross|brutto|ttc|税込|tax(incl|included)|(incl|inkl)(tax|vat|mwst|ust)");
 
-  /** In running text, many words would be codes of currencies. */
+  /** Finds a currency in prose. It is strict, because many ordinary words are currency codes. */
   private static final Pattern UNIT_IN_TEXT =
       Pattern.compile(
           "\\p{Sc}|\\b(USD|EUR|GBP|CHF|JPY|CAD|AUD)\\b|(?<=\\bin )([A-Z]{3}|[Cc]ents?)\\b");
 
   /**
-   * Where no column says otherwise, a heading such as "Prices in USD" counts, and so does the name
-   * of the sheet.
+   * Parses the price column's title. If no column gives a currency, the sheet's name and the text
+   * above the header ("Prices in USD") count too.
    */
-  static PriceTitle of(ReadTable table) {
+  static PriceTitle of(TableSummary table) {
     String title =
         table
             .columns()
             .getOrDefault(
                 ProductColumns.PRICE, table.columns().getOrDefault(ProductColumns.PRICE_MINOR, ""));
-    PriceTitle own = of(title);
-    return !own.currencies().isEmpty() || table.columns().containsKey(ProductColumns.CURRENCY)
-        ? own
+    PriceTitle columnTitle = of(title);
+    return !columnTitle.currencies().isEmpty()
+            || table.columns().containsKey(ProductColumns.CURRENCY)
+        ? columnTitle
         : of(
             UNIT_IN_TEXT
-                .matcher(table.above() + " " + table.place())
+                .matcher(table.textAbove() + " " + table.displayName())
                 .results()
                 .map(MatchResult::group)
                 .collect(Collectors.joining(" ", title + " ", "")));
@@ -62,12 +64,12 @@ record PriceTitle(List<String> currencies, boolean saysCents) {
         CENTS.matcher(title).find());
   }
 
-  static boolean isUnderstood(String remark) {
-    return !remark.matches("(?s).*[0-9%?].*")
-        && HARMLESS
+  static boolean isKnownQualifier(String qualifier) {
+    return !qualifier.matches("(?s).*[0-9%?].*")
+        && UNIT_PRICE_QUALIFIER
             .matcher(
-                Column.plain(
-                    words(remark)
+                Column.normalize(
+                    words(qualifier)
                         .filter(word -> currency(word).isEmpty())
                         .collect(Collectors.joining())))
             .matches();
@@ -81,26 +83,26 @@ record PriceTitle(List<String> currencies, boolean saysCents) {
 
   private static Optional<String> currency(String word) {
     String code = word.toUpperCase(Locale.ROOT).replaceFirst("^EUROS?$", "EUR");
-    return ProductLines.isCurrency(code)
+    return ProductRowParser.isCurrency(code)
         ? Optional.of(code)
         : Optional.of(word).filter(sign -> sign.matches("[\\p{Sc}円元원&&[^¢]]|zł|Kč|Ft|kr"));
   }
 
-  /** The ISO 4217 code that it names. */
-  Optional<String> code() {
-    return currencies.stream().filter(ProductLines::isCurrency).findFirst();
+  /** The first ISO 4217 code in the title. */
+  Optional<String> currencyCode() {
+    return currencies.stream().filter(ProductRowParser::isCurrency).findFirst();
   }
 
-  /** Throws if the cell cannot be an amount in this currency and unit. */
+  /** Rejects the price if the title contradicts the given currency or unit. */
   void check(Cell price, Currency currency, boolean isMinor) {
-    if (!currencies.stream().allMatch(sign -> CurrencySigns.name(sign, currency))
-        || (saysCents && currency.getDefaultFractionDigits() != 2)) {
+    if (!currencies.stream().allMatch(sign -> CurrencySigns.matches(sign, currency))
+        || (isInCents && currency.getDefaultFractionDigits() != 2)) {
       throw price.problem(
           Code.OTHER_CURRENCY,
           "The product is sold in %s, and the title of the column, the sheet or the text above names another currency."
               .formatted(currency));
     }
-    if (!isMinor && (saysCents || Column.plain(price.column()).contains("minor"))) {
+    if (!isMinor && (isInCents || Column.normalize(price.column()).contains("minor"))) {
       throw price.problem(
           Code.UNCLEAR_COLUMN,
           "The title or the text above says that these are minor units. Map priceMinor to this column, not price.");

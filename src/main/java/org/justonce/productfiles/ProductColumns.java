@@ -20,7 +20,7 @@ final class ProductColumns {
   static final String ON_HAND = "onHand";
   static final String TRACK_STOCK = "trackStock";
 
-  /** As people, shops and accounting programs call them. */
+  /** All columns, with the titles that people, shop systems and accounting programs give them. */
   static final List<Column> ALL =
       List.of(
           Column.required(
@@ -55,7 +55,7 @@ final class ProductColumns {
                   "internal reference",
                   "default_code",
                   "variant sku")
-              .loosely("product id"),
+              .withFallbackNames("product id"),
           Column.optional(
                   NAME,
                   "name",
@@ -77,7 +77,7 @@ final class ProductColumns {
                   "nombre",
                   "nome",
                   "商品名")
-              .loosely(
+              .withFallbackNames(
                   "product",
                   "description",
                   "descripción",
@@ -85,7 +85,7 @@ final class ProductColumns {
                   "descrizione",
                   "omschrijving",
                   "Produkt")
-              .understanding(language -> true),
+              .withQualifiers(language -> true),
           Column.optional(
                   PRICE,
                   "price",
@@ -110,9 +110,9 @@ final class ProductColumns {
                   "regular price",
                   "variant price",
                   "sales price")
-              .loosely("unit price", "list_price")
-              .understanding(PriceTitle::isUnderstood)
-              .withKinds(),
+              .withFallbackNames("unit price", "list_price")
+              .withQualifiers(PriceTitle::isKnownQualifier)
+              .withSuffixAllowed(),
           Column.optional(
               PRICE_MINOR,
               PRICE_MINOR,
@@ -139,7 +139,7 @@ final class ProductColumns {
                   "currency code",
                   "curr.",
                   "ccy")
-              .understanding(any -> true),
+              .withQualifiers(any -> true),
           Column.optional(
                   STOCK,
                   "stock",
@@ -170,18 +170,18 @@ final class ProductColumns {
                   "stock quantity",
                   "inventory quantity",
                   "variant inventory qty")
-              .understanding(NumberReader::isUnitOfPieces),
+              .withQualifiers(NumberReader::isQuantityUnit),
           Column.optional(
                   ON_HAND, "on hand", "quantity on hand", "stock (on hand)", "qty_available")
-              .understanding(NumberReader::isUnitOfPieces),
+              .withQualifiers(NumberReader::isQuantityUnit),
           Column.optional(WITHDRAWN, "withdrawn", "discontinued", "ausgelaufen")
-              .understanding(any -> true),
-          Column.optional(HANDLE, HANDLE, "URL handle").sharing(),
-          Column.optional(TRACK_STOCK, TRACK_STOCK).understanding(any -> true));
+              .withQualifiers(any -> true),
+          Column.optional(HANDLE, HANDLE, "URL handle").asShareable(),
+          Column.optional(TRACK_STOCK, TRACK_STOCK).withQualifiers(any -> true));
 
   private ProductColumns() {}
 
-  /** Columns of which a file may have one, by the other. */
+  /** Returns the column that excludes this column: price or priceMinor, stock or onHand. */
   static Optional<String> alternative(String key) {
     return Optional.ofNullable(
         Map.of(PRICE, PRICE_MINOR, PRICE_MINOR, PRICE, STOCK, ON_HAND, ON_HAND, STOCK).get(key));

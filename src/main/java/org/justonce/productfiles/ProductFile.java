@@ -3,8 +3,8 @@ package org.justonce.productfiles;
 import java.nio.file.Path;
 
 /**
- * A file that somebody has sent, and what is said of it.
+ * An uploaded product file with its import options.
  *
- * @param path deleted by whoever reads it
+ * @param path a temporary file, which the import deletes after reading it
  */
 public record ProductFile(Path path, ImportOptions options) {}

@@ -11,8 +11,8 @@ import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
 /**
- * Takes files of products. Each is read in the background; its products are changed only when all
- * its rows are right, and then all of them, whatever stops in between.
+ * Starts and confirms product imports. A file is read in the background and applied only if all its
+ * rows are valid. It is then applied completely, even if a node crashes.
  */
 @ApplicationScoped
 @Transactional
@@ -20,23 +20,23 @@ public class ProductImports {
 
   @Inject private AuditTrail audit;
   @Inject private ImportStore store;
-  @Inject private Event<ReceivedFile> received;
+  @Inject private Event<ReceivedFile> fileReceived;
 
   /**
    * Begins to import a file, which is deleted afterwards.
    *
    * <p>Transaction: required.
    *
-   * @param actor who has sent it, 1 to 64 characters
-   * @param dryRun whether it is to change the products only when it is {@link #confirm confirmed}
+   * @param actor the user who uploaded the file, 1 to 64 characters
+   * @param dryRun whether the products change only after the import is {@link #confirm confirmed}
    */
   public ProductImport begin(ProductFile file, boolean dryRun, String actor) {
-    ProductImport begun = store.begin(actor, dryRun);
+    ProductImport productImport = store.begin(actor, dryRun);
     if (!dryRun) {
-      audit.note(AuditAction.PRODUCTS_IMPORTED, begun.id(), null);
+      audit.note(AuditAction.PRODUCTS_IMPORTED, productImport.id(), null);
     }
-    received.fire(new ReceivedFile(begun.id(), file));
-    return begun;
+    fileReceived.fire(new ReceivedFile(productImport.id(), file));
+    return productImport;
   }
 
   /** The import with this id, if there is one. Transaction: required. */
@@ -45,29 +45,31 @@ public class ProductImports {
   }
 
   /**
-   * Lets an import that was a dry run change the products, once, however often it is called.
+   * Confirms a dry run, so that its changes are applied. Repeated calls have no further effect.
    *
    * <p>Transaction: required.
    *
    * @throws ProblemException 404 {@code import-not-found}, 409 {@code import-not-previewed}
    */
   public ProductImport confirm(String id) {
-    ProductImport known =
+    ProductImport productImport =
         store
             .find(id)
             .orElseThrow(
                 () ->
                     new ProblemException(
                         Problem.of(ImportProblem.IMPORT_NOT_FOUND, "There is no such import.")));
-    if (known.state() == ImportState.APPLYING || known.state() == ImportState.DONE) {
-      return known;
+    if (productImport.state() == ImportState.APPLYING
+        || productImport.state() == ImportState.DONE) {
+      return productImport;
     }
-    if (!store.confirm(known)) {
+    if (!store.confirm(productImport)) {
       throw new ProblemException(
           Problem.of(
-              ImportProblem.IMPORT_NOT_PREVIEWED, "The import is " + known.state().name() + "."));
+              ImportProblem.IMPORT_NOT_PREVIEWED,
+              "The import is " + productImport.state().name() + "."));
     }
     audit.note(AuditAction.PRODUCTS_IMPORTED, id, null);
-    return known;
+    return productImport;
   }
 }

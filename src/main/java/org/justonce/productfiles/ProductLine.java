@@ -3,9 +3,9 @@ package org.justonce.productfiles;
 import org.justonce.catalogue.ProductChange;
 
 /**
- * A row of a file.
+ * A parsed row of a product file.
  *
- * @param row as people see it, from 1
- * @param product what it says
+ * @param row the one-based row number
+ * @param product the change that the row asks for
  */
 record ProductLine(int row, ProductChange product) {}

@@ -1,8 +1,8 @@
 package org.justonce.productfiles;
 
 /**
- * An import was begun; after the commit its file can be read.
+ * The CDI event for a new import, whose file may be read once the transaction has committed.
  *
- * @param id of the import
+ * @param id the id of the import
  */
 public record ReceivedFile(String id, ProductFile file) {}

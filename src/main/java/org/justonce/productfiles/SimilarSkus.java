@@ -8,14 +8,14 @@ import org.justonce.spreadsheet.Cell;
 import org.justonce.spreadsheet.TableProblem;
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** Tells new skus that a spreadsheet or a typist may have made of others. */
+/** Detects new SKUs that are probably existing SKUs, mistyped or reformatted by a spreadsheet. */
 final class SimilarSkus {
   private static final String REMEDY = " Correct it, or allow such skus (allowSimilarSkus=true).";
   private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+([.,][0-9]+)?(e[0-9]{1,2})?");
   private static final String MONTH =
       "(jan|feb|mar|mrz|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])";
 
-  /** What spreadsheets save of 3-4 or MAR1, and the apostrophe that keeps them from it. */
+  /** Matches the dates into which spreadsheets turn "3-4" or "MAR1", and a leading apostrophe. */
   private static final Pattern MANGLED =
       Pattern.compile(
           "(?i)[0-9]{1,2}(-|\\. ?)%1$s|%1$s[- ][0-9]{2}|[0-9]{1,2}([./])[0-9]{1,2}\\4(19|20)[0-9]{2}|'.*"
@@ -23,7 +23,9 @@ final class SimilarSkus {
 
   private SimilarSkus() {}
 
-  /** Equal for skus that differ in letter case, or are one number, as 00123 and 123. */
+  /**
+   * Returns a key that is equal for SKUs that differ only in case or, like 00123 and 123, format.
+   */
   static String likeness(String sku) {
     String text = Normalizer.normalize(sku, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
     return NUMBER.matcher(text).matches()
@@ -31,8 +33,8 @@ final class SimilarSkus {
         : text;
   }
 
-  /** Throws if the cell of a new product shows the work of a spreadsheet. */
-  static void check(Cell sku) {
+  /** Rejects a new product's SKU that a spreadsheet seems to have reformatted. */
+  static void rejectIfMangled(Cell sku) {
     if (MANGLED.matcher(sku.text()).matches()) {
       throw sku.problem(
           Code.SIMILAR_SKU,

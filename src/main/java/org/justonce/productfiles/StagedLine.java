@@ -1,8 +1,8 @@
 package org.justonce.productfiles;
 
 /**
- * A row that is right, and waits to be applied.
+ * A valid row of a product file that waits to be applied.
  *
- * @param isChanging whether it changed anything when it was read
+ * @param isChanging whether the row differed from its product when the file was read
  */
 record StagedLine(ProductLine line, boolean isNew, boolean isChanging) {}

@@ -7,29 +7,27 @@ import org.justonce.spreadsheet.TableException;
 import org.justonce.spreadsheet.TableProblem;
 
 /**
- * Completes the rows of an export with a row for each variant, of which only the first has the
- * name. Shopify and Wix repeat a handle in the others. Squarespace and BigCommerce repeat nothing,
- * so only the sender can tell such a variant from a product whose name was forgotten.
+ * Fills in product names in shop exports that have one row per variant and the name only in the
+ * first row. Shopify and Wix link the rows by a handle. Squarespace and BigCommerce do not, so only
+ * the user can tell a variant from a product whose name is missing.
  */
 final class VariantRows {
-  private final boolean isMapped;
+  private final boolean isHandleMapped;
   private final String nameColumn;
   private final ImportReport report;
-  private final BitSet headings = new BitSet();
+  private final BitSet headingRows = new BitSet();
   private String handle = "";
   private String name = "";
-  private int previous;
-  private Row named;
-  private boolean takesVariants;
+  private int previousRowNumber;
+  private Row lastNamedRow;
+  private boolean acceptsVariants;
 
   /**
-   * Begins above the first row.
-   *
-   * @param isMapped whether the sender has chosen the column of the handle
-   * @param nameColumn what maps to the column of the name
+   * @param isHandleMapped whether the user mapped the handle column explicitly
+   * @param nameColumn the label of the name column, for error messages
    */
-  VariantRows(boolean isMapped, String nameColumn, ImportReport report) {
-    this.isMapped = isMapped;
+  VariantRows(boolean isHandleMapped, String nameColumn, ImportReport report) {
+    this.isHandleMapped = isHandleMapped;
     this.nameColumn = nameColumn;
     this.report = report;
   }
@@ -38,13 +36,13 @@ final class VariantRows {
    * Gives the row the name of its handle, and removes the apostrophe that Shopify writes before a
    * sku that is a number.
    */
-  Row completed(Row row) {
+  Row withNameOfHandle(Row row) {
     if (!row.text(ProductColumns.HANDLE).equals(handle)
         || !row.text(ProductColumns.NAME).isEmpty()) {
       handle = row.text(ProductColumns.HANDLE);
       name = row.text(ProductColumns.NAME);
     }
-    if (handle.isEmpty() && !(isMapped && name.isEmpty())) {
+    if (handle.isEmpty() && !(isHandleMapped && name.isEmpty())) {
       return row;
     }
     String sku = row.text(ProductColumns.SKU);
@@ -53,44 +51,45 @@ final class VariantRows {
   }
 
   /** A heading in this row ends the variants of the product above it. */
-  void noteHeading(int row) {
-    headings.set(row);
+  void recordHeading(int row) {
+    headingRows.set(row);
   }
 
-  /** Notes each completed row, in the order of the file, before {@link #ofNewProduct} gets it. */
-  void follow(Row row) {
-    if (headings.get(previous, row.number()).cardinality() > 0) {
-      named = null;
+  /** Must be called for each row, in file order, before {@link #withInheritedName}. */
+  void advanceTo(Row row) {
+    if (headingRows.get(previousRowNumber, row.number()).cardinality() > 0) {
+      lastNamedRow = null;
     }
-    previous = row.number();
+    previousRowNumber = row.number();
     boolean hasHandle = !row.text(ProductColumns.HANDLE).isEmpty();
     if (!row.text(ProductColumns.NAME).isEmpty()) {
-      named = row;
-      takesVariants = isMapped && hasHandle;
+      lastNamedRow = row;
+      acceptsVariants = isHandleMapped && hasHandle;
     } else if (hasHandle) {
-      takesVariants = false;
+      acceptsVariants = false;
     }
   }
 
   /**
-   * Gives a new product without name and handle the name above it. One that exists keeps its name.
+   * Gives a new product that has no name and no handle the name of the product above it.
    *
-   * @throws TableException if the sender has not said that such rows are variants
+   * @throws TableException if the user has not declared such rows to be variants
    */
-  Row ofNewProduct(Row row) {
-    Cell own = row.cell(ProductColumns.NAME);
-    if (!own.isEmpty() || named == null || row.text(ProductColumns.SKU).isEmpty()) {
+  Row withInheritedName(Row row) {
+    Cell nameCell = row.cell(ProductColumns.NAME);
+    if (!nameCell.isEmpty() || lastNamedRow == null || row.text(ProductColumns.SKU).isEmpty()) {
       return row;
     }
-    String above = named.text(ProductColumns.NAME);
-    String product = "%s in row %d".formatted(TableProblem.quoted(above), named.number());
-    if (!takesVariants) {
-      throw own.problem(
+    String inheritedName = lastNamedRow.text(ProductColumns.NAME);
+    String product =
+        "%s in row %d".formatted(TableProblem.quoted(inheritedName), lastNamedRow.number());
+    if (!acceptsVariants) {
+      throw nameCell.problem(
           TableProblem.Code.REQUIRED,
           "A product needs a name. Write one. If rows without a name are variants of the product above, here %s, map handle to the column of the name (handleColumn=%s)."
               .formatted(product, nameColumn));
     }
-    report.warn(row.number(), own.column(), "variant", "Named after " + product + ".");
-    return row.with(ProductColumns.NAME, above);
+    report.warn(row.number(), nameCell.column(), "variant", "Named after " + product + ".");
+    return row.with(ProductColumns.NAME, inheritedName);
   }
 }

@@ -84,7 +84,7 @@ public class ApiAuthenticationMechanism implements HttpAuthenticationMechanism {
     try {
       Optional<ApiClient> operator = console.operator(request);
       if (operator.isPresent()) {
-        CurrentCaller.admit(request, operator.get());
+        CurrentCaller.attach(request, operator.get());
         return login(operator.get(), context);
       }
       String login = LoginAddress.from(request, path(request));

@@ -24,8 +24,8 @@ import org.justonce.platform.Sha256;
 import org.justonce.platform.StoreFailure;
 
 /**
- * Who calls the API: a Bearer API key or access token on each request tells. No session, no
- * redirect, and cookies mean nothing.
+ * Authenticates each API request by its Bearer API key or access token. It uses no sessions,
+ * redirects or cookies.
  *
  * <p>Source: RFC 6750, section 2.1 (the header) and section 3 (the challenge).
  */
@@ -45,29 +45,28 @@ public class ApiLogin {
   @Inject private SingleSignOn singleSignOn;
 
   /**
-   * The caller, whose tenant is set in the request. Who is not known is answered here: 401 {@code
-   * unauthenticated} without a good key, 429 {@code too-many-failed-logins} to an address that has
-   * sent many that are not good, 503 when the keys cannot be checked because the store is down
-   * (never 401).
+   * Authenticates the caller and stores its tenant in the request. Otherwise writes the error: 401
+   * {@code unauthenticated} without a valid key, 429 {@code too-many-failed-logins} after many
+   * invalid keys from one address, or 503 (never 401) when the store is down.
    *
-   * @return empty when the request is answered
+   * @return the caller, or empty if an error response was written
    */
   public Optional<ApiClient> admit(HttpServletRequest request, HttpServletResponse response) {
     String token = bearerToken(Collections.list(request.getHeaders("Authorization")));
     if (token == null) {
-      return refuse(
+      return reject(
           request,
           response,
           CommonProblem.UNAUTHENTICATED,
           "Send exactly one Authorization header with 'Bearer <api key>'.");
     }
     if (isJwt(token)) {
-      return admitByJwt(token, request, response);
+      return authenticateJwt(token, request, response);
     }
     String keyHash = Sha256.hex(token);
-    OptionalInt wait = failedLogins.secondsToWait(request.getRemoteAddr(), keyHash);
-    if (wait.isPresent()) {
-      return refuse(request, response, tooManyFailures(wait.getAsInt()));
+    OptionalInt waitSeconds = failedLogins.secondsToWait(request.getRemoteAddr(), keyHash);
+    if (waitSeconds.isPresent()) {
+      return reject(request, response, tooManyFailures(waitSeconds.getAsInt()));
     }
     Optional<ApiClient> client;
     try {
@@ -76,30 +75,30 @@ public class ApiLogin {
       if (database.classify(e) == StoreFailure.OTHER) {
         LOG.warn("Cannot check an API key", e);
       }
-      return refuse(request, response, unavailable(request), "The API key cannot be checked.");
+      return reject(request, response, unavailable(request), "The API key cannot be checked.");
     }
     if (client.isEmpty()) {
       failedLogins.failed(request.getRemoteAddr(), keyHash);
-      return refuse(request, response, CommonProblem.UNAUTHENTICATED, "The API key is not valid.");
+      return reject(request, response, CommonProblem.UNAUTHENTICATED, "The API key is not valid.");
     }
     failedLogins.succeeded(keyHash);
-    return admitted(request, client.get());
+    return accept(request, client.get());
   }
 
-  /** No API key is so long, and no signed token so short. */
+  /** A signed JWT is always longer than an API key, so the two cannot be confused. */
   private static boolean isJwt(String token) {
     return !ApiKeyText.isToken(token) && JWT.matcher(token).matches();
   }
 
-  private Optional<ApiClient> admitByJwt(
+  private Optional<ApiClient> authenticateJwt(
       String token, HttpServletRequest request, HttpServletResponse response) {
     try {
-      return admitted(request, singleSignOn.provider().callerOf(token));
+      return accept(request, singleSignOn.provider().callerOf(token));
     } catch (SignOnException e) {
-      return refuse(request, response, CommonProblem.UNAUTHENTICATED, e.getMessage());
+      return reject(request, response, CommonProblem.UNAUTHENTICATED, e.getMessage());
     } catch (IOException e) {
       LOG.trace("Cannot check an access token", e);
-      return refuse(
+      return reject(
           request,
           response,
           unavailable(request),
@@ -107,8 +106,8 @@ public class ApiLogin {
     }
   }
 
-  private static Optional<ApiClient> admitted(HttpServletRequest request, ApiClient client) {
-    CurrentCaller.admit(request, client);
+  private static Optional<ApiClient> accept(HttpServletRequest request, ApiClient client) {
+    CurrentCaller.attach(request, client);
     String tenant = client.tenant();
     if (tenant == null) {
       CallerTenant.setNone(request);
@@ -131,7 +130,7 @@ public class ApiLogin {
     return ApiKeyText.isToken(token) || isJwt(token) ? token : null;
   }
 
-  /** What changes something is behind the idempotency layer, or may be sent again as it is. */
+  /** Writes get the idempotency layer's problem type: each has a key or is safe to repeat. */
   private static ProblemType unavailable(HttpServletRequest request) {
     return KeyHeader.isSafe(request.getMethod())
         ? CommonProblem.STORE_UNAVAILABLE
@@ -145,14 +144,14 @@ public class ApiLogin {
         .withRetryAfter(seconds);
   }
 
-  private Optional<ApiClient> refuse(
+  private Optional<ApiClient> reject(
       HttpServletRequest request, HttpServletResponse response, ProblemType type, String detail) {
-    return refuse(request, response, Problem.of(type, detail));
+    return reject(request, response, Problem.of(type, detail));
   }
 
-  private Optional<ApiClient> refuse(
-      HttpServletRequest request, HttpServletResponse response, Problem refusal) {
-    Problem problem = refusal;
+  private Optional<ApiClient> reject(
+      HttpServletRequest request, HttpServletResponse response, Problem rejection) {
+    Problem problem = rejection;
     ProblemType type = problem.type();
     if (keyHeader.isPresent(request)) {
       problem = problem.withKeyAction(type.keyAction());
@@ -161,16 +160,15 @@ public class ApiLogin {
       response.setHeader("WWW-Authenticate", "Bearer");
     }
     ProblemResponse.write(problem, request, response);
-    sendBeforeTheContainerReads(response);
+    commitResponse(response);
     return Optional.empty();
   }
 
   /**
-   * After a refusal of its own mechanism Open Liberty looks for a user in a header of HTTP's Basic,
-   * whatever it was told of the mechanism. If it finds none in it, it fails, which must not become
-   * the answer.
+   * Commits the rejection. Open Liberty would otherwise look for a user in an HTTP Basic header,
+   * whatever mechanism is configured, and replace the response with an error if it finds none.
    */
-  private static void sendBeforeTheContainerReads(HttpServletResponse response) {
+  private static void commitResponse(HttpServletResponse response) {
     try {
       response.flushBuffer();
     } catch (IOException e) {

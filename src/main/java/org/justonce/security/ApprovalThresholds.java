@@ -14,7 +14,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
-/** Above which amounts an operator needs a second person. */
+/** The amounts above which an operator's decision needs the approval of a second person. */
 @ApplicationScoped
 public class ApprovalThresholds {
   private Map<String, Long> thresholds;
@@ -56,9 +56,9 @@ public class ApprovalThresholds {
     return amounts;
   }
 
-  /** A wrong setting keeps the application from starting. */
+  /** Creates this bean at startup, so that an invalid setting stops the application. */
   void start(@Observes @Initialized(ApplicationScoped.class) Object application) {
-    // being there is enough
+    // The constructor has validated the settings.
   }
 
   public boolean isOn() {
@@ -69,35 +69,36 @@ public class ApprovalThresholds {
     return !dailyLimits.isEmpty();
   }
 
-  /** With what operators have decided for the order before. */
+  /** Whether the amount, plus operators' earlier amounts for the order, exceeds the threshold. */
   public boolean isExceeded(long amountMinor, long earlierMinor, String currency) {
-    return amountMinor > left(thresholds, earlierMinor, currency);
+    return amountMinor > remainingMinor(thresholds, earlierMinor, currency);
   }
 
-  /** With what the person has decided in the last 24 hours. */
+  /** Whether the amount, plus the person's amounts of the last 24 hours, exceeds the limit. */
   public boolean isOverDailyLimit(long amountMinor, long earlierMinor, String currency) {
-    return amountMinor > left(dailyLimits, earlierMinor, currency);
+    return amountMinor > remainingMinor(dailyLimits, earlierMinor, currency);
   }
 
   /**
-   * The most that exceeds neither limit, in minor units; {@link Long#MAX_VALUE} without limits.
+   * The largest amount that needs no approval, in minor units; {@link Long#MAX_VALUE} if unlimited.
    *
-   * @param ofOrderMinor what operators have decided for the order before
-   * @param ofPersonMinor what the person has decided in the last 24 hours
+   * @param orderTotalMinor the sum of operators' earlier decisions for the order
+   * @param personTotalMinor the sum of the person's decisions in the last 24 hours
    */
-  public long allowance(long ofOrderMinor, long ofPersonMinor, String currency) {
+  public long allowance(long orderTotalMinor, long personTotalMinor, String currency) {
     return Math.max(
         0,
         Math.min(
-            left(thresholds, ofOrderMinor, currency), left(dailyLimits, ofPersonMinor, currency)));
+            remainingMinor(thresholds, orderTotalMinor, currency),
+            remainingMinor(dailyLimits, personTotalMinor, currency)));
   }
 
-  /** The limit of a currency that was forgotten is 0. */
-  private static long left(Map<String, Long> limits, long earlierMinor, String currency) {
+  /** Once any limit is configured, an unlisted currency has the limit 0. */
+  private static long remainingMinor(Map<String, Long> limits, long earlierMinor, String currency) {
     return limits.isEmpty() ? Long.MAX_VALUE : limits.getOrDefault(currency, 0L) - earlierMinor;
   }
 
-  /** For the calls of a shop, which wait for nobody: 403 for a caller that is an operator too. */
+  /** Rejects operators with 403 on the shop's API, where they would bypass approvals. */
   public void keepOperatorsOut() {
     if (isOn() && CurrentCaller.get().isOperator()) {
       throw new ProblemException(

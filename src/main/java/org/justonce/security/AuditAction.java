@@ -1,6 +1,6 @@
 package org.justonce.security;
 
-/** What operators do. */
+/** The operator actions that the audit log records. */
 public enum AuditAction {
   FAIL_FAST_CLOSED,
   FAIL_FAST_AUTOMATIC,

@@ -3,34 +3,34 @@ package org.justonce.security;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The audit log, for those who only write to it. */
+/** The write-only interface of the audit log. */
 public interface AuditTrail {
   /**
-   * Does the work, and notes it under the {@link CurrentCaller} if that is an operator.
+   * Runs the work, and records it if the {@link CurrentCaller} is an operator.
    *
-   * <p>Transaction: required; both are in it.
+   * <p>Transaction: required; the work and the entry commit together.
    *
-   * @param reason null when none was asked for
-   * @param hasChanged whether the result is worth an entry
+   * @param reason the operator's reason, or null
+   * @param hasChanged tests whether the work changed anything; if not, no entry is written
    */
   <T> T noting(
       AuditAction action, String target, String reason, Supplier<T> work, Predicate<T> hasChanged);
 
-  /** Notes what the {@link CurrentCaller} does. Transaction: required. */
+  /** Records an action of the {@link CurrentCaller}. Transaction: required. */
   void note(AuditAction action, String target, String reason);
 
   /**
-   * Notes a decision about money, whoever makes it. Transaction: required.
+   * Records a decision about money, whoever made it. Transaction: required.
    *
-   * @param actor whose decision it is; the {@link CurrentCaller} may have approved it
+   * @param actor the person who decided; the {@link CurrentCaller} may be the approver instead
    */
   void noteMoney(
       String actor, AuditAction action, String target, String reason, AuditedMoney money);
 
   /**
-   * Notes a login, its failure, or a logout. Transaction: a new one.
+   * Records a login, a failed login or a logout. Transaction: a new one.
    *
-   * @param client null when it is not known who has tried
+   * @param client null if the user is unknown
    */
   void noteSession(AuditAction action, ApiClient client, String address, String reason);
 }

@@ -1,22 +1,22 @@
 package org.justonce.security;
 
 /**
- * The money of an entry in the audit log.
+ * The order, amount and outcome of a money decision in the audit log.
  *
- * @param orderId null for none
- * @param amountMinor null when nobody can read it, as the currency
+ * @param orderId null if the decision concerns no order
+ * @param amountMinor null, like the currency, if the amount is unreadable
  */
 public record AuditedMoney(String orderId, Long amountMinor, String currency, Outcome outcome) {
 
-  /** What came of the decision. */
+  /** The outcome of the decision. */
   public enum Outcome {
     DONE,
-    /** A refund was recorded; its provider says later how it ends. */
+    /** A refund was requested; the payment provider reports the result later. */
     REQUESTED,
-    /** It waits for a second person. */
+    /** The decision awaits the approval of a second person. */
     WAITING,
     REJECTED,
-    /** It was approved, and could not be carried out. */
+    /** The decision was approved, but could not be carried out. */
     FAILED,
     /** A refund was marked as done. */
     REFUND_MADE,

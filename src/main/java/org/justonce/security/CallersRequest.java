@@ -4,7 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.security.Principal;
 
-/** A request of a known caller, as if the container had logged it in. */
+/** Exposes an authenticated API client as the request's principal, as a container login would. */
 public final class CallersRequest extends HttpServletRequestWrapper {
 
   private final ApiClient client;

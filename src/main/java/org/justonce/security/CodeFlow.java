@@ -36,25 +36,29 @@ import java.util.Objects;
 import org.justonce.platform.Sha256;
 
 /**
- * One login by the authorization code flow with PKCE.
+ * One OpenID Connect login by the authorization code flow with PKCE.
  *
- * @param base the URL of this application as the browser sees it
- * @param secret known to that browser alone; verifier and nonce are derived from it
+ * @param baseUrl the URL of this application as the browser sees it
+ * @param secret a random value that only this browser holds; the source of the verifier and the
+ *     nonce
  */
-record CodeFlow(OidcProvider provider, String base, String secret) {
-  static final String CALLBACK = "/sso/callback";
+record CodeFlow(OidcProvider provider, String baseUrl, String secret) {
+  static final String CALLBACK_PATH = "/sso/callback";
 
   /**
-   * Somebody who has signed in.
+   * The result of a successful login.
    *
-   * @param logout where their session at the provider ends; null if it has no such page
+   * @param logout ends the user's session at the provider; null if the provider has no such page
    */
   record SignedIn(ApiClient client, Instant until, URI logout) implements Serializable {}
 
   URI begin(State state) {
     OidcSettings settings = provider.settings();
     return new AuthenticationRequest.Builder(
-            ResponseType.CODE, settings.scope(), settings.client(), URI.create(base + CALLBACK))
+            ResponseType.CODE,
+            settings.scope(),
+            settings.client(),
+            URI.create(baseUrl + CALLBACK_PATH))
         .endpointURI(provider.metadata().getAuthorizationEndpointURI())
         .state(state)
         .nonce(nonce())
@@ -74,30 +78,28 @@ record CodeFlow(OidcProvider provider, String base, String secret) {
       }
       return new SignedIn(
           settings.groups().callerOf(claims),
-          Instant.now().plus(settings.session()),
-          logout(tokens.getIDToken(), claims));
+          Instant.now().plus(settings.sessionLifetime()),
+          logoutUri(tokens.getIDToken(), claims));
     } catch (ParseException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
 
-  /**
-   * Cognito publishes an end session endpoint, but it takes other parameters than the standard's.
-   */
-  private URI logout(JWT idToken, Map<String, Object> claims) {
+  /** Builds the logout URI. Cognito's end session endpoint takes non-standard parameters. */
+  private URI logoutUri(JWT idToken, Map<String, Object> claims) {
     URI endpoint = provider.metadata().getEndSessionEndpointURI();
     if (endpoint == null) {
       return null;
     }
-    String back = base + "/admin/login.xhtml";
+    String returnUrl = baseUrl + "/admin/login.xhtml";
     return claims.containsKey("cognito:username")
         ? URI.create(
             "%s?client_id=%s&logout_uri=%s"
                 .formatted(
                     endpoint,
                     URLEncoder.encode(provider.settings().client().getValue(), UTF_8),
-                    URLEncoder.encode(back, UTF_8)))
-        : new LogoutRequest(endpoint, idToken, URI.create(back), null).toURI();
+                    URLEncoder.encode(returnUrl, UTF_8)))
+        : new LogoutRequest(endpoint, idToken, URI.create(returnUrl), null).toURI();
   }
 
   private OIDCTokens redeem(String code) throws IOException, ParseException, SignOnException {
@@ -109,7 +111,9 @@ record CodeFlow(OidcProvider provider, String base, String secret) {
                         new ClientSecretBasic(
                             provider.settings().client(), provider.settings().secret()),
                         new AuthorizationCodeGrant(
-                            new AuthorizationCode(code), URI.create(base + CALLBACK), verifier()))
+                            new AuthorizationCode(code),
+                            URI.create(baseUrl + CALLBACK_PATH),
+                            verifier()))
                     .build()));
     if (response instanceof OIDCTokenResponse success
         && success.getOIDCTokens().getIDToken() != null) {
@@ -124,21 +128,21 @@ record CodeFlow(OidcProvider provider, String base, String secret) {
         error.getDescription());
   }
 
-  /** Empty if the endpoint rejects the access token, as that of AD FS does. */
+  /** Fetches the UserInfo claims; empty if the endpoint rejects the access token, as in AD FS. */
   private Map<String, Object> userInfo(OIDCTokens tokens, Object subject)
       throws IOException, ParseException {
-    HTTPResponse received =
+    HTTPResponse response =
         send(
             new UserInfoRequest(
                 provider.metadata().getUserInfoEndpointURI(), tokens.getAccessToken()));
-    if (received.getStatusCode() >= 500 || received.getStatusCode() == 429) {
-      throw new IOException("UserInfo responds with " + received.getStatusCode());
+    if (response.getStatusCode() >= 500 || response.getStatusCode() == 429) {
+      throw new IOException("UserInfo responds with " + response.getStatusCode());
     }
-    if (received.getStatusCode() != HTTPResponse.SC_OK) {
-      // Nimbus would throw at the characters in the challenge of AD FS
+    if (response.getStatusCode() != HTTPResponse.SC_OK) {
+      // Do not parse the error: Nimbus throws on the WWW-Authenticate header of AD FS.
       return Map.of();
     }
-    UserInfo info = UserInfoSuccessResponse.parse(received).getUserInfo();
+    UserInfo info = UserInfoSuccessResponse.parse(response).getUserInfo();
     return info != null && info.getSubject().getValue().equals(subject)
         ? info.toJSONObject()
         : Map.of();

@@ -10,23 +10,23 @@ import org.justonce.application.TenantScope;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
-/** Who has sent the request to API or console that this thread serves. */
+/** The authenticated caller of the API or console request that the current thread serves. */
 public final class CurrentCaller {
   private static final String ATTRIBUTE = "org.justonce.caller";
   private static final ThreadLocal<ApiClient> CURRENT = new ThreadLocal<>();
 
   private CurrentCaller() {}
 
-  static void admit(HttpServletRequest request, ApiClient client) {
+  static void attach(HttpServletRequest request, ApiClient client) {
     request.setAttribute(ATTRIBUTE, client);
   }
 
-  /** Empty on a page that needs no login. */
+  /** Returns the caller of the request; empty on a page that needs no login. */
   public static Optional<ApiClient> of(HttpServletRequest request) {
     return Optional.ofNullable((ApiClient) request.getAttribute(ATTRIBUTE));
   }
 
-  /** Hands the request on, with its caller as the current one. */
+  /** Runs the filter chain with the request's caller bound to the current thread. */
   public static void serve(HttpServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     CURRENT.set(of(request).orElse(null));
@@ -37,7 +37,7 @@ public final class CurrentCaller {
     }
   }
 
-  /** Empty for what the application does by itself. */
+  /** Returns the current caller; empty in background work. */
   public static Optional<ApiClient> find() {
     return Optional.ofNullable(CURRENT.get());
   }
@@ -46,22 +46,23 @@ public final class CurrentCaller {
     return find().orElseThrow(() -> new IllegalStateException("nobody is logged in"));
   }
 
-  /** As {@link ApiClient#scope}. */
+  /** The tenants that the current caller may see. */
   public static TenantScope scope() {
     return get().scope();
   }
 
   /**
-   * What to filter by: the wanted tenant, or for null all that the caller sees.
+   * The scope for a query: the requested tenant or, for null, all tenants that the caller may see.
    *
-   * @throws ProblemException 403 when the caller is bound to another
+   * @throws ProblemException 403 if the caller is bound to another tenant
    */
-  public static TenantScope tenantFilter(String wanted) {
-    TenantScope own = scope();
-    if (wanted != null && !own.includes(wanted)) {
+  public static TenantScope tenantFilter(String requestedTenant) {
+    TenantScope callerScope = scope();
+    if (requestedTenant != null && !callerScope.includes(requestedTenant)) {
       throw new ProblemException(
-          CommonProblem.FORBIDDEN, "You may see only the tenant " + own.only().orElseThrow() + ".");
+          CommonProblem.FORBIDDEN,
+          "You may see only the tenant " + callerScope.only().orElseThrow() + ".");
     }
-    return wanted == null ? own : TenantScope.of(wanted);
+    return requestedTenant == null ? callerScope : TenantScope.of(requestedTenant);
   }
 }

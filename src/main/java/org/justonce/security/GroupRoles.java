@@ -16,22 +16,22 @@ import org.justonce.platform.Sha256;
 import org.justonce.platform.StoredText;
 
 /**
- * Makes a caller of the claims of a token.
+ * Maps the claims of an OpenID Connect token to a caller with roles and a tenant.
  *
- * @param groupClaims that have the groups; dots lead into objects
- * @param personClaims that tell who the person is, likewise; if there are any, each token must have
- *     one, and the first counts
+ * @param groupClaims the claims that list groups; dots separate the names of nested claims
+ * @param personClaims the claims that identify a person, in order of preference; if any are
+ *     configured, each token must have one
  */
 record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Grant> grants) {
   private static final Pattern ENTRY = Pattern.compile("(?:^|,)((?:\\s*\"[^\"]+\"=)?[^,]*)");
   private static final Pattern GRANT = Pattern.compile("(.+)=([a-z-]+)(?:@(.{1,64}))?");
 
-  /** Lists that are separated by spaces: RFC 8693, section 4.2. Other strings are one group. */
+  /** Claims that are space-separated lists (RFC 8693, 4.2). Any other string is a single group. */
   private static final Set<String> SCOPE_CLAIMS = Set.of("scope", "scp");
 
-  private static final int LONGEST_NAME = 64;
+  private static final int MAX_NAME_LENGTH = 64;
 
-  /** What the members of a group get; the tenant is null for none. */
+  /** The role that a group's members get, and the tenant that they are bound to, or null. */
   record Grant(String group, String role, String tenant) {}
 
   /** Reads a list such as {@code helpdesk=support@acme,"CN=Accounting,DC=example"=finance}. */
@@ -39,10 +39,10 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
     return new GroupRoles(
         groupClaims,
         personClaims,
-        ENTRY.matcher(setting).results().map(entry -> grant(entry.group(1))).toList());
+        ENTRY.matcher(setting).results().map(entry -> parseGrant(entry.group(1))).toList());
   }
 
-  private static Grant grant(String text) {
+  private static Grant parseGrant(String text) {
     Matcher parts = GRANT.matcher(text.strip());
     if (!parts.matches() || !Roles.ALL.contains(parts.group(2))) {
       throw new IllegalArgumentException(
@@ -62,17 +62,18 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
     return grant;
   }
 
-  /** The tenant of one group binds the roles of all, so none may be missing. */
+  /** Needs the complete list of groups, because one group's tenant restricts all roles. */
   ApiClient callerOf(Map<String, Object> claims) throws SignOnException {
     List<?> groups = groupClaims.stream().flatMap(claim -> groupsIn(claim, claims)).toList();
-    List<Grant> own = grants.stream().filter(grant -> groups.contains(grant.group())).toList();
+    List<Grant> matchingGrants =
+        grants.stream().filter(grant -> groups.contains(grant.group())).toList();
     List<String> tenants =
-        own.stream().map(Grant::tenant).filter(Objects::nonNull).distinct().toList();
+        matchingGrants.stream().map(Grant::tenant).filter(Objects::nonNull).distinct().toList();
     ApiClient caller =
         new ApiClient(
             nameIn(claims),
             tenants.isEmpty() ? null : tenants.get(0),
-            own.stream().map(Grant::role).collect(Collectors.toUnmodifiableSet()),
+            matchingGrants.stream().map(Grant::role).collect(Collectors.toUnmodifiableSet()),
             ApiClient.personOfAccount(subjectsIn(claims), otherIdsIn(claims)),
             "single sign-on " + claims.get("sub"));
     if (emptyGroupClaims(claims).stream().anyMatch(claim -> isOverage(claim, claims))) {
@@ -107,8 +108,8 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
   }
 
   /**
-   * What tells the person where {@code sub} differs from client to client, as in Microsoft Entra
-   * ID. The issuer is no part of it: a tenant's v1 and v2 tokens have different ones.
+   * Returns ids that identify a person even if {@code sub} differs per client, as in Microsoft
+   * Entra ID. They omit the issuer, which differs between a tenant's v1 and v2 tokens.
    */
   private List<String> otherIdsIn(Map<String, Object> claims) {
     List<String> ids = new ArrayList<>();
@@ -136,11 +137,16 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
         .toList();
   }
 
-  /** Source: OpenID Connect Core, section 5.6.2; {@code hasgroups} is Entra ID's short form. */
+  /**
+   * Whether the provider left the groups out of the token. Source: OpenID Connect Core, section
+   * 5.6.2; {@code hasgroups} is Entra ID's short form.
+   */
   private static boolean isOverage(String claim, Map<String, Object> claims) {
-    return (claims.get("_claim_names") instanceof Map<?, ?> elsewhere
-            && elsewhere.containsKey(claim))
-        || (claim.equals("groups") && claims.get("hasgroups") instanceof Boolean has && has);
+    return (claims.get("_claim_names") instanceof Map<?, ?> distributedClaims
+            && distributedClaims.containsKey(claim))
+        || (claim.equals("groups")
+            && claims.get("hasgroups") instanceof Boolean hasGroups
+            && hasGroups);
   }
 
   private static Stream<?> groupsIn(String claim, Map<String, Object> claims) {
@@ -170,7 +176,7 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
         .filter(
             name ->
                 !name.isEmpty()
-                    && name.length() <= LONGEST_NAME
+                    && name.length() <= MAX_NAME_LENGTH
                     && StoredText.FORM.matcher(name).matches())
         .findFirst()
         .orElseGet(() -> Sha256.hex(String.valueOf(claims.get("sub"))));

@@ -7,35 +7,35 @@ import java.net.URLEncoder;
 import java.util.regex.Pattern;
 import org.justonce.platform.KeyHeader;
 
-/** The address of the console's login for who is not logged in, or not any more. */
+/** Builds the redirects to the console's login page and back to the requested page. */
 public final class LoginAddress {
 
   private static final String LOGIN = "/admin/login.xhtml";
   private static final String OVERVIEW = "/admin/index.xhtml";
 
-  /** A page of the console and its parameters, and nothing else. */
+  /** Matches only console pages, which prevents an open redirect. */
   private static final Pattern PAGE =
       Pattern.compile("/admin/[a-z-]{1,40}\\.xhtml(\\?[\\x21-\\x7e]{0,2000})?");
 
   private LoginAddress() {}
 
   /**
-   * The login page, which leads back to the page that was asked for. After a form, which was not
-   * taken, it says so.
+   * Returns the login URL that leads back to the requested page. After a form submission, the URL
+   * also makes the login page say that the form was not processed.
    *
-   * @param path of the request below the application
+   * @param path the path of the request, relative to the context root
    */
   static String from(HttpServletRequest request, String path) {
     String login = request.getContextPath() + LOGIN;
     String page = request.getQueryString() == null ? path : path + "?" + request.getQueryString();
-    boolean wasForm = !KeyHeader.isSafe(request.getMethod());
-    if (!path.endsWith(".xhtml") || (page.equals(OVERVIEW) && !wasForm)) {
+    boolean wasFormSubmission = !KeyHeader.isSafe(request.getMethod());
+    if (!path.endsWith(".xhtml") || (page.equals(OVERVIEW) && !wasFormSubmission)) {
       return login;
     }
-    return login + (wasForm ? "?refused=" : "?page=") + URLEncoder.encode(page, UTF_8);
+    return login + (wasFormSubmission ? "?refused=" : "?page=") + URLEncoder.encode(page, UTF_8);
   }
 
-  /** Where to go after a login that was to lead to this page. */
+  /** The target after login: the page if it is a console page, otherwise the overview. */
   public static String pageOrOverview(String page) {
     return page != null && PAGE.matcher(page).matches() ? page : OVERVIEW;
   }

@@ -38,13 +38,13 @@ import org.justonce.outbound.OutboundHttp;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 
-/** An OpenID Connect provider that was discovered: its endpoints, and the checks of its tokens. */
+/** A discovered OpenID Connect provider. It knows the endpoints and validates the tokens. */
 final class OidcProvider {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private static final int MOST_BYTES = 512 * 1024;
+  private static final int MAX_RESPONSE_BYTES = 512 * 1024;
 
-  /** A token with an unknown key makes us fetch the keys, twice in this time at most. */
+  /** A token with an unknown key triggers a fetch of the keys, at most twice in this period. */
   private static final long REFETCH_MS = 2_000;
 
   private final OidcSettings settings;
@@ -53,7 +53,7 @@ final class OidcProvider {
   private final IDTokenValidator idTokens;
   private final DefaultJWTProcessor<SecurityContext> accessTokens = new DefaultJWTProcessor<>();
 
-  private volatile boolean hasKeys;
+  private volatile boolean lastKeyFetchSucceeded;
 
   OidcProvider(OidcSettings settings, OutboundHttp http) throws IOException {
     this.http = http;
@@ -90,17 +90,17 @@ final class OidcProvider {
     accessTokens.setJWTClaimsSetVerifier(new DefaultJWTClaimsVerifier<>(null, Set.of("exp")));
   }
 
-  private Resource fetchKeys(URL place) throws IOException {
-    hasKeys = false;
-    Resource keys = new Resource(get(place), null);
-    hasKeys = true;
+  private Resource fetchKeys(URL url) throws IOException {
+    lastKeyFetchSucceeded = false;
+    Resource keys = new Resource(get(url), null);
+    lastKeyFetchSucceeded = true;
     return keys;
   }
 
-  private String get(URL place) throws IOException {
-    HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, place));
+  private String get(URL url) throws IOException {
+    HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, url));
     if (!response.indicatesSuccess()) {
-      throw new IOException(place + " responds with " + response.getStatusCode());
+      throw new IOException(url + " responds with " + response.getStatusCode());
     }
     return response.getBody();
   }
@@ -109,7 +109,7 @@ final class OidcProvider {
     Map<String, String> headers = new HashMap<>();
     request.getHeaderMap().forEach((name, values) -> headers.put(name, String.join(",", values)));
     try {
-      OutboundResponse received =
+      OutboundResponse rawResponse =
           http.send(
               new OutboundRequest(
                   request.getMethod().name(),
@@ -117,12 +117,12 @@ final class OidcProvider {
                   headers,
                   Objects.toString(request.getBody(), "")),
               TIMEOUT,
-              MOST_BYTES);
-      HTTPResponse response = new HTTPResponse(received.statusCode());
-      received
+              MAX_RESPONSE_BYTES);
+      HTTPResponse response = new HTTPResponse(rawResponse.statusCode());
+      rawResponse
           .headers()
           .forEach((name, values) -> response.setHeader(name, values.toArray(String[]::new)));
-      response.setBody(new String(received.body(), StandardCharsets.UTF_8));
+      response.setBody(new String(rawResponse.body(), StandardCharsets.UTF_8));
       return response;
     } catch (TimeoutException e) {
       throw new IOException(e.getMessage(), e);
@@ -137,23 +137,23 @@ final class OidcProvider {
     return metadata;
   }
 
-  /** Who has this access token. An {@link IOException} says that the keys cannot be had now. */
+  /** Validates an access token. Throws {@link IOException} if the signing keys are unavailable. */
   ApiClient callerOf(String accessToken) throws SignOnException, IOException {
     try {
       SignedJWT token = SignedJWT.parse(accessToken);
       checkIssuer(token, settings.accessTokenIssuer().orElse(settings.issuer().getValue()));
-      JWTClaimsSet verified = accessTokens.process(token, null);
-      checkAudience(verified);
-      Map<String, Object> claims = new HashMap<>(verified.getClaims());
+      JWTClaimsSet verifiedClaims = accessTokens.process(token, null);
+      checkAudience(verifiedClaims);
+      Map<String, Object> claims = new HashMap<>(verifiedClaims.getClaims());
       if ("ID".equals(claims.get("typ")) || claims.containsKey("at_hash")) {
         throw new SignOnException("This is an ID token. Send the access token.");
       }
-      if (verified.getSubject() == null) {
+      if (verifiedClaims.getSubject() == null) {
         claims.put("sub", subjectFromPersonClaim(claims));
       }
       return settings.groups().callerOf(claims);
     } catch (KeySourceException e) {
-      if (e instanceof RateLimitReachedException && hasKeys) {
+      if (e instanceof RateLimitReachedException && lastKeyFetchSucceeded) {
         throw new SignOnException("The access token is signed with an unknown key.", e);
       }
       throw new IOException(e.getMessage(), e);
@@ -162,7 +162,7 @@ final class OidcProvider {
     }
   }
 
-  /** Comes before the signature, for which another issuer would only have an unknown key. */
+  /** Runs before the signature check, which would report a wrong issuer as an unknown key. */
   private static void checkIssuer(JWT token, String expected)
       throws ParseException, BadJOSEException {
     String issuer = token instanceof SignedJWT ? token.getJWTClaimsSet().getIssuer() : null;

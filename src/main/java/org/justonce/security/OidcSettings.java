@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import org.justonce.setting.Setting;
 
 /**
- * The settings {@code justonce.oidc.*}.
+ * The single sign-on settings, {@code justonce.oidc.*}.
  *
- * @param audience of access tokens for the API
- * @param accessTokenIssuer their {@code iss}; empty if it is the issuer
- * @param apiClients whose access tokens need no audience
- * @param publicUrl of this application as browsers see it; empty to take it from each request
- * @param session after which an operator has to sign in again
+ * @param audience the {@code aud} that access tokens for the API must have
+ * @param accessTokenIssuer the {@code iss} of access tokens; empty if it equals {@code issuer}
+ * @param apiClients the ids of the clients whose access tokens need no audience
+ * @param publicUrl this application's URL as browsers see it; empty to take it from each request
+ * @param sessionLifetime the time after which an operator must sign in again
  */
 record OidcSettings(
     Issuer issuer,
@@ -33,13 +33,13 @@ record OidcSettings(
     Scope scope,
     GroupRoles groups,
     Optional<String> publicUrl,
-    Duration session) {
+    Duration sessionLifetime) {
   private static final String PREFIX = "justonce.oidc.";
   private static final Pattern ISSUER =
       Pattern.compile(
           "(https://[^\\s/?#@]+|http://(localhost|127\\.0\\.0\\.1|\\[::1])(:[0-9]+)?)(/[^\\s?#]*)?");
 
-  /** Empty without an issuer. Throws for a setting that is wrong or missing. */
+  /** Returns empty if single sign-on is not configured. Throws for invalid or missing settings. */
   static Optional<OidcSettings> read(Function<String, Optional<String>> settings) {
     Function<String, Optional<String>> optional =
         name -> settings.apply(PREFIX + name).map(String::strip);
@@ -76,14 +76,18 @@ record OidcSettings(
                 list(optional.apply("person-claim").orElse("")),
                 required.apply("groups")),
             optional.apply("public-url").map(url -> url.replaceFirst("/+$", "")),
-            session(optional.apply("session").orElse(Setting.OIDC_SESSION.defaultValue()))));
+            parseSessionLifetime(
+                optional.apply("session").orElse(Setting.OIDC_SESSION.defaultValue()))));
   }
 
   private static List<String> list(String text) {
-    return Stream.of(text.split(",", -1)).map(String::strip).filter(one -> !one.isEmpty()).toList();
+    return Stream.of(text.split(",", -1))
+        .map(String::strip)
+        .filter(item -> !item.isEmpty())
+        .toList();
   }
 
-  private static Duration session(String text) {
+  private static Duration parseSessionLifetime(String text) {
     try {
       return Duration.parse(text);
     } catch (DateTimeParseException e) {

@@ -2,16 +2,16 @@ package org.justonce.security;
 
 import org.justonce.platform.Log;
 
-/** A token or a login is not taken. The message is for whoever has tried. */
+/** Thrown when single sign-on rejects a token or login. The message is shown to the user. */
 final class SignOnException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private static final int LONGEST = 500;
+  private static final int MAX_MESSAGE_LENGTH = 500;
 
   private final ApiClient account;
 
   private SignOnException(ApiClient account, String message, Throwable cause) {
-    super(Log.line(message.substring(0, Math.min(LONGEST, message.length()))), cause);
+    super(Log.line(message.substring(0, Math.min(MAX_MESSAGE_LENGTH, message.length()))), cause);
     this.account = account;
   }
 
@@ -35,7 +35,7 @@ final class SignOnException extends Exception {
             + (description == null ? "." : ": " + description));
   }
 
-  /** Who was rejected; null unless a valid token named them. */
+  /** The rejected account; null unless a valid token identified it. */
   ApiClient account() {
     return account;
   }

@@ -17,18 +17,18 @@ import java.util.stream.Stream;
 import org.justonce.platform.Log;
 
 /**
- * Leads a browser to the identity provider, and logs it in when it comes back.
+ * Redirects the browser to the identity provider, and logs the user in on the callback.
  *
- * <p>It comes back from another site, without the session's {@code SameSite=Strict} cookie. So each
- * login has a cookie of its own, named after its state.
+ * <p>The callback is a cross-site request, which lacks the {@code SameSite=Strict} session cookie.
+ * Each login therefore has its own cookie, named after its OAuth {@code state}.
  */
-@WebServlet({"/sso/login", CodeFlow.CALLBACK})
+@WebServlet({"/sso/login", CodeFlow.CALLBACK_PATH})
 public class SignOnServlet extends HttpServlet {
   private static final long serialVersionUID = 1L;
   private static final Log LOG = Log.of(SignOnServlet.class);
-  private static final String COOKIE = "justonce-sso-";
-  private static final String LOGOUT = "org.justonce.sso.logout";
-  private static final int LOGIN_SECONDS = 600;
+  private static final String COOKIE_PREFIX = "justonce-sso-";
+  private static final String LOGOUT_URI_ATTRIBUTE = "org.justonce.sso.logout";
+  private static final int LOGIN_TIMEOUT_SECONDS = 600;
 
   @Inject private transient SingleSignOn singleSignOn;
   @Inject private transient ConsoleSession session;
@@ -39,15 +39,15 @@ public class SignOnServlet extends HttpServlet {
     response.setHeader("Cache-Control", "no-store");
     try {
       OidcProvider provider = singleSignOn.provider();
-      String base =
+      String baseUrl =
           provider
               .settings()
               .publicUrl()
               .orElseGet(() -> request.getRequestURL().toString().replaceFirst("/sso/[^/]*$", ""));
-      if (request.getServletPath().equals(CodeFlow.CALLBACK)) {
-        finish(provider, base, request, response);
+      if (request.getServletPath().equals(CodeFlow.CALLBACK_PATH)) {
+        finish(provider, baseUrl, request, response);
       } else {
-        begin(provider, base, request, response);
+        begin(provider, baseUrl, request, response);
       }
     } catch (SignOnException e) {
       session.signOnFailed(request, e);
@@ -57,7 +57,7 @@ public class SignOnServlet extends HttpServlet {
           HttpServletResponse.SC_FORBIDDEN,
           "You are not logged in",
           ConsoleAnswer.escaped(e.getMessage())
-              + (request.getAttribute(LOGOUT) instanceof URI logout
+              + (request.getAttribute(LOGOUT_URI_ATTRIBUTE) instanceof URI logout
                   ? " <a href=\""
                       + ConsoleAnswer.escaped(logout.toString())
                       + "\">Use another account</a>"
@@ -74,45 +74,51 @@ public class SignOnServlet extends HttpServlet {
   }
 
   private static void begin(
-      OidcProvider provider, String base, HttpServletRequest request, HttpServletResponse response)
+      OidcProvider provider,
+      String baseUrl,
+      HttpServletRequest request,
+      HttpServletResponse response)
       throws IOException {
     State state = new State();
     String secret = ApiKeyText.random();
     setCookie(
         response,
-        base,
-        COOKIE + state,
+        baseUrl,
+        COOKIE_PREFIX + state,
         secret
             + "."
             + URLEncoder.encode(LoginAddress.pageOrOverview(request.getParameter("page")), UTF_8),
-        LOGIN_SECONDS);
-    response.sendRedirect(new CodeFlow(provider, base, secret).begin(state).toString());
+        LOGIN_TIMEOUT_SECONDS);
+    response.sendRedirect(new CodeFlow(provider, baseUrl, secret).begin(state).toString());
   }
 
   private void finish(
-      OidcProvider provider, String base, HttpServletRequest request, HttpServletResponse response)
+      OidcProvider provider,
+      String baseUrl,
+      HttpServletRequest request,
+      HttpServletResponse response)
       throws SignOnException, IOException {
-    Cookie own =
+    Cookie loginCookie =
         Stream.ofNullable(request.getCookies())
             .flatMap(Stream::of)
             .filter(
                 cookie ->
-                    cookie.getName().equals(COOKIE + request.getParameter("state"))
+                    cookie.getName().equals(COOKIE_PREFIX + request.getParameter("state"))
                         && cookie.getValue().matches("[\\w-]++\\.(?:[\\w.*+-]++|%[0-9A-F]{2})*+"))
             .findFirst()
             .orElseThrow(
                 () ->
                     new SignOnException(
                         "This login was not begun in this browser, or took too long. Log in again."));
-    setCookie(response, base, own.getName(), "", 0);
+    setCookie(response, baseUrl, loginCookie.getName(), "", 0);
     String code = request.getParameter("code");
     if (code == null || code.isBlank()) {
       throw SignOnException.ofProvider(
           request.getParameter("error"), request.getParameter("error_description"));
     }
-    String[] secretAndPage = own.getValue().split("\\.", 2);
-    CodeFlow.SignedIn person = new CodeFlow(provider, base, secretAndPage[0]).finish(code);
-    request.setAttribute(LOGOUT, person.logout());
+    String[] secretAndPage = loginCookie.getValue().split("\\.", 2);
+    CodeFlow.SignedIn person = new CodeFlow(provider, baseUrl, secretAndPage[0]).finish(code);
+    request.setAttribute(LOGOUT_URI_ATTRIBUTE, person.logout());
     session.login(request, person);
     ConsoleAnswer.leadTo(
         request,
@@ -123,15 +129,15 @@ public class SignOnServlet extends HttpServlet {
   }
 
   private static void setCookie(
-      HttpServletResponse response, String base, String name, String value, int seconds) {
+      HttpServletResponse response, String baseUrl, String name, String value, int maxAgeSeconds) {
     response.addHeader(
         "Set-Cookie",
         name
             + "="
             + value
             + "; Max-Age="
-            + seconds
+            + maxAgeSeconds
             + "; HttpOnly; SameSite=Lax"
-            + (base.startsWith("https:") ? "; Secure" : ""));
+            + (baseUrl.startsWith("https:") ? "; Secure" : ""));
   }
 }

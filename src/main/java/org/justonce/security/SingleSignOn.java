@@ -16,53 +16,53 @@ import org.justonce.outbound.OutboundHttp;
 import org.justonce.platform.Log;
 
 /**
- * The configured OpenID Connect provider. It is discovered when it is first needed, so a node
- * starts while it is away.
+ * Gives access to the configured OpenID Connect provider. Discovery happens on first use, so that a
+ * node can start while the provider is down.
  */
 @ApplicationScoped
 public class SingleSignOn {
   private static final Log LOG = Log.of(SingleSignOn.class);
-  private static final Duration RETRY = Duration.ofSeconds(5);
+  private static final Duration DISCOVERY_BACKOFF = Duration.ofSeconds(5);
 
   @Inject private Config config;
   @Inject private OutboundHttp http;
 
   private Optional<OidcSettings> settings;
-  private boolean takesKeys;
+  private boolean acceptsApiKeys;
   private volatile OidcProvider provider;
-  private Instant nextTry = Instant.MIN;
+  private Instant nextAttempt = Instant.MIN;
 
   @PostConstruct
-  void read() {
+  void readSettings() {
     settings = OidcSettings.read(name -> config.getOptionalValue(name, String.class));
-    takesKeys = config.getOptionalValue("justonce.login.keys", Boolean.class).orElse(true);
-    if (!takesKeys && settings.isEmpty()) {
+    acceptsApiKeys = config.getOptionalValue("justonce.login.keys", Boolean.class).orElse(true);
+    if (!acceptsApiKeys && settings.isEmpty()) {
       throw new IllegalArgumentException(
           "justonce.login.keys=false needs justonce.oidc.issuer, or nobody could log in");
     }
   }
 
-  /** A wrong setting keeps the application from starting. */
+  /** Creates this bean at startup, so that an invalid setting stops the application. */
   void start(@Observes @Initialized(ApplicationScoped.class) Object application) {
-    settings.ifPresent(own -> LOG.info("Single sign-on through " + own.issuer()));
+    settings.ifPresent(oidc -> LOG.info("Single sign-on through " + oidc.issuer()));
   }
 
   public boolean isConfigured() {
     return settings.isPresent();
   }
 
-  /** Those that groups are bound to. */
+  /** The tenants that sign-on groups are mapped to. */
   public List<String> tenants() {
     return settings.stream()
-        .flatMap(own -> own.groups().grants().stream())
+        .flatMap(oidc -> oidc.groups().grants().stream())
         .map(GroupRoles.Grant::tenant)
         .filter(Objects::nonNull)
         .toList();
   }
 
-  /** Whether the console takes API keys. */
+  /** Whether users may log in to the console with an API key. */
   public boolean takesKeys() {
-    return takesKeys;
+    return acceptsApiKeys;
   }
 
   OidcProvider provider() throws SignOnException, IOException {
@@ -73,16 +73,16 @@ public class SingleSignOn {
                 () -> new SignOnException("Single sign-on is not configured. Use an API key.")));
   }
 
-  private synchronized OidcProvider discover(OidcSettings own) throws IOException {
+  private synchronized OidcProvider discover(OidcSettings oidc) throws IOException {
     if (provider == null) {
-      if (Instant.now().isBefore(nextTry)) {
+      if (Instant.now().isBefore(nextAttempt)) {
         throw new IOException("its discovery has just failed");
       }
       try {
-        provider = new OidcProvider(own, http);
+        provider = new OidcProvider(oidc, http);
       } catch (IOException e) {
-        nextTry = Instant.now().plus(RETRY);
-        LOG.warn("Cannot discover the OpenID Connect provider " + own.issuer() + ": " + e);
+        nextAttempt = Instant.now().plus(DISCOVERY_BACKOFF);
+        LOG.warn("Cannot discover the OpenID Connect provider " + oidc.issuer() + ": " + e);
         throw e;
       }
     }

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * @param required whether a file must have the column
  * @param names the titles that identify the column
  * @param fallbackNames titles that match only if none of {@code names} does, such as "description"
- * @param understands accepts the qualifiers that may follow a name, as in "Price (EUR)"
+ * @param qualifierFilter accepts the qualifiers that may follow a name, as in "Price (EUR)"
  * @param allowsSuffix whether a qualifier needs no brackets, as in "price tax excluded"
- * @param shares whether a file column that the user maps to this column may also match another
+ * @param shareable whether a file column that the user maps to this column may also match another
  *     column by its title
  */
 public record Column(
@@ -29,9 +29,9 @@ public record Column(
     boolean required,
     Set<String> names,
     Set<String> fallbackNames,
-    Predicate<String> understands,
+    Predicate<String> qualifierFilter,
     boolean allowsSuffix,
-    boolean shares) {
+    boolean shareable) {
   private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]*)[)\\]]");
   private static final Pattern RELATIVE_CHANGE_SIGN = Pattern.compile("[%+±]");
   private static final Pattern WORD_SEPARATOR = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
@@ -42,7 +42,7 @@ public record Column(
     FALLBACK_NAME,
     /** The title is a known name with a qualifier that may change its meaning. */
     UNCLEAR,
-    OTHER
+    NONE
   }
 
   /** A column that a file must have. */
@@ -55,33 +55,33 @@ public record Column(
     return new Column(key, false, normalizeAll(names), Set.of(), qualifier -> false, false, false);
   }
 
-  public Column loosely(String... titles) {
+  public Column withFallbackNames(String... titles) {
     return new Column(
-        key, required, names, normalizeAll(titles), understands, allowsSuffix, shares);
+        key, required, names, normalizeAll(titles), qualifierFilter, allowsSuffix, shareable);
   }
 
-  public Column understanding(Predicate<String> filter) {
-    return new Column(key, required, names, fallbackNames, filter, allowsSuffix, shares);
+  public Column withQualifiers(Predicate<String> filter) {
+    return new Column(key, required, names, fallbackNames, filter, allowsSuffix, shareable);
   }
 
-  public Column withKinds() {
-    return new Column(key, required, names, fallbackNames, understands, true, shares);
+  public Column withSuffixAllowed() {
+    return new Column(key, required, names, fallbackNames, qualifierFilter, true, shareable);
   }
 
-  public Column sharing() {
-    return new Column(key, required, names, fallbackNames, understands, allowsSuffix, true);
+  public Column asShareable() {
+    return new Column(key, required, names, fallbackNames, qualifierFilter, allowsSuffix, true);
   }
 
   TitleMatch match(String title) {
     String text = Normalizer.normalize(title, Normalizer.Form.NFKC);
     // "In stock?" is a yes/no column, not a quantity.
-    if (text.contains("?") && !understands.test("?")) {
-      return TitleMatch.OTHER;
+    if (text.contains("?") && !qualifierFilter.test("?")) {
+      return TitleMatch.NONE;
     }
     if (RELATIVE_CHANGE_SIGN.matcher(text).find() && isName(text)) {
       return TitleMatch.UNCLEAR;
     }
-    if (names.contains(plain(text)) && !allowsSuffix) {
+    if (names.contains(normalize(text)) && !allowsSuffix) {
       return TitleMatch.NAME;
     }
     String withoutBrackets = BRACKETS.matcher(text).replaceAll(" ");
@@ -96,18 +96,18 @@ public record Column(
         }
       }
     }
-    return isName(withoutBrackets) ? match(withoutBrackets, qualifiers) : TitleMatch.OTHER;
+    return isName(withoutBrackets) ? match(withoutBrackets, qualifiers) : TitleMatch.NONE;
   }
 
   private TitleMatch match(String name, List<String> qualifiers) {
-    if (!qualifiers.stream().allMatch(understands)) {
+    if (!qualifiers.stream().allMatch(qualifierFilter)) {
       return TitleMatch.UNCLEAR;
     }
-    return names.contains(plain(name)) ? TitleMatch.NAME : TitleMatch.FALLBACK_NAME;
+    return names.contains(normalize(name)) ? TitleMatch.NAME : TitleMatch.FALLBACK_NAME;
   }
 
   private boolean isName(String text) {
-    return names.contains(plain(text)) || fallbackNames.contains(plain(text));
+    return names.contains(normalize(text)) || fallbackNames.contains(normalize(text));
   }
 
   /** Whether one word of the title is a name of this column. */
@@ -116,7 +116,7 @@ public record Column(
   }
 
   /** Reduces a title to its lower-case letters and digits, for comparison. */
-  public static String plain(String title) {
+  public static String normalize(String title) {
     return WORD_SEPARATOR
         .matcher(Normalizer.normalize(title, Normalizer.Form.NFKC))
         .replaceAll("")
@@ -124,6 +124,6 @@ public record Column(
   }
 
   private static Set<String> normalizeAll(String... titles) {
-    return Stream.of(titles).map(Column::plain).collect(Collectors.toUnmodifiableSet());
+    return Stream.of(titles).map(Column::normalize).collect(Collectors.toUnmodifiableSet());
   }
 }

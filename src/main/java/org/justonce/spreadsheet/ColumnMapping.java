@@ -63,7 +63,7 @@ final class ColumnMapping {
     List<Integer> candidates =
         position.group(1).isEmpty()
             ? indexesWhere(
-                index -> !column.required() || column.match(title(index)) != TitleMatch.OTHER)
+                index -> !column.required() || column.match(title(index)) != TitleMatch.NONE)
             : indexesWithTitle(position.group(1));
     return candidates.stream()
         .filter(index -> letter(index).equalsIgnoreCase(position.group(2)))
@@ -87,7 +87,7 @@ final class ColumnMapping {
     // A title equal to the key wins: next to "SKU", "article number" is a different number.
     List<Integer> byKey =
         nameMatches.stream()
-            .filter(index -> Column.plain(title(index)).equals(column.key()))
+            .filter(index -> Column.normalize(title(index)).equals(column.key()))
             .toList();
     if (!nameMatches.isEmpty()) {
       assign(column, column.required() && !byKey.isEmpty() ? byKey : nameMatches);
@@ -134,7 +134,9 @@ final class ColumnMapping {
     List<Integer> unmapped =
         all.stream().filter(index -> column.required() || mappedTo(index).isEmpty()).toList();
     return unmapped.isEmpty()
-        ? all.stream().filter(index -> mappedTo(index).stream().allMatch(Column::shares)).toList()
+        ? all.stream()
+            .filter(index -> mappedTo(index).stream().allMatch(Column::shareable))
+            .toList()
         : unmapped;
   }
 

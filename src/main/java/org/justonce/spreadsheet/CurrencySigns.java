@@ -21,7 +21,7 @@ public final class CurrencySigns {
   private CurrencySigns() {}
 
   /** Whether the sign denotes the currency. An empty sign matches every currency. */
-  public static boolean name(String sign, Currency currency) {
+  public static boolean matches(String sign, Currency currency) {
     return sign.isEmpty()
         || sign.equalsIgnoreCase(currency.getCurrencyCode())
         || sign.equals(SUFFIXES.get(currency.getCurrencyCode()))

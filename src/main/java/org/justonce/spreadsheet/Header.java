@@ -57,7 +57,7 @@ record Header(RawTable table, RawRow titles, ColumnMapping mapping, String textA
                     "The row looks like the total of those above, and is not read. Delete it."))
             : table.separator().flatMap(separator -> CsvLayout.findProblem(titles, row, separator));
     if (rowProblem.isPresent()) {
-      consumer.refuse(rowProblem.get());
+      consumer.reject(rowProblem.get());
       return;
     }
     Set<String> keysMergedFromAbove =
@@ -78,7 +78,7 @@ record Header(RawTable table, RawRow titles, ColumnMapping mapping, String textA
               try {
                 cells.put(key, row.displayedCell(index).toCell(row.number(), title(index)));
               } catch (TableException e) {
-                consumer.refuse(e.problem());
+                consumer.reject(e.problem());
               }
             });
     if (cells.size() == mapping.indexes().size()) {

@@ -10,7 +10,7 @@ import org.justonce.spreadsheet.TableProblem.Code;
 /**
  * Parses the amounts and quantities in one file. An ambiguous number such as {@code 1.290} is
  * resolved by the decimal mark of the file's other numbers. The caller therefore reads the file
- * twice, and passes all numeric cells to {@link #learn} in the first pass.
+ * twice, and passes all numeric cells to {@link #learnDecimalMark} in the first pass.
  *
  * <p>Parsing throws {@link TableException} if the number is missing, ambiguous, negative or too
  * large.
@@ -30,7 +30,7 @@ public final class NumberReader {
   private boolean sawDecimalComma;
 
   /** Records the decimal mark that the cell uses, if the cell holds an unambiguous number. */
-  public void learn(Cell cell) {
+  public void learnDecimalMark(Cell cell) {
     WrittenNumber number = cell.number() ? null : WrittenNumber.of(cell.text());
     if (number != null) {
       sawDecimalPoint |= number.impliedDecimalMark() == '.';
@@ -52,7 +52,7 @@ public final class NumberReader {
   }
 
   /** Parses a whole number of units. */
-  public long pieces(Cell cell) {
+  public long quantity(Cell cell) {
     BigDecimal number = value(cell, null);
     if (number.stripTrailingZeros().scale() > 0) {
       throw cell.problem(Code.TOO_PRECISE, "%s is no whole number.".formatted(quoted(cell.text())));
@@ -74,7 +74,7 @@ public final class NumberReader {
   private BigDecimal value(Cell cell, Currency currency) {
     if (cell.number()) {
       String unit = cell.unit().replaceAll("[.,]?\\p{Pd}+", "");
-      if (currency == null ? !isUnitOfPieces(unit) : !CurrencySigns.name(unit, currency)) {
+      if (currency == null ? !isQuantityUnit(unit) : !CurrencySigns.matches(unit, currency)) {
         throw cell.problem(
             currency == null ? Code.NOT_A_NUMBER : Code.OTHER_CURRENCY,
             "The format of the cell shows %s, but it must be %s. Correct the number or its format."
@@ -94,7 +94,7 @@ public final class NumberReader {
               ? "The cell is empty. Write a number."
               : "%s is no number.".formatted(quoted(cell.text())));
     }
-    if (currency != null && !CurrencySigns.name(number.unit(), currency)) {
+    if (currency != null && !CurrencySigns.matches(number.unit(), currency)) {
       throw cell.problem(
           Code.OTHER_CURRENCY,
           "%s is no amount in %s.".formatted(quoted(cell.text()), currency.getCurrencyCode()));
@@ -127,8 +127,8 @@ public final class NumberReader {
   }
 
   /** Whether the text is empty or a word for single units, such as "pcs". */
-  public static boolean isUnitOfPieces(String text) {
+  public static boolean isQuantityUnit(String text) {
     return text.isEmpty()
-        || Column.plain(text).matches("pcs?|pieces|units|ea|stk?|stück|ks|szt|шт|個");
+        || Column.normalize(text).matches("pcs?|pieces|units|ea|stk?|stück|ks|szt|шт|個");
   }
 }

@@ -40,14 +40,14 @@ public final class Row {
   }
 
   /** Whether the value comes from a merged cell that begins in an earlier row. */
-  public boolean isFromAbove(String key) {
+  public boolean isMergedFromAbove(String key) {
     return keysMergedFromAbove.contains(key);
   }
 
   /** Whether all cells outside the given columns are empty or merged from above. */
-  public boolean isEmptyBut(String... keys) {
+  public boolean isEmptyExcept(String... keys) {
     return cells.entrySet().stream()
-        .filter(cell -> !isFromAbove(cell.getKey()))
+        .filter(cell -> !isMergedFromAbove(cell.getKey()))
         .allMatch(cell -> cell.getValue().isEmpty() || List.of(keys).contains(cell.getKey()));
   }
 

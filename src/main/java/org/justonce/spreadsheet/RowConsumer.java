@@ -7,7 +7,7 @@ public interface RowConsumer {
   void accept(Row row);
 
   /** Receives each problem of an invalid row or header. Reading continues after an invalid row. */
-  void refuse(TableProblem problem);
+  void reject(TableProblem problem);
 
   /** Receives a warning, which is no reason to reject the file. */
   void warn(TableProblem warning);

@@ -28,7 +28,7 @@ public final class TableReader {
    *     1,000,000 rows, 200 columns or 32,767 characters in a cell; rows may have been passed
    *     already
    */
-  public static ReadTable read(
+  public static TableSummary read(
       Path file, TableChoices choices, List<Column> columns, RowConsumer consumer)
       throws IOException {
     try (RawTable.Source source = FileKind.open(file, choices.encoding())) {
@@ -48,12 +48,12 @@ public final class TableReader {
       try {
         header = search.withMergedTitles(search.findIn(tables));
       } catch (TableException e) {
-        consumer.refuse(e.problem());
-        return new ReadTable(null, 0, Map.of(), Map.of(), List.of(), "", sheets, 0);
+        consumer.reject(e.problem());
+        return new TableSummary(null, 0, Map.of(), Map.of(), List.of(), "", sheets, 0);
       }
       List<TableProblem> problems = header.mapping().problems();
-      problems.forEach(consumer::refuse);
-      return new ReadTable(
+      problems.forEach(consumer::reject);
+      return new TableSummary(
           header.table().displayName(),
           header.titles().number(),
           header.columns(),

@@ -35,7 +35,7 @@ final class Totals {
   static boolean isTotal(RawRow row) {
     List<RawCell> cells = row.nonEmptyCells();
     return TOTAL_LABELS.contains(
-            Column.plain(BRACKETED_SUFFIX.matcher(cells.get(0).text()).replaceFirst("")))
+            Column.normalize(BRACKETED_SUFFIX.matcher(cells.get(0).text()).replaceFirst("")))
         && cells.stream().skip(1).allMatch(cell -> WrittenNumber.of(cell.text()) != null);
   }
 }

@@ -40,7 +40,7 @@ class ImportTest {
   private TestedOrders shop;
   private ProductQueries products;
   private ImportStore store;
-  private FileReading reading;
+  private ProductFileReader reading;
   private Path file;
   private String sku;
 
@@ -50,11 +50,11 @@ class ImportTest {
     shop = new TestedOrders(database);
     Transactions each = shop.transactions;
     products = TestedCatalogue.queries(each, shop.levels);
-    ImportRows rows =
-        each.managed(ImportRows.class, new ImportRows(each.entityManager, each.database));
+    StagedRowStore rows =
+        each.managed(StagedRowStore.class, new StagedRowStore(each.entityManager, each.database));
     store =
         each.managed(ImportStore.class, new ImportStore(each.entityManager, each.database, rows));
-    reading = new FileReading(store, rows, products);
+    reading = new ProductFileReader(store, rows, products);
   }
 
   @BeforeEach
@@ -87,7 +87,7 @@ class ImportTest {
   /** The codes of problems and warnings, then price and stock. */
   private String confirm(ProductImport seen) {
     shop.transactions.commit(() -> store.confirm(store.find(seen.id()).orElseThrow()));
-    new ImportApplication(store, shop.stock.many()).apply(seen);
+    new ImportApplier(store, shop.stock.many()).apply(seen);
     JsonObject product = products.find(sku).orElseThrow().json();
     return Stream.of("problems", "warnings")
             .flatMap(list -> seen.json().getJsonArray(list).stream())

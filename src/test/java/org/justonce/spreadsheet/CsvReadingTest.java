@@ -175,8 +175,8 @@ class CsvReadingTest {
 
   @Test
   void itTellsWhatItFound() {
-    ReadTable table = read("x\nsku;Preis (EUR);colour\nA;1;red\n\nB;2;blue\n").table;
-    assertThat(table.place()).isEqualTo("CSV, UTF-8, semicolon");
+    TableSummary table = read("x\nsku;Preis (EUR);colour\nA;1;red\n\nB;2;blue\n").table;
+    assertThat(table.displayName()).isEqualTo("CSV, UTF-8, semicolon");
     assertThat(table.headerRow()).isEqualTo(2);
     assertThat(table.columns()).containsEntry("sku", "sku").containsEntry("price", "Preis (EUR)");
     assertThat(table.unknownColumns()).containsExactly("colour");

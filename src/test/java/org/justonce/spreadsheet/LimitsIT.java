@@ -51,7 +51,7 @@ class LimitsIT {
     }
 
     @Override
-    public void refuse(TableProblem problem) {
+    public void reject(TableProblem problem) {
       throw new AssertionError(problem.text());
     }
 

@@ -103,32 +103,32 @@ class NumberReaderTest {
         "1.290.000 | 1.290 | 129000",
       })
   void anotherNumberOfTheFileTellsTheDecimalMark(String other, String text, long minorUnits) {
-    numbers.learn(cell(other));
+    numbers.learnDecimalMark(cell(other));
     assertThat(amount(text, "EUR")).isEqualTo(minorUnits);
   }
 
   @Test
   void aFileWithBothDecimalMarksTellsNothing() {
-    numbers.learn(cell("12,90"));
-    numbers.learn(cell("12.90"));
+    numbers.learnDecimalMark(cell("12,90"));
+    numbers.learnDecimalMark(cell("12.90"));
     assertThatThrownBy(() -> amount("1.290", "EUR")).hasMessageContaining("1290 or 1.29");
   }
 
   @Test
   void aNumberOfASheetHasOneMeaning() {
     Cell cell = new Cell(2, "price", "1.29", true);
-    numbers.learn(cell);
+    numbers.learnDecimalMark(cell);
     assertThat(numbers.minorUnits(cell, Currency.getInstance("EUR"))).isEqualTo(129);
   }
 
   @Test
   void piecesAreWholeAndHaveNoUnit() {
-    assertThat(numbers.pieces(cell("12"))).isEqualTo(12);
-    assertThat(numbers.pieces(cell("12,0"))).isEqualTo(12);
-    assertThatThrownBy(() -> numbers.pieces(cell("1.000"))).hasMessageContaining("1000 or 1");
-    assertThatThrownBy(() -> numbers.pieces(cell("1,5"))).hasMessageContaining("whole");
-    assertThatThrownBy(() -> numbers.pieces(cell("5 kg"))).hasMessageContaining("no number");
-    numbers.learn(cell("12,90"));
-    assertThat(numbers.pieces(cell("1.000"))).isEqualTo(1000);
+    assertThat(numbers.quantity(cell("12"))).isEqualTo(12);
+    assertThat(numbers.quantity(cell("12,0"))).isEqualTo(12);
+    assertThatThrownBy(() -> numbers.quantity(cell("1.000"))).hasMessageContaining("1000 or 1");
+    assertThatThrownBy(() -> numbers.quantity(cell("1,5"))).hasMessageContaining("whole");
+    assertThatThrownBy(() -> numbers.quantity(cell("5 kg"))).hasMessageContaining("no number");
+    numbers.learnDecimalMark(cell("12,90"));
+    assertThat(numbers.quantity(cell("1.000"))).isEqualTo(1000);
   }
 }

@@ -13,13 +13,13 @@ final class Reading implements RowConsumer {
   static final List<Column> COLUMNS =
       List.of(
           Column.required("sku", "sku", "article number", "Artikelnummer", "商品番号"),
-          Column.required("price", "price", "Preis", "prix", "価格").understanding("EUR"::equals),
+          Column.required("price", "price", "Preis", "prix", "価格").withQualifiers("EUR"::equals),
           Column.optional("name", "name", "Größe", "désignation", "商品名"));
 
   final List<String> lines = new ArrayList<>();
   final List<String> details = new ArrayList<>();
   final List<String> warnings = new ArrayList<>();
-  ReadTable table;
+  TableSummary table;
 
   static Reading of(byte[] content) {
     try {
@@ -40,7 +40,7 @@ final class Reading implements RowConsumer {
     try {
       reading.table = TableReader.read(file, TableChoices.NONE, COLUMNS, reading);
     } catch (TableException e) {
-      reading.refuse(e.problem());
+      reading.reject(e.problem());
     }
     return reading;
   }
@@ -53,7 +53,7 @@ final class Reading implements RowConsumer {
   }
 
   @Override
-  public void refuse(TableProblem problem) {
+  public void reject(TableProblem problem) {
     lines.add(
         "%d %s %s".formatted(problem.row(), problem.code(), problem.column()).stripTrailing());
     details.add(problem.text());

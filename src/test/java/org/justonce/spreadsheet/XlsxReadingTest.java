@@ -98,7 +98,7 @@ class XlsxReadingTest {
             .bytes();
     Reading reading = Reading.of(file);
     assertThat(reading.lines).containsExactly("2 yes|1|");
-    assertThat(reading.table.place()).isEqualTo("new");
+    assertThat(reading.table.displayName()).isEqualTo("new");
     assertThat(reading.warnings).containsExactly("0 HIDDEN_SHEET");
   }
 

@@ -17,13 +17,13 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.spreadsheet.TableProblem;
 
-/** The rows of imported files that are not applied yet. */
+/** Stores the rows of imported files until they are applied. */
 @ApplicationScoped
-class ImportRows {
+class StagedRowStore {
 
-  private static final int BATCH = 500;
-  private static final int FORGOTTEN = 2_000;
-  private static final int MOST_DOUBLED = 100;
+  private static final int APPLY_BATCH_SIZE = 500;
+  private static final int PURGE_BATCH_SIZE = 2_000;
+  private static final int MAX_DUPLICATES = 100;
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -31,16 +31,16 @@ class ImportRows {
   @Inject private Database database;
 
   /** For the container. */
-  ImportRows() {}
+  StagedRowStore() {}
 
-  ImportRows(EntityManager entityManager, Database database) {
+  StagedRowStore(EntityManager entityManager, Database database) {
     this.entityManager = entityManager;
     this.database = database;
   }
 
-  /** Keeps rows that were read. Transaction: mandatory, that of the import's progress. */
+  /** Stages rows. Transaction: mandatory, shared with the update of the import's progress. */
   @Transactional(Transactional.TxType.MANDATORY)
-  void add(String id, List<StagedLine> lines) {
+  void add(String importId, List<StagedLine> lines) {
     List<Object[]> rows = new ArrayList<>();
     for (StagedLine staged : lines) {
       ProductLine line = staged.line();
@@ -48,18 +48,18 @@ class ImportRows {
       ProductChange product = line.product();
       rows.add(
           new Object[] {
-            id,
+            importId,
             line.row(),
             product.sku(),
             product.name(),
             product.currency(),
             product.priceMinor(),
             count.map(ProductChange.Count::units).orElse(null),
-            number(product.withdrawn()),
-            number(staged.isChanging()),
+            toFlag(product.withdrawn()),
+            toFlag(staged.isChanging()),
             count.map(ProductChange.Count::figure).orElse(null),
             count.map(ProductChange.Count::countedBefore).orElse(null),
-            number(product.trackStock()),
+            toFlag(product.trackStock()),
             staged.isNew() ? SimilarSkus.likeness(product.sku()) : null
           });
     }
@@ -73,27 +73,24 @@ class ImportRows {
     }
   }
 
-  private static Integer number(Boolean truth) {
-    return truth == null ? null : truth ? 1 : 0;
+  private static Integer toFlag(Boolean value) {
+    return value == null ? null : value ? 1 : 0;
   }
 
-  /**
-   * The products that have more than one row, as far as a report lists them. Transaction: a new
-   * one.
-   */
+  /** Reports the first SKUs that occur in more than one row. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<TableProblem> doubled(String id) {
+  List<TableProblem> findDuplicateSkus(String importId) {
     database.connect();
-    List<?> found =
+    List<?> rows =
         entityManager
             .createNativeQuery(
                 """
                 SELECT sku, MIN(line), MAX(line) FROM product_import_row
                 WHERE import_id = ? GROUP BY sku HAVING COUNT(*) > 1 ORDER BY 2""")
-            .setParameter(1, id)
-            .setMaxResults(MOST_DOUBLED)
+            .setParameter(1, importId)
+            .setMaxResults(MAX_DUPLICATES)
             .getResultList();
-    return found.stream()
+    return rows.stream()
         .map(Object[].class::cast)
         .map(
             row ->
@@ -106,24 +103,25 @@ class ImportRows {
   }
 
   /**
-   * Those that are to be applied next; without a preview only those that change something. What
-   * changed nothing when it was shown may do so since. Transaction: mandatory.
+   * Returns the next rows to apply. Rows without a change are skipped, except after a preview,
+   * because their products may have changed since then. Transaction: mandatory.
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  List<ProductLine> next(ProductImport ready) {
-    List<?> found =
+  List<ProductLine> nextBatch(ProductImport productImport) {
+    List<?> rows =
         entityManager
             .createNativeQuery(
                 """
                 SELECT line, sku, name, currency, price_minor, pieces, withdrawn, figure, counted_before, track_stock FROM product_import_row WHERE import_id = ? %s ORDER BY sku
                 FETCH FIRST %d ROWS ONLY"""
-                    .formatted(ready.isDryRun() ? "" : "AND changing = 1", BATCH))
-            .setParameter(1, ready.id())
+                    .formatted(
+                        productImport.isDryRun() ? "" : "AND changing = 1", APPLY_BATCH_SIZE))
+            .setParameter(1, productImport.id())
             .getResultList();
-    return found.stream().map(Object[].class::cast).map(ImportRows::line).toList();
+    return rows.stream().map(Object[].class::cast).map(StagedRowStore::toLine).toList();
   }
 
-  private static ProductLine line(Object[] row) {
+  private static ProductLine toLine(Object[] row) {
     return new ProductLine(
         ((Number) row[0]).intValue(),
         new ProductChange(
@@ -141,10 +139,10 @@ class ImportRows {
             row[9] == null ? null : ((Number) row[9]).intValue() == 1));
   }
 
-  /** Forgets rows that were applied. Transaction: mandatory, that in which they were. */
+  /** Deletes applied rows. Transaction: mandatory, shared with the change of their products. */
   @Transactional(Transactional.TxType.MANDATORY)
-  void remove(String id, List<ProductLine> applied) {
-    delete(applied.stream().map(row -> new Object[] {id, row.row()}).toList());
+  void remove(String importId, List<ProductLine> appliedRows) {
+    delete(appliedRows.stream().map(row -> new Object[] {importId, row.row()}).toList());
   }
 
   private void delete(List<Object[]> keys) {
@@ -155,16 +153,16 @@ class ImportRows {
   }
 
   /**
-   * Forgets some rows that nobody needs any more.
+   * Deletes a batch of the rows of finished imports and expired previews.
    *
    * <p>Transaction: a new one.
    *
-   * @return whether there may be more
+   * @return whether more rows may be left
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  boolean forgetSome() {
+  boolean purgeBatch() {
     database.connect();
-    List<?> found =
+    List<?> rows =
         entityManager
             .createNativeQuery(
                 """
@@ -173,33 +171,36 @@ class ImportRows {
                 WHERE i.state IN ('DONE', 'REFUSED', 'LOST')
                   OR i.state = 'PREVIEWED' AND i.started_at <= %s
                 FETCH FIRST %d ROWS ONLY"""
-                    .formatted(database.nowPlus(ImportStore.LONGEST_PREVIEW.negated()), FORGOTTEN))
+                    .formatted(
+                        database.nowPlus(ImportStore.PREVIEW_LIFETIME.negated()), PURGE_BATCH_SIZE))
             .getResultList();
-    delete(found.stream().map(Object[].class::cast).toList());
-    return found.size() == FORGOTTEN;
+    delete(rows.stream().map(Object[].class::cast).toList());
+    return rows.size() == PURGE_BATCH_SIZE;
   }
 
-  /** The new products that look like one of these existing ones. Transaction: a new one. */
+  /** Reports the new SKUs that resemble one of the existing SKUs. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<TableProblem> similar(String id, List<String> existing) {
-    Map<String, String> byLikeness =
-        existing.stream()
+  List<TableProblem> findSimilarSkus(String importId, List<String> existingSkus) {
+    Map<String, String> skusByLikeness =
+        existingSkus.stream()
             .collect(Collectors.toMap(SimilarSkus::likeness, sku -> sku, (one, other) -> one));
     String sql =
         "SELECT line, sku, likeness FROM product_import_row WHERE import_id = ? AND likeness IN (%s) ORDER BY line"
-            .formatted(String.join(", ", Collections.nCopies(byLikeness.size(), "?")));
-    // another import may have made the very product meanwhile
+            .formatted(String.join(", ", Collections.nCopies(skusByLikeness.size(), "?")));
+    // An exact match is no problem: another import may have created the product meanwhile.
     SqlQuery<Optional<TableProblem>> query =
         new SqlQuery<>(
             sql,
             row ->
-                existing.contains(row.getString(2))
+                existingSkus.contains(row.getString(2))
                     ? Optional.empty()
                     : Optional.of(
                         SimilarSkus.problem(
-                            row.getInt(1), row.getString(2), byLikeness.get(row.getString(3)))));
+                            row.getInt(1),
+                            row.getString(2),
+                            skusByLikeness.get(row.getString(3)))));
     return database
-        .read(query, Stream.concat(Stream.of(id), byLikeness.keySet().stream()).toArray())
+        .read(query, Stream.concat(Stream.of(importId), skusByLikeness.keySet().stream()).toArray())
         .stream()
         .flatMap(Optional::stream)
         .toList();

@@ -18,13 +18,13 @@ import org.justonce.spreadsheet.Row;
 import org.justonce.spreadsheet.TableException;
 import org.justonce.spreadsheet.TableProblem.Code;
 
-/** Reads the rows of one file, beside the products as they are now. */
-final class ProductLines {
+/** Parses the rows of one product file, and validates them against the current products. */
+final class ProductRowParser {
 
-  private static final int MOST_PIECES = 1_000_000_000;
-  private static final int LONGEST_NAME = 255;
+  private static final int MAX_QUANTITY = 1_000_000_000;
+  private static final int MAX_NAME_LENGTH = 255;
 
-  private static final Pattern BREAKS = Pattern.compile("[\\s\\p{Cc}]+");
+  private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Cc}]+");
 
   private static final Set<String> YES = Set.of("yes", "true", "1", "x", "ja", "oui", "si", "sí");
   private static final Set<String> NO = Set.of("no", "false", "0", "nein", "non", "nee");
@@ -36,31 +36,32 @@ final class ProductLines {
 
   private final NumberReader numbers;
   private final PriceTitle priceTitle;
-  private final String usualCurrency;
+  private final String defaultCurrency;
 
   /**
-   * @param numbers has seen all of the file
-   * @param usualCurrency of new products whose row names none; null for none
+   * @param numbers must already have learned the decimal mark of the file
+   * @param defaultCurrency the currency of new products whose row has none, or null
    */
-  ProductLines(NumberReader numbers, PriceTitle priceTitle, String usualCurrency) {
+  ProductRowParser(NumberReader numbers, PriceTitle priceTitle, String defaultCurrency) {
     this.numbers = numbers;
     this.priceTitle = priceTitle;
-    this.usualCurrency = usualCurrency == null ? priceTitle.code().orElse(null) : usualCurrency;
+    this.defaultCurrency =
+        defaultCurrency == null ? priceTitle.currencyCode().orElse(null) : defaultCurrency;
   }
 
-  /** The sku as it stands there, right or wrong. */
-  static String writtenSku(Row row) {
+  /** The SKU of the row, not validated. */
+  static String rawSku(Row row) {
     return row.text(ProductColumns.SKU);
   }
 
   /**
-   * What the row says.
+   * Converts a row to a product change.
    *
-   * @param known the product; null when it is new
+   * @param existing the product; null when it is new
    * @throws TableException when the row cannot be applied
    */
-  ProductLine read(Row row, Product known, StockLevel level) {
-    if (row.isFromAbove(ProductColumns.SKU)) {
+  ProductLine parse(Row row, Product existing, StockLevel level) {
+    if (row.isMergedFromAbove(ProductColumns.SKU)) {
       throw row.cell(ProductColumns.SKU)
           .problem(
               Code.MERGED_CELL,
@@ -73,42 +74,42 @@ final class ProductLines {
               Code.SIMILAR_SKU,
               "The cell shows more than its number. Format it as text, and type the sku again.");
     }
-    if (PutProduct.isReserved(writtenSku(row))) {
+    if (PutProduct.isReserved(rawSku(row))) {
       throw row.cell(ProductColumns.SKU)
           .problem(Code.RESERVED, "No product can be called import or export. Rename it.");
     }
-    String currency = currency(row, known);
-    Cell name = inOneLine(row.cell(ProductColumns.NAME));
+    String currency = currency(row, existing);
+    Cell name = toSingleLine(row.cell(ProductColumns.NAME));
 
-    if (known == null || !name.isEmpty()) {
-      requireText(name, ProductColumns.NAME, LONGEST_NAME);
+    if (existing == null || !name.isEmpty()) {
+      requireText(name, ProductColumns.NAME, MAX_NAME_LENGTH);
     }
     return new ProductLine(
         row.number(),
         new ProductChange(
-            writtenSku(row),
+            rawSku(row),
             name.isEmpty() ? null : name.text(),
             currency,
-            priceMinor(row, known, Currency.getInstance(currency)),
-            count(row, known, level),
-            truth(row.cell(ProductColumns.WITHDRAWN)),
-            truth(row.cell(ProductColumns.TRACK_STOCK))));
+            priceMinor(row, existing, Currency.getInstance(currency)),
+            count(row, existing, level),
+            parseYesNo(row.cell(ProductColumns.WITHDRAWN)),
+            parseYesNo(row.cell(ProductColumns.TRACK_STOCK))));
   }
 
-  static Cell price(Row row) {
+  static Cell priceCell(Row row) {
     return row.cell(
         row.has(ProductColumns.PRICE_MINOR) ? ProductColumns.PRICE_MINOR : ProductColumns.PRICE);
   }
 
-  static Cell stock(Row row) {
+  static Cell stockCell(Row row) {
     return row.cell(
         row.has(ProductColumns.ON_HAND) ? ProductColumns.ON_HAND : ProductColumns.STOCK);
   }
 
-  private Long priceMinor(Row row, Product known, Currency currency) {
-    Cell price = price(row);
+  private Long priceMinor(Row row, Product existing, Currency currency) {
+    Cell price = priceCell(row);
     if (price.isEmpty()) {
-      if (known == null) {
+      if (existing == null) {
         throw price.problem(
             Code.REQUIRED,
             "A new product needs a price. Write one, map price to another column (priceColumn=…), or skip such rows (skipUnpriced=true).");
@@ -117,19 +118,21 @@ final class ProductLines {
     }
     boolean isMinor = row.has(ProductColumns.PRICE_MINOR);
     priceTitle.check(price, currency, isMinor);
-    long minor = isMinor ? numbers.pieces(price) : numbers.minorUnits(price, currency);
-    if (minor > PutProduct.MAX_PRICE && (known == null || known.priceMinor() != minor)) {
+    long amountMinor = isMinor ? numbers.quantity(price) : numbers.minorUnits(price, currency);
+    if (amountMinor > PutProduct.MAX_PRICE
+        && (existing == null || existing.priceMinor() != amountMinor)) {
       throw price.problem(Code.TOO_LARGE, "No price can be so large.");
     }
-    return minor;
+    return amountMinor;
   }
 
-  private ProductChange.Count count(Row row, Product known, StockLevel level) {
-    Cell cell = stock(row);
+  private ProductChange.Count count(Row row, Product existing, StockLevel level) {
+    Cell cell = stockCell(row);
     if (cell.isEmpty()) {
       return null;
     }
-    if (row.isFromAbove(ProductColumns.STOCK) || row.isFromAbove(ProductColumns.ON_HAND)) {
+    if (row.isMergedFromAbove(ProductColumns.STOCK)
+        || row.isMergedFromAbove(ProductColumns.ON_HAND)) {
       throw cell.problem(
           Code.MERGED_CELL,
           "The count is merged with the row above, so it can mean each product or all together. Unmerge the cells, and write a count for each product.");
@@ -138,39 +141,39 @@ final class ProductLines {
       throw cell.problem(
           Code.AMBIGUOUS_NUMBER, "This looks like a change. Write how many units there are.");
     }
-    long figure = numbers.pieces(cell);
-    if (figure > MOST_PIECES) {
+    long quantity = numbers.quantity(cell);
+    if (quantity > MAX_QUANTITY) {
       throw cell.problem(Code.TOO_LARGE, "No stock can be so large.");
     }
     boolean isOnHand = row.has(ProductColumns.ON_HAND);
-    if (isOnHand && figure < level.reserved()) {
+    if (isOnHand && quantity < level.reserved()) {
       throw cell.problem(
           Code.NEGATIVE,
           "Unpaid orders have reserved %d units, more than are on hand. Cancel some first, or leave the cell empty."
               .formatted(level.reserved()));
     }
-    long available = isOnHand ? figure - level.reserved() : figure;
+    long available = isOnHand ? quantity - level.reserved() : quantity;
     return new ProductChange.Count(
         (int) (available - level.available()),
-        (int) (isOnHand ? ~figure : figure),
-        known == null ? 0 : known.counted());
+        (int) (isOnHand ? ~quantity : quantity),
+        existing == null ? 0 : existing.counted());
   }
 
-  private static Cell inOneLine(Cell cell) {
+  private static Cell toSingleLine(Cell cell) {
     return new Cell(
-        cell.row(), cell.column(), BREAKS.matcher(cell.text()).replaceAll(" "), cell.number());
+        cell.row(), cell.column(), WHITESPACE.matcher(cell.text()).replaceAll(" "), cell.number());
   }
 
-  private static void requireText(Cell cell, String field, int longest) {
+  private static void requireText(Cell cell, String field, int maxLength) {
     if (cell.isEmpty()) {
       throw cell.problem(
           Code.REQUIRED,
           "A product needs a %s. Write one, or map %1$s to another column (%1$sColumn=…)."
               .formatted(field));
     }
-    if (cell.text().length() > longest) {
+    if (cell.text().length() > maxLength) {
       throw cell.problem(
-          Code.TOO_LARGE, "The text has more than %d characters. Shorten it.".formatted(longest));
+          Code.TOO_LARGE, "The text has more than %d characters. Shorten it.".formatted(maxLength));
     }
     if (!StoredText.FORM.matcher(cell.text()).matches()) {
       throw cell.problem(
@@ -178,14 +181,14 @@ final class ProductLines {
     }
   }
 
-  private String currency(Row row, Product known) {
+  private String currency(Row row, Product existing) {
     Cell cell = row.cell(ProductColumns.CURRENCY);
-    String written = cell.isEmpty() ? null : plain(cell.text());
-    if (written != null && !isCurrency(written)) {
+    String code = cell.isEmpty() ? null : normalizeCode(cell.text());
+    if (code != null && !isCurrency(code)) {
       throw cell.problem(Code.OTHER_CURRENCY, "That is no currency. Write a code such as EUR.");
     }
-    if (known == null) {
-      String currency = written == null ? usualCurrency : written;
+    if (existing == null) {
+      String currency = code == null ? defaultCurrency : code;
       if (currency == null) {
         throw cell.problem(
             Code.REQUIRED,
@@ -193,17 +196,17 @@ final class ProductLines {
       }
       return currency;
     }
-    if (written != null && !Objects.equals(written, known.currency())) {
+    if (code != null && !Objects.equals(code, existing.currency())) {
       throw cell.problem(
           Code.OTHER_CURRENCY,
           "The product is sold in %s. Change its currency by itself, not by a file."
-              .formatted(known.currency()));
+              .formatted(existing.currency()));
     }
-    return known.currency();
+    return existing.currency();
   }
 
-  /** Also in letters as wide as Chinese ones. */
-  private static String plain(String text) {
+  /** Converts to upper case, and full-width letters to ASCII. */
+  private static String normalizeCode(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT);
   }
 
@@ -211,7 +214,7 @@ final class ProductLines {
     return CURRENCIES.contains(code);
   }
 
-  private static Boolean truth(Cell cell) {
+  private static Boolean parseYesNo(Cell cell) {
     String text = cell.text().toLowerCase(Locale.ROOT);
     if (text.isEmpty()) {
       return null;

@@ -8,27 +8,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.NumberReader;
-import org.justonce.spreadsheet.ReadTable;
 import org.justonce.spreadsheet.Row;
 import org.justonce.spreadsheet.RowConsumer;
 import org.justonce.spreadsheet.TableChoices;
 import org.justonce.spreadsheet.TableException;
 import org.justonce.spreadsheet.TableProblem;
 import org.justonce.spreadsheet.TableReader;
+import org.justonce.spreadsheet.TableSummary;
 
-/** Reads a file, says what it would change and what is wrong with it, and keeps its rows. */
+/** Reads an uploaded product file, stages its rows, and reports its changes and problems. */
 @ApplicationScoped
-class FileReading {
+class ProductFileReader {
 
   private ImportStore store;
-  private ImportRows rows;
+  private StagedRowStore rows;
   private ProductQueries products;
 
   /** For the container. */
-  FileReading() {}
+  ProductFileReader() {}
 
   @Inject
-  FileReading(ImportStore store, ImportRows rows, ProductQueries products) {
+  ProductFileReader(ImportStore store, StagedRowStore rows, ProductQueries products) {
     this.store = store;
     this.rows = rows;
     this.products = products;
@@ -39,85 +39,84 @@ class FileReading {
    *
    * <p>Transaction: none; each batch of rows has its own.
    */
-  ImportReport read(String id, ProductFile file) throws IOException {
+  ImportReport read(String importId, ProductFile file) throws IOException {
     ImportReport report = new ImportReport();
     try {
       NumberReader numbers = new NumberReader();
       ImportOptions options = file.options();
-      Learning learning = new Learning(numbers, new AtomicBoolean());
-      ReadTable table =
-          TableReader.read(file.path(), options.table(), ProductColumns.ALL, learning);
-      report.found(table);
+      FirstPass firstPass = new FirstPass(numbers, new AtomicBoolean());
+      TableSummary table =
+          TableReader.read(file.path(), options.table(), ProductColumns.ALL, firstPass);
+      report.setTable(table);
       checkColumns(table, options.table(), report);
-      String stock = table.columns().getOrDefault(ProductColumns.STOCK, "");
-      if (Column.plain(stock).equals("instock")
+      String stockTitle = table.columns().getOrDefault(ProductColumns.STOCK, "");
+      if (Column.normalize(stockTitle).equals("instock")
           && table.rows() > 0
-          && !learning.hasCounts().get()
+          && !firstPass.hasNonBinaryStock().get()
           && !options.table().titles().containsKey(ProductColumns.STOCK)) {
-        report.refuse(
+        report.addProblem(
             new TableProblem(
                 TableProblem.Code.UNCLEAR_COLUMN,
                 table.headerRow(),
-                stock,
+                stockTitle,
                 "1 and 0 can mean yes and no. Map stock to this column (stockColumn=…), or to none (stockColumn=-)."));
       }
       PriceTitle title = PriceTitle.of(table);
-      if (table.rows() > 0 && !table.above().isEmpty()) {
+      if (table.rows() > 0 && !table.textAbove().isEmpty()) {
         report.warn(
             0,
             "",
             "text-above-header",
             "Check that "
-                + TableProblem.quoted(table.above())
+                + TableProblem.quoted(table.textAbove())
                 + " does not change what the columns mean.");
       }
-      Staging staging =
-          new Staging(
+      RowStager staging =
+          new RowStager(
               products,
-              new ProductLines(numbers, title, options.currency()),
+              new ProductRowParser(numbers, title, options.currency()),
               new VariantRows(
                   options.table().titles().containsKey(ProductColumns.HANDLE),
                   table.labels().get(ProductColumns.NAME),
                   report),
               options,
               report,
-              lines -> store.stage(id, lines));
+              lines -> store.stage(importId, lines));
       TableReader.read(file.path(), options.table(), ProductColumns.ALL, staging);
       staging.flush();
-      rows.doubled(id).forEach(report::refuse);
-      if (report.makesProducts() && !options.allowsSimilarSkus()) {
-        findSimilar(id, report);
+      rows.findDuplicateSkus(importId).forEach(report::addProblem);
+      if (report.createsProducts() && !options.allowsSimilarSkus()) {
+        rejectSimilarSkus(importId, report);
       }
     } catch (TableException e) {
-      report.refuse(e.problem());
+      report.addProblem(e.problem());
     }
     return report;
   }
 
-  /**
-   * Of price and stock: rejects two columns, and warns if none is read though a title speaks of it.
-   */
-  private static void checkColumns(ReadTable table, TableChoices choices, ImportReport report) {
+  /** Rejects two price or two stock columns, and warns if only an ignored title mentions either. */
+  private static void checkColumns(TableSummary table, TableChoices choices, ImportReport report) {
     for (Column column : ProductColumns.ALL) {
       String key = column.key();
       if (key.equals(ProductColumns.PRICE) || key.equals(ProductColumns.STOCK)) {
-        String one = table.columns().get(key);
-        String other = table.columns().get(ProductColumns.alternative(key).orElseThrow());
-        if (one != null && other != null) {
+        String mainTitle = table.columns().get(key);
+        String alternativeTitle =
+            table.columns().get(ProductColumns.alternative(key).orElseThrow());
+        if (mainTitle != null && alternativeTitle != null) {
           throw new TableException(
               new TableProblem(
                   TableProblem.Code.DOUBLE_COLUMN,
                   table.headerRow(),
-                  other,
+                  alternativeTitle,
                   "Both %s and %s give the %s. Map one of them (%3$sColumn=… or %sColumn=…)."
                       .formatted(
-                          TableProblem.quoted(one),
-                          TableProblem.quoted(other),
+                          TableProblem.quoted(mainTitle),
+                          TableProblem.quoted(alternativeTitle),
                           key,
                           ProductColumns.alternative(key).orElseThrow())));
         }
-        if (one == null
-            && other == null
+        if (mainTitle == null
+            && alternativeTitle == null
             && table.rows() > 0
             && !choices.titles().containsKey(key)) {
           table.unknownColumns().stream()
@@ -135,33 +134,34 @@ class FileReading {
     }
   }
 
-  private void findSimilar(String id, ImportReport report) {
-    for (List<String> page = products.skus("", Staging.BATCH);
+  private void rejectSimilarSkus(String importId, ImportReport report) {
+    for (List<String> page = products.skus("", RowStager.BATCH_SIZE);
         !page.isEmpty();
-        page = products.skus(page.get(page.size() - 1), Staging.BATCH)) {
-      rows.similar(id, page).forEach(report::refuse);
+        page = products.skus(page.get(page.size() - 1), RowStager.BATCH_SIZE)) {
+      rows.findSimilarSkus(importId, page).forEach(report::addProblem);
     }
   }
 
-  /** A number can tell what others in the file mean, also those above it. */
-  private record Learning(NumberReader numbers, AtomicBoolean hasCounts) implements RowConsumer {
+  /** Scans all numbers first, because any row may reveal the decimal mark of the whole file. */
+  private record FirstPass(NumberReader numbers, AtomicBoolean hasNonBinaryStock)
+      implements RowConsumer {
 
     @Override
     public void accept(Row row) {
-      numbers.learn(ProductLines.price(row));
-      numbers.learn(ProductLines.stock(row));
-      hasCounts.compareAndSet(
-          false, !List.of("", "0", "1").contains(ProductLines.stock(row).text()));
+      numbers.learnDecimalMark(ProductRowParser.priceCell(row));
+      numbers.learnDecimalMark(ProductRowParser.stockCell(row));
+      hasNonBinaryStock.compareAndSet(
+          false, !List.of("", "0", "1").contains(ProductRowParser.stockCell(row).text()));
     }
 
     @Override
-    public void refuse(TableProblem problem) {
-      // told when the file is read again
+    public void reject(TableProblem problem) {
+      // The second pass reports problems.
     }
 
     @Override
     public void warn(TableProblem warning) {
-      // told when the file is read again
+      // The second pass reports warnings.
     }
   }
 }

@@ -13,32 +13,29 @@ import org.justonce.spreadsheet.RowConsumer;
 import org.justonce.spreadsheet.TableException;
 import org.justonce.spreadsheet.TableProblem;
 
-/**
- * Compares the rows of a file with the products, batch by batch, and hands on those that are right.
- */
-final class Staging implements RowConsumer {
-  /** Rows that are in memory at once. */
-  static final int BATCH = 500;
+/** Compares the rows of a product file with the catalogue in batches, and stages the valid rows. */
+final class RowStager implements RowConsumer {
+  static final int BATCH_SIZE = 500;
 
   private static final StockLevel NO_STOCK = new StockLevel(0, 0, 0);
 
   private final ProductQueries products;
-  private final ProductLines lines;
+  private final ProductRowParser parser;
   private final ImportOptions options;
   private final ImportReport report;
   private final Consumer<List<StagedLine>> store;
   private final VariantRows variants;
   private final List<Row> rows = new ArrayList<>();
 
-  Staging(
+  RowStager(
       ProductQueries products,
-      ProductLines lines,
+      ProductRowParser parser,
       VariantRows variants,
       ImportOptions options,
       ImportReport report,
       Consumer<List<StagedLine>> store) {
     this.products = products;
-    this.lines = lines;
+    this.parser = parser;
     this.variants = variants;
     this.options = options;
     this.report = report;
@@ -47,50 +44,50 @@ final class Staging implements RowConsumer {
 
   @Override
   public void accept(Row row) {
-    rows.add(variants.completed(row));
-    if (rows.size() == BATCH) {
+    rows.add(variants.withNameOfHandle(row));
+    if (rows.size() == BATCH_SIZE) {
       flush();
     }
   }
 
   @Override
-  public void refuse(TableProblem problem) {
-    report.refuse(problem);
+  public void reject(TableProblem problem) {
+    report.addProblem(problem);
   }
 
   @Override
   public void warn(TableProblem warning) {
     if (warning.code() == TableProblem.Code.SKIPPED) {
-      variants.noteHeading(warning.row());
+      variants.recordHeading(warning.row());
     }
     report.warn(warning);
   }
 
   void flush() {
-    Map<String, Product> known =
-        products.named(rows.stream().map(ProductLines::writtenSku).toList());
-    List<String> counted =
+    Map<String, Product> existing =
+        products.named(rows.stream().map(ProductRowParser::rawSku).toList());
+    List<String> countedSkus =
         rows.stream()
-            .filter(row -> !ProductLines.stock(row).isEmpty())
-            .map(ProductLines::writtenSku)
-            .filter(known::containsKey)
+            .filter(row -> !ProductRowParser.stockCell(row).isEmpty())
+            .map(ProductRowParser::rawSku)
+            .filter(existing::containsKey)
             .toList();
-    Map<String, StockLevel> levels = products.levels(counted);
-    if (products.named(counted).values().stream()
-        .anyMatch(now -> now.counted() != known.get(now.sku()).counted())) {
-      // another count was applied between the two looks
+    Map<String, StockLevel> levels = products.levels(countedSkus);
+    if (products.named(countedSkus).values().stream()
+        .anyMatch(current -> current.counted() != existing.get(current.sku()).counted())) {
+      // Another stock count was applied between the two reads, so read again.
       flush();
       return;
     }
-    List<StagedLine> right = new ArrayList<>();
+    List<StagedLine> validLines = new ArrayList<>();
     for (Row row : rows) {
-      String sku = ProductLines.writtenSku(row);
-      variants.follow(row);
+      String sku = ProductRowParser.rawSku(row);
+      variants.advanceTo(row);
       try {
-        read(row, known.get(sku), levels.getOrDefault(sku, NO_STOCK)).ifPresent(right::add);
+        read(row, existing.get(sku), levels.getOrDefault(sku, NO_STOCK)).ifPresent(validLines::add);
       } catch (TableException e) {
         TableProblem problem = e.problem();
-        report.refuse(
+        report.addProblem(
             sku.isEmpty()
                 ? problem
                 : new TableProblem(
@@ -100,14 +97,16 @@ final class Staging implements RowConsumer {
                     problem.detail() + " Its sku is " + TableProblem.quoted(sku) + "."));
       }
     }
-    store.accept(right);
+    store.accept(validLines);
     rows.clear();
   }
 
-  private Optional<StagedLine> read(Row row, Product known, StockLevel level) {
-    boolean isEmpty = row.isEmptyBut(ProductColumns.NAME, ProductColumns.HANDLE);
+  private Optional<StagedLine> read(Row row, Product existing, StockLevel level) {
+    boolean isEmpty = row.isEmptyExcept(ProductColumns.NAME, ProductColumns.HANDLE);
     if (isEmpty
-        || (options.skipsUnpriced() && known == null && ProductLines.price(row).isEmpty())) {
+        || (options.skipsUnpriced()
+            && existing == null
+            && ProductRowParser.priceCell(row).isEmpty())) {
       report.warn(
           row.number(),
           "",
@@ -117,11 +116,12 @@ final class Staging implements RowConsumer {
               : "Skipped: a new product without a price.");
       return Optional.empty();
     }
-    ProductLine line = lines.read(known == null ? variants.ofNewProduct(row) : row, known, level);
-    if (known == null && !options.allowsSimilarSkus()) {
-      SimilarSkus.check(row.cell(ProductColumns.SKU));
+    ProductLine line =
+        parser.parse(existing == null ? variants.withInheritedName(row) : row, existing, level);
+    if (existing == null && !options.allowsSimilarSkus()) {
+      SimilarSkus.rejectIfMangled(row.cell(ProductColumns.SKU));
     }
-    if (known == null
+    if (existing == null
         && line.product().count() == null
         && !Boolean.FALSE.equals(line.product().trackStock())) {
       report.warn(
@@ -133,11 +133,12 @@ final class Staging implements RowConsumer {
     if (level.reserved() > 0 && row.has(ProductColumns.STOCK)) {
       report.warn(
           row.number(),
-          ProductLines.stock(row).column(),
+          ProductRowParser.stockCell(row).column(),
           "units-reserved",
           "Unpaid orders have reserved %d more. If the count includes those, map onHand to this column (onHandColumn=…)."
               .formatted(level.reserved()));
     }
-    return Optional.of(new StagedLine(line, known == null, report.add(line, known, level)));
+    return Optional.of(
+        new StagedLine(line, existing == null, report.addRow(line, existing, level)));
   }
 }

@@ -1,0 +1,45 @@
+package org.justonce.productfiles;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.justonce.catalogue.ManyProducts;
+
+/** Applies an import to the catalogue in batches, so that no order waits for the whole import. */
+@ApplicationScoped
+class ImportApplier {
+
+  private ImportStore store;
+  private ManyProducts products;
+
+  /** For the container. */
+  ImportApplier() {}
+
+  @Inject
+  ImportApplier(ImportStore store, ManyProducts products) {
+    this.store = store;
+    this.products = products;
+  }
+
+  /**
+   * Applies the remaining rows of an import. It is safe to call again after an exception.
+   *
+   * <p>Transaction: none; each batch is applied and deleted in its own transaction.
+   */
+  void apply(ProductImport productImport) {
+    boolean hasMore = true;
+    while (hasMore && !Thread.currentThread().isInterrupted()) {
+      hasMore =
+          store.applyNext(
+              productImport,
+              rows ->
+                  products.change(
+                      rows.stream().map(ProductLine::product).toList(), productImport.source()));
+    }
+  }
+
+  /** Applies one batch of staged rows to the products. */
+  interface BatchHandler {
+    void apply(List<ProductLine> rows);
+  }
+}
