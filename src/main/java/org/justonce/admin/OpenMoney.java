@@ -15,7 +15,7 @@ import org.justonce.order.Refund;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.Database;
 
-/** The money about which an operator has to decide. */
+/** Queries the unapplied payments and pending refunds that need an operator's decision. */
 @ApplicationScoped
 public class OpenMoney {
 
@@ -25,8 +25,7 @@ public class OpenMoney {
       FROM payment p WHERE p.status = 'UNAPPLIED' AND p.reason <> 'other-application'
       GROUP BY p.currency ORDER BY p.currency""";
 
-  /** Of the refunds that are looked at; those that were asked for first come first. */
-  private static final int MOST_REFUNDS = 1000;
+  private static final int MAX_REFUNDS = 1000;
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -34,14 +33,14 @@ public class OpenMoney {
   @Inject private Database database;
 
   /**
-   * The unapplied payments in one currency.
+   * The count and sum of the unapplied payments in one currency.
    *
-   * @param currency null for those of which nobody can read how much they are
-   * @param sumMinor in minor units; null without a currency
+   * @param currency null for payments whose amount is unreadable
+   * @param sumMinor in minor units; null if the currency is null
    */
   public record Unapplied(String currency, long payments, BigInteger sumMinor) {}
 
-  /** By currency. Transaction: required. */
+  /** Returns one total per currency. Transaction: required. */
   @Transactional
   public List<Unapplied> unapplied() {
     database.connect();
@@ -57,8 +56,8 @@ public class OpenMoney {
   }
 
   /**
-   * When each refund was asked for that no provider will end, the oldest first. Transaction:
-   * required.
+   * Returns the request times of the refunds that an operator must resolve, oldest first.
+   * Transaction: required.
    */
   @Transactional
   public List<Instant> refunds() {
@@ -70,7 +69,7 @@ public class OpenMoney {
             WHERE r.status = org.justonce.order.value.RefundStatus.PENDING AND r.dueAt IS NULL
             ORDER BY r.askedAt""",
             Refund.class)
-        .setMaxResults(MOST_REFUNDS)
+        .setMaxResults(MAX_REFUNDS)
         .getResultStream()
         .map(Refund::view)
         .filter(RefundView::needsOperator)

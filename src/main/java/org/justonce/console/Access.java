@@ -17,14 +17,12 @@ import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/**
- * Which role the pages and forms of the console need. What is not named here is for {@code ops}.
- */
+/** Decides which roles may use the console's pages and forms. Unlisted ones require {@code ops}. */
 @Named("access")
 @ApplicationScoped
 public class Access {
-  /** All operators may open them. */
-  private static final Set<String> LISTS =
+  /** The pages that every operator may open. */
+  private static final Set<String> LIST_PAGES =
       Set.of(
           "index",
           "search",
@@ -36,8 +34,8 @@ public class Access {
           "money",
           "money-day");
 
-  /** The same, if what the parameter {@code id} names is their tenant's. */
-  private static final Map<String, Owned> DETAILS =
+  /** The pages that every operator may open if the {@code id} parameter is within their tenant. */
+  private static final Map<String, Owned> DETAIL_PAGES =
       Map.of(
           "order",
           Owned.CUSTOMER_ORDER,
@@ -48,8 +46,8 @@ public class Access {
           "approval",
           Owned.APPROVAL);
 
-  /** The lowest role, by the id of a form on those pages. */
-  private static final Map<String, String> FORMS =
+  /** The lowest role that may submit a form, by form id. */
+  private static final Map<String, String> ROLE_BY_FORM =
       Map.ofEntries(
           entry("session", Roles.VIEWER),
           entry("live", Roles.VIEWER),
@@ -72,7 +70,7 @@ public class Access {
 
   @Inject private Ownership ownership;
 
-  /** Whether the request may go on; if not, it is answered. */
+  /** Returns true if the request is allowed. Otherwise sends a 403 or 404 page. */
   boolean admits(HttpServletRequest request, HttpServletResponse response) throws IOException {
     String page = request.getServletPath();
     if (!page.startsWith("/admin/") || page.equals("/admin/login.xhtml")) {
@@ -83,12 +81,12 @@ public class Access {
       ConsoleAnswer.forbidden(request, response);
       return false;
     }
-    Owned rows = DETAILS.get(name(page));
+    Owned rowType = DETAIL_PAGES.get(pageName(page));
     String id = request.getParameter("id");
     if (!caller.scope().isAll()
-        && rows != null
+        && rowType != null
         && id != null
-        && !ownership.has(caller.scope(), rows, id)) {
+        && !ownership.has(caller.scope(), rowType, id)) {
       ConsoleAnswer.page(
           request,
           response,
@@ -102,15 +100,17 @@ public class Access {
 
   static boolean mayOpen(ApiClient caller, String page) {
     return caller.isAtLeast(
-        LISTS.contains(name(page)) || DETAILS.containsKey(name(page)) ? Roles.VIEWER : Roles.OPS);
+        LIST_PAGES.contains(pageName(page)) || DETAIL_PAGES.containsKey(pageName(page))
+            ? Roles.VIEWER
+            : Roles.OPS);
   }
 
-  private static String name(String page) {
+  private static String pageName(String page) {
     return page.equals("/admin/") ? "index" : page.replaceAll("^/admin/|\\.xhtml$", "");
   }
 
   static boolean maySend(ApiClient caller, String form) {
-    return caller.isAtLeast(FORMS.getOrDefault(form, Roles.OPS));
+    return caller.isAtLeast(ROLE_BY_FORM.getOrDefault(form, Roles.OPS));
   }
 
   public boolean offers(String form) {
@@ -121,7 +121,7 @@ public class Access {
     return CurrentCaller.get().isAtLeast(Roles.OPS);
   }
 
-  /** Null for all. */
+  /** Returns the operator's tenant, or null if the operator may see all tenants. */
   public String getTenant() {
     return CurrentCaller.scope().only().orElse(null);
   }

@@ -9,7 +9,7 @@ import org.justonce.console.page.Concern;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** What needs an operator, as one page shows it: on the overview, in the menu, above a list. */
+/** Supplies the problems that need an operator to the overview, the menu and the list pages. */
 @Named("attention")
 @RequestScoped
 public class Attention {
@@ -20,7 +20,7 @@ public class Attention {
 
   private List<Concern> concerns;
 
-  /** The most urgent first; on the overview as they are now. */
+  /** Returns the concerns, most urgent first. Pages other than the overview may get cached ones. */
   public List<Concern> getAll() {
     if (concerns == null && !CurrentCaller.get().isAtLeast(Roles.OPS)) {
       concerns = business.find();
@@ -30,12 +30,12 @@ public class Attention {
     return concerns;
   }
 
-  /** How many things on this page need an operator. */
+  /** Returns how many items on the given page need an operator. */
   public long count(String page) {
     return getAll().stream().filter(concern -> concern.isOn(page)).mapToLong(Concern::count).sum();
   }
 
-  /** Those that the page that is shown lists under another filter than its own. */
+  /** Returns the concerns that link to the current page with a different filter. */
   public List<Concern> getHere() {
     return getAll().stream()
         .filter(

@@ -22,10 +22,10 @@ import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
 import org.justonce.security.CurrentCaller;
 
-/** What waits for operators below {@code ops}, counted within their tenant. */
+/** Finds the pending work of support and finance operators, within the caller's tenant. */
 @ApplicationScoped
 class BusinessConcerns {
-  private static final Paging OLDEST = new Paging(Sort.OLDEST, null, 1000);
+  private static final Paging OLDEST_FIRST = new Paging(Sort.OLDEST, null, 1000);
 
   @Inject private ApprovalStore approvals;
   @Inject private PaymentList payments;
@@ -42,7 +42,7 @@ class BusinessConcerns {
             overdrawn(),
             lapsing(),
             concern(
-                payments.page(unapplied, OLDEST).stream().map(PaymentList.Row::at),
+                payments.page(unapplied, OLDEST_FIRST).stream().map(PaymentList.Row::at),
                 "unapplied payment",
                 "Finance applies the money to an order, or refunds it.",
                 "payments.xhtml?status=UNAPPLIED"),
@@ -52,7 +52,7 @@ class BusinessConcerns {
                         CurrentCaller.scope(),
                         RefundStatus.PENDING,
                         TimeSlice.oldestFirst(null),
-                        OLDEST.limit())
+                        OLDEST_FIRST.limit())
                     .stream()
                     .filter(RefundView::needsOperator)
                     .map(RefundView::askedAt),
@@ -61,7 +61,7 @@ class BusinessConcerns {
                 "refunds.xhtml?status=PENDING"),
             concern(
                 disputes
-                    .page(CurrentCaller.scope(), DisputeList.State.OPEN, Span.ALWAYS, OLDEST)
+                    .page(CurrentCaller.scope(), DisputeList.State.OPEN, Span.ALWAYS, OLDEST_FIRST)
                     .stream()
                     .map(DisputeList.Row::at),
                 "open dispute",
@@ -78,7 +78,7 @@ class BusinessConcerns {
                 CurrentCaller.scope(),
                 Approval.Status.WAITING,
                 TimeSlice.oldestFirst(null),
-                OLDEST.limit())
+                OLDEST_FIRST.limit())
             .stream()
             .map(Approval::requestedAt),
         "approval request",
@@ -88,7 +88,7 @@ class BusinessConcerns {
 
   Concern overdrawn() {
     return concern(
-        orders.overdrawn(OLDEST).stream().map(OrderList.Row::at),
+        orders.overdrawn(OLDEST_FIRST).stream().map(OrderList.Row::at),
         "overrefunded order",
         "Refunds and disputes exceed the payments. Finance compares them with the provider's dashboard.",
         "orders.xhtml?overdrawn=true");
@@ -99,7 +99,7 @@ class BusinessConcerns {
         new OrderList.Filter(
             TenantScope.ALL, OrderList.State.LAPSING, null, null, null, null, Span.ALWAYS);
     return concern(
-        orders.page(filter, OLDEST).stream().map(OrderList.Row::at),
+        orders.page(filter, OLDEST_FIRST).stream().map(OrderList.Row::at),
         "lapsing authorization",
         "The money is released within a day. Capture it, or cancel the order.",
         "orders.xhtml?status=LAPSING");
@@ -109,7 +109,7 @@ class BusinessConcerns {
       Stream<Instant> times, String noun, String advice, String address) {
     List<Instant> all = times.toList();
     return new Concern(
-        (all.size() < OLDEST.limit() ? "" : "At least ") + Concern.some(all.size(), noun),
+        (all.size() < OLDEST_FIRST.limit() ? "" : "At least ") + Concern.some(all.size(), noun),
         all.size(),
         all.isEmpty() ? null : all.get(0),
         advice,

@@ -35,12 +35,12 @@ import org.justonce.provider.reconcile.WorkItems;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 
-/** Finds what needs an operator, the most urgent first. */
+/** Finds the technical and business problems that need an operator's attention. */
 @ApplicationScoped
 class Concerns {
 
-  /** Events and items that wait for longer are held up. */
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+  /** An event or work item that waits longer than this is reported as delayed. */
+  private static final Duration DELAY_THRESHOLD = Duration.ofMinutes(1);
 
   @EJB private OutboxRelay relay;
   @Inject private DeadLetterFigures deadLetters;
@@ -57,14 +57,15 @@ class Concerns {
   @Inject private Database database;
 
   /**
-   * As it is now; what the broker has, as of some seconds ago. A database that fails is one more.
+   * Returns the current concerns, most urgent first. Broker figures may be a few seconds old. An
+   * unavailable database is reported as a concern.
    */
   List<Concern> find() {
     List<Concern> found = new ArrayList<>();
-    stop().ifPresent(found::add);
-    heldUpEvents().ifPresent(found::add);
+    failFastConcern().ifPresent(found::add);
+    delayedEvents().ifPresent(found::add);
     found.addAll(queues.concerns());
-    deadLetters.queues().stream().map(Concerns::dead).forEach(found::add);
+    deadLetters.queues().stream().map(Concerns::deadLetterConcern).forEach(found::add);
     slowRequests().ifPresent(found::add);
     try {
       recoveries.list().stream()
@@ -72,12 +73,12 @@ class Concerns {
           .map(RecoveriesPage::concern)
           .forEach(found::add);
       Stream.of(
-              ofMoney(),
+              moneyConcerns(),
               Stream.of(business.approvals(), business.overdrawn(), business.lapsing()),
-              ofProviders(),
-              ofLanes(),
-              ofTheRest())
-          .flatMap(some -> some)
+              providerConcerns(),
+              workQueueConcerns(),
+              keyAndMessageConcerns())
+          .flatMap(concerns -> concerns)
           .filter(concern -> concern.count() > 0)
           .forEach(found::add);
     } catch (RuntimeException e) {
@@ -97,7 +98,7 @@ class Concerns {
     return found.stream().sorted(Comparator.comparing(concern -> !concern.isUrgent())).toList();
   }
 
-  private Optional<Concern> stop() {
+  private Optional<Concern> failFastConcern() {
     if (failFast.causes().isEmpty()) {
       return Optional.empty();
     }
@@ -114,17 +115,18 @@ class Concerns {
             true));
   }
 
-  private Optional<Concern> heldUpEvents() {
+  private Optional<Concern> delayedEvents() {
     long waiting = (long) figures.now("justonce_outbox_waiting");
     Duration oldest =
         Duration.ofSeconds((long) figures.now("justonce_outbox_oldest_waiting_seconds"));
-    boolean isAway = !relay.reachesBroker().orElse(true);
-    if (!isAway && oldest.compareTo(LONGEST_WAIT) < 0) {
+    boolean isBrokerDown = !relay.reachesBroker().orElse(true);
+    if (!isBrokerDown && oldest.compareTo(DELAY_THRESHOLD) < 0) {
       return Optional.empty();
     }
     return Optional.of(
         new Concern(
-            (isAway ? "Broker unavailable: " : "Delayed: ") + Concern.some(waiting, "unsent event"),
+            (isBrokerDown ? "Broker unavailable: " : "Delayed: ")
+                + Concern.some(waiting, "unsent event"),
             waiting,
             waiting == 0 ? null : StoredInstant.now().minus(oldest),
             "Check the broker and its disk. Events and payment results wait, and resume automatically.",
@@ -132,7 +134,7 @@ class Concerns {
             true));
   }
 
-  private static Concern dead(DeadLetterFigures.Dead dead) {
+  private static Concern deadLetterConcern(DeadLetterFigures.Dead dead) {
     return new Concern(
         "%s%s of %s"
             .formatted(
@@ -146,7 +148,7 @@ class Concerns {
         true);
   }
 
-  /** Those in a transaction have no record that anybody sees. */
+  /** Reads this node's memory, because the record of an uncommitted request cannot be queried. */
   private Optional<Concern> slowRequests() {
     List<RunningKey> slow =
         records.running().stream()
@@ -165,7 +167,7 @@ class Concerns {
                     true));
   }
 
-  private Stream<Concern> ofMoney() {
+  private Stream<Concern> moneyConcerns() {
     Backlog unapplied = backlogs.unappliedPayments();
     List<Instant> refunds = money.refunds();
     return Stream.of(
@@ -187,51 +189,51 @@ class Concerns {
             true));
   }
 
-  private Stream<Concern> ofProviders() {
+  private Stream<Concern> providerConcerns() {
     Instant now = StoredInstant.now();
     return Stream.of(
-        note(
+        concern(
             backlogs.keptEvents("refund-doubled", now.minus(Duration.ofDays(7))),
             "duplicate refund",
             "A provider made two refunds for one request. Ask the customer to return one.",
             "provider-events.xhtml?reason=REFUND_DOUBLED"),
-        note(
+        concern(
             backlogs.openDisputes(),
             "open dispute",
             "Respond at the provider before the evidence is due.",
             "disputes.xhtml"),
-        note(
+        concern(
             backlogs.failingProviders(now.minus(Duration.ofMinutes(5))),
             "unreachable payment provider",
             "Missed webhooks go unnoticed meanwhile. Its page has the cause.",
             "providers.xhtml"),
-        note(
+        concern(
             backlogs.keptEvents("webhook-missed", now.minus(Duration.ofDays(1))),
             "missed webhook",
             "Polling has booked the money. Check the webhook's URL, secret and event types at the provider.",
             "provider-events.xhtml?reason=WEBHOOK_MISSED"));
   }
 
-  private Stream<Concern> ofLanes() {
-    return providers.all().stream().map(PaymentProvider::name).flatMap(this::ofLane);
+  private Stream<Concern> workQueueConcerns() {
+    return providers.all().stream().map(PaymentProvider::name).flatMap(this::workQueueConcernsOf);
   }
 
-  private Stream<Concern> ofLane(String provider) {
-    WorkItems.Backlog lane = work.backlog(provider);
+  private Stream<Concern> workQueueConcernsOf(String provider) {
+    WorkItems.Backlog backlog = work.backlog(provider);
     String page = Address.of("provider", "id", provider);
-    long late = lane.oldestWait().compareTo(LONGEST_WAIT) < 0 ? 0 : lane.due();
+    long delayedCount = backlog.oldestWait().compareTo(DELAY_THRESHOLD) < 0 ? 0 : backlog.due();
     return Stream.of(
         new Concern(
-            Concern.some(lane.stuck(), "stuck item") + " at " + provider,
-            lane.stuck(),
-            lane.stuckSince(),
+            Concern.some(backlog.stuck(), "stuck item") + " at " + provider,
+            backlog.stuck(),
+            backlog.stuckSince(),
             "Lookups, captures or refunds keep failing, and are retried. The provider's page says why.",
             page,
             false),
         new Concern(
-            Concern.some(late, "delayed item") + " at " + provider,
-            late,
-            StoredInstant.now().minus(lane.oldestWait()),
+            Concern.some(delayedCount, "delayed item") + " at " + provider,
+            delayedCount,
+            StoredInstant.now().minus(backlog.oldestWait()),
             "Lookups, captures and refunds wait, because the provider is slow or limits our requests.",
             page,
             false));
@@ -240,43 +242,43 @@ class Concerns {
   private static String sums(List<OpenMoney.Unapplied> unapplied) {
     return unapplied.stream()
         .map(
-            one ->
-                one.currency() == null
-                    ? one.payments() + " with an unreadable amount"
-                    : Amounts.written(one.sumMinor(), one.currency()))
+            total ->
+                total.currency() == null
+                    ? total.payments() + " with an unreadable amount"
+                    : Amounts.written(total.sumMinor(), total.currency()))
         .collect(Collectors.joining(", "));
   }
 
-  private Stream<Concern> ofTheRest() {
+  private Stream<Concern> keyAndMessageConcerns() {
     return Stream.of(
-        note(
+        concern(
             backlogs.stuckKeys(),
             "stuck key",
             "Their retries get 409. Release a key whose request hangs.",
             "records.xhtml?state=RUNNING"),
-        note(
+        concern(
             backlogs.failedMessages(),
             "failed message",
             "They are being retried, or are dead letters. Acknowledge those that need no action.",
             "message-failures.xhtml"),
-        note(
+        concern(
             backlogs.troubledEndpoints(),
             "failing webhook endpoint",
             "Show the tenant the last response. Enable an endpoint that works again.",
             "endpoints.xhtml?troubled=true"),
-        note(
+        concern(
             backlogs.parkedEvents(),
             "parked event",
             "Later events of their orders wait. Retry them when subscribers are ready.",
             "outbox.xhtml?state=PARKED"),
-        note(
+        concern(
             backlogs.providerEvents(StoredInstant.now().minus(Duration.ofDays(1))),
             "unusable provider event",
             "They came in the last 24 hours. Each says whether it took effect, and what to do.",
             "provider-events.xhtml"));
   }
 
-  private static Concern note(Backlog backlog, String noun, String advice, String address) {
+  private static Concern concern(Backlog backlog, String noun, String advice, String address) {
     return new Concern(
         Concern.some(backlog.count(), noun),
         backlog.count(),

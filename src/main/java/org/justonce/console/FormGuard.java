@@ -16,14 +16,14 @@ import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.CurrentCaller;
 
 /**
- * Runs the action of a button only for those who may send its form: Faces also takes forms that it
- * has not shown.
+ * Checks the operator's role before a form's action runs. Hiding a form is not enough, because
+ * Faces also accepts submissions of forms that it has not rendered.
  */
 public class FormGuard implements ActionListener {
-  private final ActionListener actions;
+  private final ActionListener delegate;
 
-  public FormGuard(ActionListener actions) {
-    this.actions = actions;
+  public FormGuard(ActionListener delegate) {
+    this.delegate = delegate;
   }
 
   @Override
@@ -33,10 +33,10 @@ public class FormGuard implements ActionListener {
             .filter(UIForm.class::isInstance)
             .map(UIComponent::getId)
             .findFirst();
-    // only the login page is reached without a caller
+    // Only the login page can be reached without a caller.
     if (form.isEmpty()
         || CurrentCaller.find().map(caller -> Access.maySend(caller, form.get())).orElse(true)) {
-      actions.processAction(event);
+      delegate.processAction(event);
       return;
     }
     FacesContext faces = event.getFacesContext();

@@ -17,26 +17,26 @@ import org.justonce.console.page.Labels;
 import org.justonce.inquiry.HourlyFigure;
 import org.justonce.inquiry.HourlyFigures;
 
-/** The figures of a day by hour in the console, beside the day before and the week before. */
+/** The console page that charts a day's hourly figures against the previous day and week. */
 @Named("hours")
 @RequestScoped
 public class HoursPage {
 
-  private static final int WEEK = 7;
+  private static final int DAYS_PER_WEEK = 7;
 
   @Inject private HourlyFigures figures;
 
   private final Map<HourlyFigure, Chart> charts = new EnumMap<>(HourlyFigure.class);
   private LocalDate day = BusinessTime.today();
 
-  /** Reads the day that the address names. */
+  /** Reads the {@code day} parameter, which defaults to today. */
   public void load() {
-    day = ConsolePage.orTell(HoursPage::asked, day);
+    day = ConsolePage.orTell(HoursPage::requestedDay, day);
   }
 
-  private static LocalDate asked() {
+  private static LocalDate requestedDay() {
     LocalDate today = BusinessTime.today();
-    LocalDate first = today.minusDays(HourlyFigures.KEPT.toDays() - WEEK - 1);
+    LocalDate first = today.minusDays(HourlyFigures.KEPT.toDays() - DAYS_PER_WEEK - 1);
     LocalDate day = Objects.requireNonNullElse(Asked.day("day"), today);
     if (day.isAfter(today) || day.isBefore(first)) {
       throw Asked.invalid("'day' must be between %s and today.".formatted(first));
@@ -48,12 +48,10 @@ public class HoursPage {
     return day;
   }
 
-  /** One for each figure. */
   public List<Chart> getCharts() {
     return Stream.of(HourlyFigure.values()).map(this::chart).toList();
   }
 
-  /** Those of orders and payments. */
   public List<Chart> getMainCharts() {
     return List.of(chart(HourlyFigure.ORDERS_PLACED), chart(HourlyFigure.PAYMENTS_RECEIVED));
   }
@@ -67,13 +65,13 @@ public class HoursPage {
     return Chart.ofDays(
         new Labels().of(figure),
         List.of(
-            course(isToday ? "Today" : "This day", figure, 0),
-            course(isToday ? "Yesterday" : "Day before", figure, 1),
-            course("Week before", figure, WEEK)),
+            series(isToday ? "Today" : "This day", figure, 0),
+            series(isToday ? "Yesterday" : "Day before", figure, 1),
+            series("Week before", figure, DAYS_PER_WEEK)),
         isToday);
   }
 
-  private Chart.Course course(String name, HourlyFigure figure, int daysBack) {
+  private Chart.Course series(String name, HourlyFigure figure, int daysBack) {
     return new Chart.Course(
         name,
         figures.ofDay(figure, day.minusDays(daysBack)).stream().map(Long::doubleValue).toList());

@@ -4,24 +4,21 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Named;
 
-/**
- * A page asks for newer figures by itself for ten minutes, which keeps the session alive as long.
- */
+/** Controls the automatic refresh of a console page. */
 @Named("live")
 @RequestScoped
 public class Live {
 
-  /** Ten minutes of them: then the page stands still, and the session can end. */
-  private static final int MOST_REFRESHES = 120;
+  /** Refreshing stops after ten minutes, so that an idle session can expire. */
+  private static final int MAX_REFRESHES = 120;
 
   private int refreshes;
 
-  /** Whether the page asks. */
   public boolean isOn() {
-    return refreshes < MOST_REFRESHES;
+    return refreshes < MAX_REFRESHES;
   }
 
-  /** Notes that it has asked. */
+  /** Counts a refresh. After the last one, re-renders the control to stop the polling. */
   public void refresh() {
     refreshes++;
     if (!isOn()) {
@@ -29,12 +26,11 @@ public class Live {
     }
   }
 
-  /** Stops asking, or begins to ask again. */
   public void pauseOrResume() {
-    refreshes = isOn() ? MOST_REFRESHES : 0;
+    refreshes = isOn() ? MAX_REFRESHES : 0;
   }
 
-  /** How often the page has asked; the page says so itself. */
+  /** The count travels in the page's form, because this bean is request scoped. */
   public int getRefreshes() {
     return refreshes;
   }

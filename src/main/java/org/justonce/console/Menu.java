@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.security.CurrentCaller;
 
-/** The pages of the console, in groups. */
+/** The console's navigation menu. */
 @Named("menu")
 @ApplicationScoped
 public class Menu {
@@ -53,20 +53,20 @@ public class Menu {
   public record Group(String title, List<Entry> entries) {}
 
   /**
-   * A link.
+   * A menu link.
    *
-   * @param pages its own, then those below it
+   * @param pages the link's target, followed by the detail pages that belong to it
    */
   public record Entry(String label, List<String> pages) {
 
-    /** To which it leads. */
+    /** Returns the link's target. */
     public String page() {
       return pages.get(0);
     }
 
-    /** Its {@code aria-current} while this page is shown. */
-    public String current(String shown) {
-      return page().equals(shown) ? "page" : String.valueOf(pages.contains(shown));
+    /** Returns the value of the link's {@code aria-current} attribute. */
+    public String current(String currentPage) {
+      return page().equals(currentPage) ? "page" : String.valueOf(pages.contains(currentPage));
     }
   }
 
@@ -74,7 +74,7 @@ public class Menu {
     return new Entry(label, Stream.of(pages).map(page -> page + ".xhtml").toList());
   }
 
-  /** As far as the operator may open them. */
+  /** Returns the menu without the pages that the operator may not open. */
   public List<Group> getGroups() {
     return GROUPS.stream()
         .map(

@@ -11,7 +11,7 @@ import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.RunningKey;
 import org.justonce.platform.Outcomes;
 
-/** How the node does that answers. It asks no database. */
+/** The console page with the status of the node that serves it. It needs no database. */
 @Named("node")
 @RequestScoped
 public class NodePage {
@@ -23,7 +23,7 @@ public class NodePage {
 
   private List<Chart> charts;
 
-  /** What has come about at least once. */
+  /** Returns the counts of the outcomes that have occurred at least once. */
   public List<Outcomes.Count> getOutcomes() {
     return outcomes.counts().stream().filter(outcome -> outcome.count() > 0).toList();
   }
@@ -32,7 +32,7 @@ public class NodePage {
     return records.running();
   }
 
-  /** Of the last ten minutes. */
+  /** Returns the charts of the last ten minutes. */
   public List<Chart> getCharts() {
     if (charts == null) {
       charts = recent.charts();

@@ -6,32 +6,32 @@ import java.time.Duration;
 import java.util.List;
 import org.justonce.console.page.Concern;
 
-/** What needs an operator as of some seconds ago, so that the menu costs a page nothing. */
+/** Caches the {@link Concerns} for a few seconds, so that the menu does not query on every page. */
 @ApplicationScoped
 class RecentConcerns {
 
-  private static final Duration FRESH = Duration.ofSeconds(10);
+  private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
   @Inject private Concerns concerns;
 
-  private record Found(List<Concern> concerns, long nanos) {}
+  private record Snapshot(List<Concern> concerns, long takenAtNanos) {}
 
-  private volatile Found last;
+  private volatile Snapshot last;
 
   List<Concern> recently() {
-    Found known = last;
-    return known != null && System.nanoTime() - known.nanos() < FRESH.toNanos()
-        ? known.concerns()
+    Snapshot cached = last;
+    return cached != null && System.nanoTime() - cached.takenAtNanos() < MAX_AGE.toNanos()
+        ? cached.concerns()
         : now();
   }
 
   List<Concern> now() {
-    Found found = new Found(concerns.find(), System.nanoTime());
-    last = found;
-    return found.concerns();
+    Snapshot snapshot = new Snapshot(concerns.find(), System.nanoTime());
+    last = snapshot;
+    return snapshot.concerns();
   }
 
-  /** For after an operator has changed something. */
+  /** Clears the cache. Called after an operator has changed something. */
   void forget() {
     last = null;
   }

@@ -12,7 +12,7 @@ import org.justonce.console.page.Times;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 
-/** Restores and failovers that may have lost commits, in the console. */
+/** The console page of database restores and failovers that may have lost commits. */
 @Named("recoveries")
 @RequestScoped
 public class RecoveriesPage {
@@ -24,10 +24,10 @@ public class RecoveriesPage {
   private List<Recovery> all;
   private String reason;
 
-  /** What the overview says about an open one. */
+  /** Describes an unchecked recovery for the overview page. */
   static Concern concern(Recovery recovery) {
     return new Concern(
-        what(recovery),
+        titleOf(recovery),
         1,
         recovery.noticedAt(),
         "Orders and payments after %s may be lost. Work through the checklist."
@@ -37,10 +37,10 @@ public class RecoveriesPage {
   }
 
   public String title(Recovery recovery) {
-    return what(recovery);
+    return titleOf(recovery);
   }
 
-  private static String what(Recovery recovery) {
+  private static String titleOf(Recovery recovery) {
     return switch (recovery.cause()) {
       case RESTORE -> "The database was restored";
       case FAILOVER -> "A failover may have lost commits";
@@ -54,7 +54,7 @@ public class RecoveriesPage {
     return all;
   }
 
-  /** The newest one that is open; null if there is none. */
+  /** Returns the newest unchecked recovery, or null. */
   public Recovery getOpen() {
     return getAll().stream().filter(Recovery::isOpen).findFirst().orElse(null);
   }
@@ -63,7 +63,7 @@ public class RecoveriesPage {
     return Recovery.CHECKLIST;
   }
 
-  /** Closes the one that the form has shown, not one that was noticed since. */
+  /** Marks the recovery shown in the form as checked, even if a newer one has been detected. */
   public String check() {
     if (!ConsolePage.isReason(reason, MAX_REASON)) {
       return null;

@@ -25,27 +25,27 @@ import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** The search box of the console: leads to the one thing that it finds, or lists several. */
+/** The console's global search. It redirects to a single result, and lists multiple results. */
 @Named("search")
 @RequestScoped
 public class SearchPage {
 
-  private static final String BROKER_AWAY =
+  private static final String BROKER_UNAVAILABLE =
       "The broker does not respond, so dead letters were not searched.";
 
-  @Inject private DeadLetterFigures dead;
+  @Inject private DeadLetterFigures deadLetterFigures;
   @Inject private Search search;
   @Inject private DeadLetters letters;
-  @Inject private OrderList list;
+  @Inject private OrderList orderList;
 
   private List<Found> items = List.of();
   private List<OrderList.Row> orders = List.of();
   private String allOrders;
 
   /**
-   * A hit with its page; the members are those of {@link Hit}.
+   * A {@link Hit} with the URL of its page.
    *
-   * @param kind in words
+   * @param kind the display label of the hit's type
    */
   public record Found(
       String kind,
@@ -56,7 +56,7 @@ public class SearchPage {
       Instant at,
       String address) {}
 
-  /** Searches for what the address names. */
+  /** Runs the search in the {@code q} parameter. */
   public void load() {
     String text = ConsolePage.orTell(() -> Asked.text("q"), null);
     if (text == null) {
@@ -72,7 +72,7 @@ public class SearchPage {
                     .filter(hit -> hit.kind() != Hit.Kind.FAILED_MESSAGE || deadLetters.isEmpty())
                     .map(SearchPage::found))
             .toList();
-    // an equal total proves nothing, so its order is listed
+    // A match by order total may be a coincidence, so it is listed rather than opened.
     if (items.size() == 1 && found.total() == null) {
       if (!found.isWhole() && deadLetters.isEmpty()) {
         ConsolePage.warn(
@@ -84,7 +84,7 @@ public class SearchPage {
     }
     List<String> ids =
         found.hits().stream().filter(hit -> hit.kind() == Hit.Kind.ORDER).map(Hit::id).toList();
-    Map<String, OrderList.Row> rows = list.byId(ids);
+    Map<String, OrderList.Row> rows = orderList.byId(ids);
     orders = ids.stream().map(rows::get).filter(Objects::nonNull).toList();
     items = items.stream().filter(item -> !item.address().startsWith("order.xhtml")).toList();
     if (found.metadata() != null) {
@@ -95,18 +95,19 @@ public class SearchPage {
   }
 
   /**
-   * Each letter of a queue is read. So by a part of an id, and in a long queue, their failures are
-   * found instead.
+   * Finds dead letters by their whole message id. This scans each queue, so long queues are
+   * skipped. The database search still finds the failure records of skipped dead letters.
    */
   private List<Found> deadLetters(String messageId) {
-    if (!dead.isKnown()) {
-      ConsolePage.warn(BROKER_AWAY);
+    if (!deadLetterFigures.isKnown()) {
+      ConsolePage.warn(BROKER_UNAVAILABLE);
       return List.of();
     }
     try {
-      return dead.queues().stream()
-          .filter(one -> one.count() < DeadLetterFigures.MOST)
-          .flatMap(one -> letters.list(one.queue(), messageId, null, Search.MOST_HITS).stream())
+      return deadLetterFigures.queues().stream()
+          .filter(backlog -> backlog.count() < DeadLetterFigures.MOST)
+          .flatMap(
+              backlog -> letters.list(backlog.queue(), messageId, null, Search.MOST_HITS).stream())
           .map(
               letter ->
                   new Found(
@@ -119,7 +120,7 @@ public class SearchPage {
                       DeadLettersPage.addressOf(letter)))
           .toList();
     } catch (ProblemException e) {
-      ConsolePage.warn(BROKER_AWAY);
+      ConsolePage.warn(BROKER_UNAVAILABLE);
       return List.of();
     }
   }
@@ -157,17 +158,17 @@ public class SearchPage {
     return orders;
   }
 
-  /** The address of all orders with the total or metadata value; null after another search. */
+  /** Returns the URL of all orders with the searched total or metadata value, or null. */
   public String getAllOrders() {
     return allOrders;
   }
 
-  /** All but orders. */
+  /** Returns the results other than orders. */
   public List<Found> getItems() {
     return items;
   }
 
-  /** What a search does not find. */
+  /** Returns a note that explains the limits of the search. */
   public String getLimits() {
     return String.format(
         Locale.ENGLISH,

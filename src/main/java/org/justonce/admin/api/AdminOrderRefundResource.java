@@ -26,7 +26,7 @@ import org.justonce.order.value.RefundView;
 import org.justonce.platform.KeyHeader;
 import org.justonce.security.Roles;
 
-/** Refunds of an order of any tenant. */
+/** Lets operators request and list the refunds of an order. */
 @Path("/v1/admin/orders/{id}/refunds")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -41,7 +41,7 @@ public class AdminOrderRefundResource {
 
   @Context private HttpServletRequest request;
 
-  /** As for the order's tenant, but the reason is required and stands in the order's history. */
+  /** Requests a refund as the tenant API does, but requires a reason for the order's history. */
   @POST
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
@@ -58,7 +58,7 @@ public class AdminOrderRefundResource {
             AdminApprovalResource::accepted);
   }
 
-  /** 200 with all refunds that were asked for here, the first ones first; 404. */
+  /** Responds 200 with the refunds requested through Justonce, oldest first. Errors: 404. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(@PathParam("id") String orderId) {

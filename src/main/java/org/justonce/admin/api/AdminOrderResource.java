@@ -52,7 +52,7 @@ import org.justonce.security.AuditTrail;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** The orders of all tenants: search, read, what has happened to them, settle, capture, cancel. */
+/** Lets operators search, inspect, mark as paid, capture and cancel orders across tenants. */
 @Path("/v1/admin/orders")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -70,7 +70,7 @@ public class AdminOrderResource {
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
-  /** 200 with a page of orders, newest first; the Link header leads to the next page; 400. */
+  /** Responds 200 with a page of orders, newest first. Errors: 400. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(@BeanParam OrderSearch search) {
@@ -80,7 +80,7 @@ public class AdminOrderResource {
         uri, found, page.limit(), AdminOrderResource::withTenant, last -> last.cursor().encode());
   }
 
-  /** 200 with the order and its tenant; 404. */
+  /** Responds 200 with the order and its tenant. Errors: 404. */
   @GET
   @Path("{id}")
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
@@ -91,7 +91,7 @@ public class AdminOrderResource {
         .orElseGet(() -> Refusals.orderNotFound(id));
   }
 
-  /** 200 with a page of what has happened, oldest first, with operators' notes; 400, 404. */
+  /** Responds 200 with a page of history with operators' notes, oldest first. Errors: 400, 404. */
   @GET
   @Path("{id}/history")
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
@@ -102,7 +102,7 @@ public class AdminOrderResource {
     return HistoryPage.read(limit, after).answer(orders, TenantScope.ALL, id, uri);
   }
 
-  /** 200 with the attempts to have the order paid at providers, the first ones first; 404. */
+  /** Responds 200 with the order's payment attempts at providers, oldest first. Errors: 404. */
   @GET
   @Path("{id}/payment-requests")
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
@@ -119,8 +119,8 @@ public class AdminOrderResource {
   }
 
   /**
-   * 200, also when the attempt has ended before; 404, 422. The order's history says who has ended
-   * it, and why.
+   * Ends a payment attempt, and records the operator and the reason in the order's history.
+   * Responds 200, even if the attempt had already ended. Errors: 404, 422.
    */
   @POST
   @Path("{id}/payment-requests/{provider}/end")
@@ -147,7 +147,7 @@ public class AdminOrderResource {
     return Response.ok(JSON.createObjectBuilder().add("ended", isEnded).build()).build();
   }
 
-  /** 201 when the payment settled the order, 200 when it had before; 404, 409, 422. */
+  /** Responds 201 for a new payment, 200 for a repeat, 202 for approval. Errors: 404, 409, 422. */
   @POST
   @Path("{id}/payments")
   @Idempotent
@@ -163,7 +163,7 @@ public class AdminOrderResource {
             AdminApprovalResource::accepted);
   }
 
-  /** 200 with the order, also when it was cancelled before; 202 for approval; 404, 409, 422. */
+  /** Responds 200, even for a repeat, or 202 if approval is needed. Errors: 404, 409, 422. */
   @POST
   @Path("{id}/cancellation")
   @Idempotent
@@ -172,10 +172,10 @@ public class AdminOrderResource {
   public Response cancel(@PathParam("id") String id, RequestDocument body) {
     Decision decision =
         new Decision(request.getUserPrincipal().getName(), Reason.read(body).reason());
-    return answer(money.cancel(id, decision));
+    return toResponse(money.cancel(id, decision));
   }
 
-  /** 200 with the order, whose capture is recorded; 202 for approval; 404, 409, 422. */
+  /** Responds 200 with the order, or 202 if approval is needed. Errors: 404, 409, 422. */
   @POST
   @Path("{id}/capture")
   @Idempotent
@@ -185,18 +185,18 @@ public class AdminOrderResource {
     Reason reason = new Reason(body.text("reason"));
     body.check(reason);
     CapturePayment command = CapturePayment.read(body);
-    return answer(
+    return toResponse(
         money.capture(
             id, command, new Decision(request.getUserPrincipal().getName(), reason.reason())));
   }
 
-  private static Response answer(Guarded<ChangeResult> guarded) {
+  private static Response toResponse(Guarded<ChangeResult> guarded) {
     return guarded.map(
         result -> Changes.toResponse(result, Response.Status.OK, AdminOrderResource::withTenant),
         AdminApprovalResource::accepted);
   }
 
-  /** 200 with the order, whose metadata is gone from all tables; 404, 422. */
+  /** Erases the order's metadata from all tables and responds 200. Errors: 404, 422. */
   @POST
   @Path("{id}/erasure")
   @Idempotent
@@ -208,7 +208,7 @@ public class AdminOrderResource {
         Identifiers.inSmallLetters(id),
         Reason.read(body).reason(),
         () -> erasure.erase(id),
-        isThere -> isThere);
+        orderExists -> orderExists);
     return read(id);
   }
 

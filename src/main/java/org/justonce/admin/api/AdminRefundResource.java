@@ -31,7 +31,7 @@ import org.justonce.order.value.RefundView;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** The refunds of all orders: list, and end those that their providers do not end. */
+/** Lists the refunds of all orders, and lets operators mark pending refunds as done or failed. */
 @Path("/v1/admin/refunds")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -45,7 +45,7 @@ public class AdminRefundResource {
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
-  /** 200 with a page of refunds, oldest first; the Link header leads to the next page. */
+  /** Responds 200 with a page of refunds, oldest first. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(
@@ -64,7 +64,7 @@ public class AdminRefundResource {
         uri, found, page.limit(), RefundView::forOperators, last -> last.cursor().encode());
   }
 
-  /** 200 with the refund, also when it had ended so before; 202, 404, 409, 422, 502, 504. */
+  /** Responds 200, even for a repeat, or 202 for approval. Errors: 404, 409, 422, 502, 504. */
   @POST
   @Path("{id}/resolution")
   @Idempotent(hold = Idempotent.Hold.LEASED)

@@ -28,9 +28,7 @@ import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
 
-/**
- * Pairs each decision of an operator with what is at stake in it. Only the gate carries one out.
- */
+/** Builds the {@link MoneyAction} of each operator command, for {@link MoneyGate} to execute. */
 @ApplicationScoped
 class MoneyActions {
 
@@ -66,7 +64,7 @@ class MoneyActions {
     this.splits = splits;
   }
 
-  /** The action that waits, as its requester's. */
+  /** Rebuilds the action of a stored request, attributed to the requester. */
   MoneyAction<?> actionOf(Approval approval) {
     MoneyRequest request = approval.request();
     String subject = request.subject();
@@ -155,19 +153,20 @@ class MoneyActions {
   }
 
   /**
-   * A refund is not failed if its provider has taken it up since the operator asked.
+   * Marks a refund as done or failed. Marking it as failed is rejected if the provider has reported
+   * the refund since the operator's request.
    *
-   * @param refundRef of one that is to fail, its provider's id at that time; null for none
+   * @param refundRef the provider's id of the refund at the time of the request; may be null
    */
   MoneyAction<RefundResult> ending(
-      String refundId, boolean isMade, String refundRef, Decision decision) {
+      String refundId, boolean succeeded, String refundRef, Decision decision) {
     return new MoneyAction<>(
-        MoneyRequest.ofEnding(refundId, isMade, refundRef, decision),
+        MoneyRequest.ofEnding(refundId, succeeded, refundRef, decision),
         decision.operator(),
         () -> stakes.ofEndingRefund(refundId),
         () ->
-            isMade || Objects.equals(refundRef, nameAtProvider(refundId))
-                ? refundOutcomes.decide(refundId, isMade, refundRef, decision)
+            succeeded || Objects.equals(refundRef, nameAtProvider(refundId))
+                ? refundOutcomes.decide(refundId, succeeded, refundRef, decision)
                 : conflict("The provider has reported this refund meanwhile."));
   }
 

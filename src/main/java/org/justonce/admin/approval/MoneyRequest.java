@@ -29,13 +29,12 @@ import org.justonce.security.AuditedMoney.Outcome;
 /**
  * An operator's command in the form in which it is stored until it is approved.
  *
- * @param subject the order, payment or refund that it was sent to
- * @param details the other members, as the API has them
+ * @param subject the id of the order, payment or refund that the command acts on
+ * @param details the command's other fields, named as in the API
  */
 public record MoneyRequest(Kind kind, String subject, JsonObject details, String reason) {
   private static final String KEY = "idempotencyKey";
 
-  /** What is to be done. */
   public enum Kind {
     REFUND(AuditAction.ORDER_REFUNDED),
     MANUAL_PAYMENT(AuditAction.ORDER_MARKED_PAID),
@@ -59,7 +58,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
       return audited;
     }
 
-    /** Whether its subject is a refund, and not an order or payment. */
+    /** Whether the command marks a refund as done or failed, so that its subject is a refund id. */
     public boolean endsRefund() {
       return audited == AuditAction.REFUND_RESOLVED;
     }
@@ -139,9 +138,9 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
   }
 
   static MoneyRequest ofEnding(
-      String refundId, boolean isMade, String refundRef, Decision decision) {
+      String refundId, boolean succeeded, String refundRef, Decision decision) {
     return new MoneyRequest(
-        isMade ? Kind.MARK_REFUND_DONE : Kind.MARK_REFUND_FAILED,
+        succeeded ? Kind.MARK_REFUND_DONE : Kind.MARK_REFUND_FAILED,
         refundId,
         JSON.createObjectBuilder().add("refundRef", NullableText.of(refundRef)).build(),
         decision.note());
@@ -170,7 +169,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
             : List.of());
   }
 
-  /** What the audit log says when it is carried out. */
+  /** Returns the outcome to audit when the command is executed. */
   Outcome outcome() {
     return switch (kind) {
       case REFUND, REFUND_OF_UNAPPLIED_PAYMENT, CAPTURE -> Outcome.REQUESTED;
@@ -187,12 +186,12 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
         .add("currency", currency);
   }
 
-  /** Whether a reference, key or id tells it from a second command with the same amount. */
+  /** Whether a reference, key or id distinguishes this command from another of the same amount. */
   boolean isNamed() {
     return kind != Kind.REFUND || !details.isNull("reference") || !details.isNull(KEY);
   }
 
-  /** Without a key of its own it gets this one, so that it stays one refund after a restore. */
+  /** The approval id is the default idempotency key, so that a restore cannot double the refund. */
   AskRefund refund(String approvalId) {
     return AskRefund.read(
             new RequestDocument(

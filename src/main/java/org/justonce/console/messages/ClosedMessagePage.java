@@ -9,19 +9,20 @@ import org.justonce.admin.ClosedMessages;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
 
-/** What is left of a message that operators have given up, in the console. */
+/** The console page of a message that an operator has discarded or acknowledged. */
 @Named("closedMessage")
 @RequestScoped
 public class ClosedMessagePage {
 
-  @Inject private ClosedMessages closed;
+  @Inject private ClosedMessages closedMessages;
 
   private List<ClosedMessages.Closed> items = List.of();
 
-  /** Reads those with the message id that the address names. */
+  /** Loads the entries for the message in the {@code id} parameter. */
   public void load() {
     items =
-        ConsolePage.orTell(() -> closed.named(Objects.toString(Asked.text("id"), "")), List.of());
+        ConsolePage.orTell(
+            () -> closedMessages.named(Objects.toString(Asked.text("id"), "")), List.of());
   }
 
   public List<ClosedMessages.Closed> getItems() {

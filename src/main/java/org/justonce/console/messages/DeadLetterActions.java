@@ -17,12 +17,12 @@ import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.Redrive;
 import org.justonce.platform.ProblemException;
 
-/** What operators do with dead letters in the console: send them again, or discard them. */
+/** The console actions that redrive (send again) or discard dead letters. */
 @Named("deadLetterActions")
 @RequestScoped
 public class DeadLetterActions {
 
-  private static final int MOST_AT_ONCE = 200;
+  private static final int BATCH_SIZE = 200;
   private static final int MAX_REASON = 1024;
 
   @Inject private DeadLetterFigures figures;
@@ -31,12 +31,12 @@ public class DeadLetterActions {
 
   private String reason;
 
-  /** Sends the dead letter that the page has shown again. */
+  /** Redrives the dead letter that the page shows. */
   public String redrive() {
-    return act(
+    return runOnQueue(
         queue -> {
           Redrive outcome =
-              shown()
+              displayedId()
                   .map(id -> changes.redrive(queue, id, reason, ConsolePage.operator()))
                   .orElse(Redrive.UNKNOWN);
           switch (outcome) {
@@ -51,70 +51,72 @@ public class DeadLetterActions {
 
   /** Discards the dead letter that the page has shown. */
   public String discard() {
-    return act(
+    return runOnQueue(
         queue ->
             ConsolePage.done(
-                shown()
+                displayedId()
                         .map(id -> changes.discard(queue, id, reason, ConsolePage.operator()))
                         .orElse(false)
                     ? "The message is discarded. The audit log leads to its text."
                     : "The broker did not deliver this message: it is gone, or in use by somebody else."));
   }
 
-  private Optional<DeadLetterId> shown() {
+  private Optional<DeadLetterId> displayedId() {
     return Optional.ofNullable(page.getId()).flatMap(DeadLetterId::decode);
   }
 
-  /** Sends the ticked ones again. */
+  /** Redrives the selected dead letters. */
   public String redriveChosen() {
-    return forChosen(
+    return applyToSelection(
         "Messages sent again",
         (queue, id) ->
             changes.redrive(queue, id, reason, ConsolePage.operator()) == Redrive.REDRIVEN);
   }
 
-  /** Discards the ticked ones. */
+  /** Discards the selected dead letters. */
   public String discardChosen() {
-    return forChosen(
+    return applyToSelection(
         "Messages discarded",
         (queue, id) -> changes.discard(queue, id, reason, ConsolePage.operator()));
   }
 
-  private String forChosen(String words, BiPredicate<ConsumedQueue, DeadLetterId> action) {
-    List<DeadLetterId> chosen =
+  private String applyToSelection(
+      String resultLabel, BiPredicate<ConsumedQueue, DeadLetterId> action) {
+    List<DeadLetterId> selection =
         ConsolePage.chosen().stream().map(DeadLetterId::decode).flatMap(Optional::stream).toList();
-    if (!ConsolePage.isSomeChosen(chosen)) {
+    if (!ConsolePage.isSomeChosen(selection)) {
       return null;
     }
-    return act(
+    return runOnQueue(
         queue -> {
           int done = 0;
           try {
-            for (DeadLetterId id : chosen) {
+            for (DeadLetterId id : selection) {
               done += action.test(queue, id) ? 1 : 0;
             }
-            ConsolePage.doneWith(words, done, chosen.size());
+            ConsolePage.doneWith(resultLabel, done, selection.size());
           } catch (ProblemException e) {
             ConsolePage.refused(
-                "%s: %d of %d. %s".formatted(words, done, chosen.size(), e.problem().detail()));
+                "%s: %d of %d. %s"
+                    .formatted(resultLabel, done, selection.size(), e.problem().detail()));
           }
         });
   }
 
-  /** Sends the dead letters that there are again, the oldest first. */
+  /** Redrives one batch of the queue's dead letters, oldest first. */
   public String redriveAll() {
-    return act(
+    return runOnQueue(
         queue -> {
           Redrive.OfMany done =
-              changes.redriveAll(queue, MOST_AT_ONCE, reason, ConsolePage.operator());
+              changes.redriveAll(queue, BATCH_SIZE, reason, ConsolePage.operator());
           ConsolePage.done(
               "Messages sent again: %d.%s"
                   .formatted(done.redriven(), done.more() ? " More are left." : ""));
         });
   }
 
-  /** Leads to the list of the queue; stays, with what was typed, when something is wrong. */
-  private String act(Consumer<ConsumedQueue> action) {
+  /** Runs the action and redirects to the queue's list. On an error, shows the form again. */
+  private String runOnQueue(Consumer<ConsumedQueue> action) {
     if (!ConsolePage.isReason(reason, MAX_REASON)) {
       return null;
     }

@@ -23,19 +23,19 @@ import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.platform.Identifiers;
 
-/** The dead letters in the console: list and read. */
+/** The console's list and detail pages of dead letters. */
 @Named("deadLetters")
 @RequestScoped
 public class DeadLettersPage {
 
-  private static final int MOST_COUNTED = 99;
+  private static final int MAX_COUNTED = 99;
 
-  /** The broker has no index of orders. */
+  /** Limits a search by order, which has to read each dead letter from the broker. */
   public static final int MOST_SEARCHED = 1000;
 
   @Inject private OrderNames names;
   @Inject private DeadLetters letters;
-  @Inject private ClosedMessages closed;
+  @Inject private ClosedMessages closedMessages;
 
   private String id;
   private String queue;
@@ -47,12 +47,11 @@ public class DeadLettersPage {
   private DeadLetter letter;
   private List<Choice> queues;
 
-  /** Reads the page that the parameters name. */
   public void load() {
-    String named =
+    String orderId =
         ConsolePage.orTell(
             () -> names.idOf(QueryParameter.text("order", order), TenantScope.ALL), null);
-    found = named == null ? page() : new ListedPage<>(naming(named), null);
+    found = orderId == null ? page() : new ListedPage<>(findByOrder(orderId), null);
   }
 
   private ListedPage<DeadLetter> page() {
@@ -66,8 +65,8 @@ public class DeadLettersPage {
         last -> last.message().id().encode());
   }
 
-  /** Those of the first dead letters that name an order. */
-  private List<DeadLetter> naming(String wanted) {
+  /** Scans the start of the queue for dead letters that refer to the order. */
+  private List<DeadLetter> findByOrder(String orderId) {
     List<DeadLetter> first =
         ConsolePage.orTell(
             () ->
@@ -80,21 +79,20 @@ public class DeadLettersPage {
     searchedAll = first.size() <= MOST_SEARCHED;
     return first.stream()
         .limit(MOST_SEARCHED)
-        .filter(one -> Identifiers.inSmallLetters(wanted).equals(orderOf(one)))
+        .filter(candidate -> Identifiers.inSmallLetters(orderId).equals(orderOf(candidate)))
         .toList();
   }
 
-  /** Whether no dead letter was left out of the search for an order. */
+  /** Whether the search by order covered the whole queue. */
   public boolean isSearchedAll() {
     return searchedAll;
   }
 
-  /** Whether all dead letters of the queue are listed, not only those that were searched for. */
   public boolean isUnfiltered() {
-    return Stream.of(messageId, order).allMatch(one -> one == null || one.isBlank());
+    return Stream.of(messageId, order).allMatch(filter -> filter == null || filter.isBlank());
   }
 
-  /** Reads the dead letter that the parameter names. */
+  /** Loads the dead letter for the detail page. */
   public void loadOne() {
     letter =
         ConsolePage.orTell(
@@ -116,39 +114,42 @@ public class DeadLettersPage {
     return found.next();
   }
 
-  /** Null when there is none. */
+  /** Returns the dead letter of the detail page, or null if it does not exist. */
   public DeadLetter getLetter() {
     return letter;
   }
 
-  /** The order that its text names; null for none. */
-  public String orderOf(DeadLetter one) {
-    return NamedOrder.in(one.message().text()).orElse(null);
+  /** Returns the order id in the dead letter's body, or null. */
+  public String orderOf(DeadLetter deadLetter) {
+    return NamedOrder.in(deadLetter.message().text()).orElse(null);
   }
 
-  /** Why it failed last, also if an operator has acknowledged that. */
-  public String reasonOf(DeadLetter one) {
-    return one.failure()
+  /** Returns the reason for the last failure, even if an operator has acknowledged the failure. */
+  public String reasonOf(DeadLetter deadLetter) {
+    return deadLetter
+        .failure()
         .map(DeadLetter.Failure::reason)
         .or(
             () ->
-                closed.named(one.message().id().name()).stream()
+                closedMessages.named(deadLetter.message().id().name()).stream()
                     .map(ClosedMessages.Closed::failure)
                     .filter(Objects::nonNull)
                     .findFirst())
         .orElse(
-            one.message().expiredAt() == null ? "Unknown" : "It expired before it was consumed");
+            deadLetter.message().expiredAt() == null
+                ? "Unknown"
+                : "It expired before it was consumed");
   }
 
-  /** Of its page. */
-  public String address(DeadLetter one) {
-    return addressOf(one);
+  /** Returns the URL of the dead letter's detail page. */
+  public String address(DeadLetter deadLetter) {
+    return addressOf(deadLetter);
   }
 
-  public static String addressOf(DeadLetter one) {
-    return Address.of("dead-letter", "id", one.message().id().encode())
+  public static String addressOf(DeadLetter deadLetter) {
+    return Address.of("dead-letter", "id", deadLetter.message().id().encode())
         + "&"
-        + Address.pair("queue", one.message().queue());
+        + Address.pair("queue", deadLetter.message().queue());
   }
 
   public String getId() {
@@ -168,33 +169,33 @@ public class DeadLettersPage {
   }
 
   /**
-   * A queue to choose.
+   * An entry of the queue selector.
    *
-   * @param dead how many dead letters it has, with a plus when there are more; a question mark when
-   *     the broker does not answer
+   * @param dead the number of dead letters, such as "3" or "99+"; "?" if the broker is unavailable
    */
   public record Choice(String name, String dead, boolean chosen) {}
 
-  /** Those to choose from. */
   public List<Choice> getQueues() {
     if (queues == null) {
-      ConsumedQueue shown = ConsolePage.orTell(() -> ConsumedQueues.named(queue), null);
-      boolean answers = true;
+      ConsumedQueue selectedQueue = ConsolePage.orTell(() -> ConsumedQueues.named(queue), null);
+      boolean brokerResponds = true;
       queues = new ArrayList<>();
-      for (ConsumedQueue one : ConsumedQueues.all()) {
-        OptionalInt dead = answers ? letters.count(one, MOST_COUNTED + 1) : OptionalInt.empty();
-        answers = dead.isPresent();
-        queues.add(new Choice(one.queue(), text(dead), one.equals(shown)));
+      for (ConsumedQueue candidate : ConsumedQueues.all()) {
+        OptionalInt dead =
+            brokerResponds ? letters.count(candidate, MAX_COUNTED + 1) : OptionalInt.empty();
+        brokerResponds = dead.isPresent();
+        queues.add(
+            new Choice(candidate.queue(), formatCount(dead), candidate.equals(selectedQueue)));
       }
     }
     return queues;
   }
 
-  private static String text(OptionalInt dead) {
+  private static String formatCount(OptionalInt dead) {
     if (dead.isEmpty()) {
       return "?";
     }
-    return dead.getAsInt() > MOST_COUNTED ? MOST_COUNTED + "+" : String.valueOf(dead.getAsInt());
+    return dead.getAsInt() > MAX_COUNTED ? MAX_COUNTED + "+" : String.valueOf(dead.getAsInt());
   }
 
   public String getOrder() {

@@ -12,7 +12,7 @@ import org.justonce.endpoint.Delivery;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
 
-/** One event for one endpoint in the console: its body, and each try with its answer. */
+/** The console page of one webhook delivery: the event's body and each attempt's response. */
 @Named("delivery")
 @RequestScoped
 public class DeliveryPage {
@@ -26,7 +26,6 @@ public class DeliveryPage {
   private Delivery delivery;
   private ListedPage<Attempt> attempts = ListedPage.empty();
 
-  /** Reads the delivery that the parameters name. */
   public void load() {
     endpoint = queries.find(endpointId).orElse(null);
     delivery = endpoint == null ? null : queries.delivery(endpoint, eventId).orElse(null);
@@ -39,7 +38,7 @@ public class DeliveryPage {
     }
   }
 
-  /** Null when there is none. */
+  /** Returns the delivery, or null if it does not exist. */
   public Delivery getFound() {
     return delivery;
   }
@@ -48,7 +47,7 @@ public class DeliveryPage {
     return endpoint;
   }
 
-  /** What happens next, in a sentence. */
+  /** Returns a sentence that describes the delivery's next step or its result. */
   public String getOutlook() {
     if (delivery.state() == Delivery.State.WAITING && !endpoint.isEnabled()) {
       return "It waits until the endpoint is enabled.";

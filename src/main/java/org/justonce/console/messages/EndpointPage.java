@@ -19,13 +19,15 @@ import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
 import org.justonce.platform.ProblemException;
 
-/** One webhook endpoint in the console: how it is, what it was told, and its switch. */
+/**
+ * The console page that shows a webhook endpoint and its deliveries, and enables or disables it.
+ */
 @Named("endpoint")
 @RequestScoped
 public class EndpointPage {
 
   private static final int MAX_REASON = 1024;
-  private static final int MOST_COUNTED = 10_000;
+  private static final int MAX_COUNTED = 10_000;
 
   @Inject private OrderNames names;
   @Inject private EndpointQueries queries;
@@ -37,16 +39,15 @@ public class EndpointPage {
   private String after;
   private String reason;
   private Endpoint endpoint;
-  private int waiting;
-  private List<Attempt> lastTry = List.of();
+  private int waitingCount;
+  private List<Attempt> lastAttempt = List.of();
   private ListedPage<Delivery> deliveries = ListedPage.empty();
 
-  /** Reads the endpoint that the parameter names. */
   public void load() {
     endpoint = queries.find(id).orElse(null);
     if (endpoint != null) {
-      waiting = queries.waiting(endpoint, MOST_COUNTED);
-      lastTry = queries.attempts(endpoint, null, null, 1);
+      waitingCount = queries.waiting(endpoint, MAX_COUNTED);
+      lastAttempt = queries.attempts(endpoint, null, null, 1);
       deliveries =
           ListedPage.read(
               limit ->
@@ -61,21 +62,21 @@ public class EndpointPage {
     }
   }
 
-  /** Null when there is none. */
+  /** Returns the endpoint, or null if it does not exist. */
   public Endpoint getFound() {
     return endpoint;
   }
 
   public String getWaiting() {
-    return waiting < MOST_COUNTED ? String.valueOf(waiting) : MOST_COUNTED + " or more";
+    return waitingCount < MAX_COUNTED ? String.valueOf(waitingCount) : MAX_COUNTED + " or more";
   }
 
-  /** Null when nothing was tried. */
+  /** Returns the latest delivery attempt, or null. */
   public Attempt getLastTry() {
-    return lastTry.isEmpty() ? null : lastTry.get(0);
+    return lastAttempt.isEmpty() ? null : lastAttempt.get(0);
   }
 
-  /** What is wrong and what to do; null when all is well. */
+  /** Returns advice for a failing or disabled endpoint, or null for a healthy one. */
   public String getAdvice() {
     String since =
         Times.exactly(
@@ -112,7 +113,7 @@ public class EndpointPage {
     return deliveries.next();
   }
 
-  /** Switches the endpoint on, which also ends its pauses, or off. */
+  /** Enables or disables the endpoint. Enabling also ends any backoff. */
   public String switchTo(boolean enabled) {
     if (!ConsolePage.isReason(reason, MAX_REASON)) {
       return null;

@@ -10,7 +10,7 @@ import org.justonce.console.page.ListedPage;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
 
-/** The webhook endpoints of all tenants in the console. */
+/** The console's list of the webhook endpoints of all tenants. */
 @Named("endpoints")
 @RequestScoped
 public class EndpointsPage {
@@ -19,7 +19,6 @@ public class EndpointsPage {
 
   private ListedPage<Endpoint> found = ListedPage.empty();
 
-  /** Reads the page that the parameters name. */
   public void load() {
     found =
         ListedPage.read(
@@ -41,7 +40,7 @@ public class EndpointsPage {
     return found.next();
   }
 
-  /** How it is: its state, or {@code FAILING}. */
+  /** Returns the endpoint's state, or {@code FAILING} for an enabled endpoint with failures. */
   public String state(Endpoint endpoint) {
     return endpoint.isEnabled() && endpoint.health().failures() > 0
         ? "FAILING"

@@ -14,7 +14,7 @@ import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
 
-/** The messages that have taken effect, in the console. */
+/** The console's list of successfully processed messages. */
 @Named("inbox")
 @RequestScoped
 public class InboxPage extends ListPage<TakenMessage> {
@@ -27,9 +27,9 @@ public class InboxPage extends ListPage<TakenMessage> {
         filter("received"), QueryParameter.cursor(after, MessageCursor::decode), limit);
   }
 
-  /** The messages that the address asks for; the verb is as of {@link Asked#span}. */
-  static MessageFilter filter(String verb) {
-    Span span = Asked.span(verb);
+  /** Builds a filter from the URL parameters. For the prefix, see {@link Asked#span}. */
+  static MessageFilter filter(String timePrefix) {
+    Span span = Asked.span(timePrefix);
     return new MessageFilter(
         Asked.text("consumer"), Asked.text("messageId"), span.after(), span.before());
   }

@@ -16,7 +16,7 @@ import org.justonce.messaging.FailedMessage;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageQueries;
 
-/** The messages that have failed and not taken effect since, in the console: list, acknowledge. */
+/** The console page that lists and acknowledges failed messages that are still unprocessed. */
 @Named("failures")
 @RequestScoped
 public class MessageFailuresPage extends ListPage<FailedMessage> {
@@ -24,7 +24,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
   private static final int MAX_REASON = 1024;
 
   @Inject private MessageQueries messages;
-  @Inject private ClosedMessages closed;
+  @Inject private ClosedMessages closedMessages;
 
   private String reason;
 
@@ -49,7 +49,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
         new FileColumn<>("Reason", FailedMessage::reason));
   }
 
-  /** Where it is among the dead letters, if it has died; null for a callback. */
+  /** Returns the URL of a dead letter search for the message, or null for an inbound webhook. */
   public String amongDeadLetters(FailedMessage row) {
     return ConsumedQueues.all().stream()
         .filter(queue -> queue.consumer().equals(row.consumer()))
@@ -62,18 +62,19 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
         .orElse(null);
   }
 
-  /** Takes the ticked ones off the list. */
+  /** Removes the selected failures from the list. */
   public String acknowledge() {
-    List<MessageCursor> chosen =
+    List<MessageCursor> selection =
         ConsolePage.chosen().stream().map(MessageCursor::decode).flatMap(Optional::stream).toList();
-    if (!ConsolePage.isSomeChosen(chosen) || !ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.isSomeChosen(selection) || !ConsolePage.isReason(reason, MAX_REASON)) {
       return null;
     }
-    int done = 0;
-    for (MessageCursor one : chosen) {
-      done += closed.acknowledge(one, reason, ConsolePage.operator()) ? 1 : 0;
+    int acknowledgedCount = 0;
+    for (MessageCursor failure : selection) {
+      acknowledgedCount +=
+          closedMessages.acknowledge(failure, reason, ConsolePage.operator()) ? 1 : 0;
     }
-    ConsolePage.doneWith("Failures acknowledged", done, chosen.size());
+    ConsolePage.doneWith("Failures acknowledged", acknowledgedCount, selection.size());
     return ConsolePage.leadTo(new Address().behind(null));
   }
 

@@ -18,7 +18,7 @@ import org.justonce.console.page.OrderNames;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
 
-/** The events of the outbox in the console. */
+/** The console's list of outbox events. */
 @Named("outbox")
 @RequestScoped
 public class OutboxPage extends ListPage<StoredEvent> {
@@ -28,13 +28,14 @@ public class OutboxPage extends ListPage<StoredEvent> {
 
   @Override
   protected List<StoredEvent> read(String after, int limit) {
-    String order = Objects.requireNonNullElse(Asked.text("sort"), OutboxEvents.Order.NEWEST.name());
+    String sortOrder =
+        Objects.requireNonNullElse(Asked.text("sort"), OutboxEvents.Order.NEWEST.name());
     OutboxSearch.Page page =
         new OutboxSearch(
                 Asked.text("state"),
                 names.idOf(Asked.text("stream"), TenantScope.ALL),
                 Asked.text("type"),
-                order,
+                sortOrder,
                 after,
                 ListedPage.SIZE)
             .read();

@@ -18,21 +18,21 @@ import org.justonce.messaging.OutboxRelay;
 import org.justonce.reply.ReplyRelay;
 import org.justonce.reply.UndeliverableReplies;
 
-/** The queues in the console: their consumers, and replies that cannot be sent. */
+/** The console page of the JMS queues, their consumers and undeliverable replies. */
 @Named("queues")
 @ApplicationScoped
 public class QueuesPage {
   private static final String ADDRESS = "queues.xhtml";
-  private static final int MOST_DESTINATIONS = 100;
-  private static final int MOST_COUNTED = 1000;
+  private static final int MAX_DESTINATIONS = 100;
+  private static final int MAX_COUNTED = 1000;
 
   @Inject private DestinationWatch destinations;
   @EJB private OutboxRelay relay;
-  @Inject private PairWatch pair;
+  @Inject private PairWatch brokerPair;
   @Inject private ReplyRelay replies;
   @Inject private UnreadableDeadLetters unreadable;
 
-  /** For each queue with dead letters that only the broker can show. */
+  /** Returns a concern for each queue with dead letters that cannot be read through JMS. */
   public List<Concern> getUnreadable() {
     return getItems().stream()
         .map(QueueState::queue)
@@ -52,9 +52,9 @@ public class QueuesPage {
         true);
   }
 
-  /** One while both brokers of a pair are active. */
+  /** Returns a concern while both brokers of a failover pair are active (split brain). */
   public List<Concern> getSplits() {
-    return pair.split().stream()
+    return brokerPair.split().stream()
         .map(
             split ->
                 new Concern(
@@ -66,7 +66,7 @@ public class QueuesPage {
     return destinations.queues();
   }
 
-  /** How a queue stands, as a state. */
+  /** Returns the status code to display for a queue. */
   public String status(QueueState state) {
     if (!relay.reachesBroker().orElse(true)) {
       return "BROKER_UNAVAILABLE";
@@ -77,15 +77,15 @@ public class QueuesPage {
     return state.consumers() == null ? "NOT_KNOWN" : "CONSUMING";
   }
 
-  /** How many messages wait in a queue now; a dash if the broker does not tell. */
+  /** Returns the number of messages in a queue, or a dash if the broker does not report it. */
   public String depth(QueueState state) {
     int depth =
         relay.reachesBroker().orElse(true)
-            ? destinations.depth(state.queue(), MOST_COUNTED).orElse(-1)
+            ? destinations.depth(state.queue(), MAX_COUNTED).orElse(-1)
             : -1;
     return depth < 0
         ? "–"
-        : String.format(Locale.ENGLISH, depth < MOST_COUNTED ? "%,d" : "%,d+", depth);
+        : String.format(Locale.ENGLISH, depth < MAX_COUNTED ? "%,d" : "%,d+", depth);
   }
 
   public List<String> getDropping() {
@@ -93,10 +93,10 @@ public class QueuesPage {
   }
 
   public List<UndeliverableReplies> getUndeliverable() {
-    return replies.undeliverable().stream().limit(MOST_DESTINATIONS).toList();
+    return replies.undeliverable().stream().limit(MAX_DESTINATIONS).toList();
   }
 
-  /** What of this page needs an operator. */
+  /** Returns the queue and broker problems that need an operator. */
   public List<Concern> concerns() {
     List<Concern> found = new ArrayList<>(getUnreadable());
     found.addAll(getSplits());

@@ -20,9 +20,7 @@ import org.justonce.endpoint.EndpointQueries;
 import org.justonce.endpoint.Resend;
 import org.justonce.platform.ProblemException;
 
-/**
- * Sends events again, to the endpoint that the address names or to the topic; lists the resends.
- */
+/** The console page that starts and lists resends of events to a webhook endpoint or the topic. */
 @Named("resends")
 @RequestScoped
 public class ResendsPage {
@@ -32,7 +30,7 @@ public class ResendsPage {
 
   @Inject private EndpointQueries queries;
   @Inject private AuditedEndpoints changes;
-  @Inject private FormDeeds deeds;
+  @Inject private FormDeeds submissions;
 
   private String endpointId;
   private String eventId;
@@ -45,7 +43,6 @@ public class ResendsPage {
   private String to;
   private String reason;
 
-  /** Reads the page that the parameters name. */
   public void load() {
     endpoint = queries.find(endpointId).orElse(null);
     found =
@@ -62,7 +59,7 @@ public class ResendsPage {
     return endpointId == null || endpointId.isEmpty();
   }
 
-  /** Null for the topic, and when there is none. */
+  /** Returns the target endpoint, or null if it does not exist or the target is the topic. */
   public Endpoint getEndpoint() {
     return endpoint;
   }
@@ -76,10 +73,10 @@ public class ResendsPage {
     return found.next();
   }
 
-  /** Asks for the resend, once for each form that was shown. Here, with the reason, if it fails. */
+  /** Starts the resend once, however often the form is submitted. */
   public String send() {
     try {
-      FormMembers members =
+      FormMembers fields =
           new FormMembers()
               .with("endpointId", endpointId)
               .with("topic", isToTopic())
@@ -87,8 +84,10 @@ public class ResendsPage {
               .with("from", inUtc(from))
               .with("to", inUtc(to))
               .with("reason", reason);
-      AskResend command = members.read(AskResend::read);
-      if (deeds.once(form, () -> changes.resend(command, ConsolePage.operator()).id()).isEmpty()) {
+      AskResend command = fields.read(AskResend::read);
+      if (submissions
+          .once(form, () -> changes.resend(command, ConsolePage.operator()).id())
+          .isEmpty()) {
         ConsolePage.refusedHere("This page has expired. Nothing was sent. Open the page again.");
         return null;
       }
@@ -101,21 +100,21 @@ public class ResendsPage {
         isToTopic() ? "resends.xhtml" : "resends.xhtml?endpoint=" + endpoint.id());
   }
 
-  /** A browser's field for date and time gives no seconds and no zone. */
-  private static String inUtc(String typed) {
+  /** Converts a browser's date and time input, which has no zone, from business time to UTC. */
+  private static String inUtc(String input) {
     try {
-      return typed == null
+      return input == null
           ? null
-          : LocalDateTime.parse(typed).atZone(BusinessTime.zone()).toInstant().toString();
+          : LocalDateTime.parse(input).atZone(BusinessTime.zone()).toInstant().toString();
     } catch (DateTimeParseException e) {
-      return typed;
+      return input;
     }
   }
 
-  /** The name of the form. */
+  /** Returns the token that identifies repeated submissions of this form. */
   public String getForm() {
     if (form == null) {
-      form = deeds.open();
+      form = submissions.open();
     }
     return form;
   }

@@ -24,7 +24,7 @@ import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 
-/** One approval request in the console: approved or rejected. */
+/** The console page on which an operator approves or rejects an approval request. */
 @Named("approval")
 @RequestScoped
 public class ApprovalPage {
@@ -40,7 +40,7 @@ public class ApprovalPage {
   private OrderView order;
   private String reason;
 
-  /** For a form whose command has to wait. */
+  /** Redirects to the approval request that a form's command has created. */
   static String leadTo(Approval approval) {
     ConsolePage.warn(
         "Approval requested: this amount needs a second person. No money has moved yet.");
@@ -58,12 +58,12 @@ public class ApprovalPage {
             .orElse(null);
   }
 
-  /** Null when the request names none. */
+  /** Returns the request's order, or null if it has none. */
   public OrderView getOrder() {
     return order;
   }
 
-  /** Null when there is none. */
+  /** Returns the approval request, or null if it does not exist. */
   public Approval getFound() {
     return found;
   }
@@ -76,7 +76,7 @@ public class ApprovalPage {
     return found != null && found.isOwnTo(CurrentCaller.get());
   }
 
-  /** The other requests that wait for the same order, or else for the same subject. */
+  /** Returns other waiting requests for the same order or, without an order, the same subject. */
   public List<Approval> getOthers() {
     if (!isWaiting()) {
       return List.of();
@@ -88,7 +88,7 @@ public class ApprovalPage {
             .toList();
   }
 
-  /** The refunds of its order that have not ended, and so are in no sum yet. */
+  /** Returns the order's pending refunds, which its totals do not include yet. */
   public List<RefundView> getPendingRefunds() {
     return !isWaiting() || order == null
         ? List.of()
@@ -104,7 +104,7 @@ public class ApprovalPage {
     return found == null ? null : found.request().input();
   }
 
-  /** The units that are to return to the stock; a dash for none. */
+  /** Describes the units that the refund returns to stock, or returns a dash. */
   public String getReturned() {
     return getInput().returnLines().stream()
         .map(line -> line.quantity() + " × " + line.sku())
@@ -128,10 +128,11 @@ public class ApprovalPage {
         : null;
   }
 
-  private String decide(Supplier<Approval> decision, Approval.Status wanted, String done) {
+  private String decide(
+      Supplier<Approval> decision, Approval.Status expectedStatus, String successMessage) {
     try {
-      if (decision.get().status() == wanted) {
-        ConsolePage.done(done);
+      if (decision.get().status() == expectedStatus) {
+        ConsolePage.done(successMessage);
       } else {
         ConsolePage.refused("That is no longer possible. See how the request has ended.");
       }

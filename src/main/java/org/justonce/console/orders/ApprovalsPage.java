@@ -15,7 +15,7 @@ import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.security.ApprovalThresholds;
 
-/** The approval requests in the console. */
+/** The console's list of approval requests. */
 @Named("approvals")
 @RequestScoped
 public class ApprovalsPage extends ListPage<Approval> {
@@ -61,19 +61,19 @@ public class ApprovalsPage extends ListPage<Approval> {
     return Asked.statuses(Approval.Status.values());
   }
 
-  /** What a dialog says will happen to a decision about money whose stake it does not know. */
+  /** Returns the warning for a confirmation dialog that cannot tell whether approval is needed. */
   public String getConsequence() {
     return thresholds.isOn()
         ? "Above the approval limit, this only requests a second person's approval. Otherwise it cannot be undone."
         : "This cannot be undone.";
   }
 
-  /** Those about the money of an order that wait; none for null. */
+  /** Returns the waiting requests for an order. The order id may be null. */
   public List<Approval> ofOrder(String orderId) {
     return orderId == null
         ? List.of()
         : store.ofOrder(orderId).stream()
-            .filter(one -> one.status() == Approval.Status.WAITING)
+            .filter(approval -> approval.status() == Approval.Status.WAITING)
             .toList();
   }
 

@@ -9,40 +9,42 @@ import org.justonce.order.PaymentView;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.StoredText;
 
-/** Finds the orders to which an unapplied payment can be applied as they are now. */
+/** Suggests orders to which an unapplied payment can be applied. */
 @ApplicationScoped
 public class Candidates {
 
-  /** The page of a payment has so many buttons. */
+  /** The number of suggestions for which the payment page has buttons. */
   static final int MOST = 5;
 
-  /** So many orders with one number are looked at. */
+  /** The maximum number of orders to read for one order reference. */
   static final int MOST_NAMED = 1000;
 
   @Inject private OrderList orders;
 
   /**
-   * An order that waits for its payment.
+   * A suggested order, which is awaiting payment.
    *
-   * @param isNamed whether the payment names it, by its id or the shop's number
-   * @param differenceMinor by how much the payment is more than what is due; 0 for a part that the
-   *     order takes
+   * @param isNamed whether the payment contains the order's id or reference
+   * @param differenceMinor the payment minus the amount due; 0 for an allowed partial payment
    */
   public record Candidate(
       OrderList.Row order, boolean isNamed, long dueMinor, long differenceMinor) {}
 
   /**
-   * Those that the payment names and the one that the operator has come from, then the newest that
-   * wait for its amount.
+   * Returns the proposed order, the orders that the payment refers to, and then the newest orders
+   * that await its amount.
    *
-   * @param payment one with readable data
-   * @param proposed the id of an order; null for none
+   * @param payment a payment whose amount and currency are known
+   * @param proposedOrderId the id of the order from whose page the operator came; may be null
    */
-  List<Candidate> of(PaymentView payment, String proposed) {
+  List<Candidate> of(PaymentView payment, String proposedOrderId) {
     long amount = payment.amountMinor();
     String currency = payment.currency();
-    List<OrderList.Row> named = named(payment.claimedOrderId());
-    return Stream.of(named(proposed), named, orders.waitingFor(amount, currency, MOST))
+    List<OrderList.Row> matches = findByIdOrReference(payment.claimedOrderId());
+    return Stream.of(
+            findByIdOrReference(proposedOrderId),
+            matches,
+            orders.waitingFor(amount, currency, MOST))
         .flatMap(List::stream)
         .distinct()
         .filter(
@@ -50,21 +52,21 @@ public class Candidates {
                 order.status() == OrderStatus.INVENTORY_RESERVED
                     && order.currency().equals(currency))
         .limit(MOST)
-        .map(order -> candidate(order, named.contains(order), amount))
+        .map(order -> candidate(order, matches.contains(order), amount))
         .toList();
   }
 
-  private List<OrderList.Row> named(String text) {
-    List<OrderList.Row> named =
+  private List<OrderList.Row> findByIdOrReference(String text) {
+    List<OrderList.Row> matches =
         text == null || !StoredText.FORM.matcher(text).matches()
             ? List.of()
             : orders.named(text, MOST_NAMED);
-    return isOfOneTenant(named) ? named : List.of();
+    return isOfOneTenant(matches) ? matches : List.of();
   }
 
-  /** Shops number their orders each for itself, so a number that several have names none. */
-  static boolean isOfOneTenant(List<OrderList.Row> named) {
-    return named.stream().map(OrderList.Row::tenant).distinct().count() <= 1;
+  /** Each tenant chooses its own order references, so a match across tenants is ambiguous. */
+  static boolean isOfOneTenant(List<OrderList.Row> matches) {
+    return matches.stream().map(OrderList.Row::tenant).distinct().count() <= 1;
   }
 
   private static Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {

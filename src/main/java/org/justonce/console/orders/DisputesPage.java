@@ -15,7 +15,7 @@ import org.justonce.inquiry.DisputeList;
 import org.justonce.inquiry.Paging;
 import org.justonce.inquiry.Sort;
 
-/** The disputes in the console: the open ones oldest first, else newest first. */
+/** The console's list of disputes: oldest first for open disputes, otherwise newest first. */
 @Named("disputes")
 @RequestScoped
 public class DisputesPage extends ListPage<DisputeList.Row> {

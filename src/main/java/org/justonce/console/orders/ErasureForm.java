@@ -30,7 +30,7 @@ public class ErasureForm {
         id,
         order.getReason(),
         () -> erasure.erase(id),
-        isThere -> isThere);
+        orderExists -> orderExists);
     ConsolePage.done("The personal data is erased.");
     if (order.getPayments().stream()
         .anyMatch(one -> one.providerRef() == null && one.status() == Payment.Status.UNAPPLIED)) {

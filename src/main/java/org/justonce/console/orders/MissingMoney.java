@@ -27,12 +27,12 @@ import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** The part of an order's page that says where its payment is, if the order has not got it. */
+/** The section of the order page that suggests where a missing payment may be. */
 @Named("missingMoney")
 @RequestScoped
 public class MissingMoney {
 
-  private static final int MOST = 3;
+  private static final int MAX_CLUES_PER_KIND = 3;
 
   @EJB private OutboxRelay relay;
   @Inject private OrderPage order;
@@ -42,10 +42,10 @@ public class MissingMoney {
 
   private List<Clue> clues;
 
-  /** Something that was found, and the link to where it is put right. */
+  /** A hint for the operator, with the text and URL of a link to the page that resolves it. */
   public record Clue(String sentence, String link, String address) {}
 
-  /** The surest first; none before the order is read. */
+  /** Returns the hints, most certain first. The list is empty until the order is loaded. */
   public List<Clue> getClues() {
     if (clues == null && order.getOrder() != null) {
       boolean isOps = CurrentCaller.get().isAtLeast(Roles.OPS);
@@ -53,13 +53,15 @@ public class MissingMoney {
           order.isPaid()
               ? Stream.empty()
               : Stream.of(
-                      byNumber(),
-                      isOps ? Stream.concat(dead(), notUnderstood()) : Stream.<Clue>empty(),
-                      sameAmount())
+                      paymentsWithReference(),
+                      isOps
+                          ? Stream.concat(deadLetters(), ignoredProviderEvents())
+                          : Stream.<Clue>empty(),
+                      paymentsOfSameAmount())
                   .flatMap(found -> found);
       clues = Stream.concat(unapplied(), elsewhere).toList();
       if (isOps && clues.isEmpty() && order.isWaiting()) {
-        clues = Stream.concat(refused(), failing()).toList();
+        clues = Stream.concat(rejectedWebhooks(), failedMessages()).toList();
       }
     }
     return clues == null ? List.of() : clues;
@@ -76,61 +78,67 @@ public class MissingMoney {
                             payment.amountMinor() == null
                                 ? "A payment"
                                 : Amounts.written(payment.amountMinor(), payment.currency()),
-                            why(payment)),
+                            unappliedReason(payment)),
                     "Open the payment",
                     Address.of("payment", "id", payment.id())));
   }
 
-  private String why(PaymentView payment) {
+  private String unappliedReason(PaymentView payment) {
     String reason = payment.reason();
     if (reason.equals("amount-mismatch")
         && order.isWaiting()
         && payment.currency().equals(order.currencyOfOrder())) {
-      long more = payment.amountMinor() - order.getOrder().dueMinor();
-      return more == 0
+      long excessMinor = payment.amountMinor() - order.getOrder().dueMinor();
+      return excessMinor == 0
           ? "another amount was due then"
           : "it is %s %s than is due"
               .formatted(
-                  Amounts.written(Math.abs(more), order.currencyOfOrder()),
-                  more > 0 ? "more" : "less");
+                  Amounts.written(Math.abs(excessMinor), order.currencyOfOrder()),
+                  excessMinor > 0 ? "more" : "less");
     }
     return Timeline.why(reason);
   }
 
-  /** Unapplied payments that name the shop's number in place of the order's id. */
-  private Stream<Clue> byNumber() {
-    String number = order.getOrder().reference();
-    if (number == null) {
+  /** Finds unapplied payments that contain the order's reference instead of its id. */
+  private Stream<Clue> paymentsWithReference() {
+    String reference = order.getOrder().reference();
+    if (reference == null) {
       return Stream.empty();
     }
-    PaymentList.Filter naming =
+    PaymentList.Filter filter =
         new PaymentList.Filter(
-            Payment.Status.UNAPPLIED, null, null, number, null, new Span(placed(), null), false);
-    return payments.page(naming, new Paging(Sort.NEWEST, null, MOST)).stream()
-        .filter(payment -> number.equals(payment.order()))
+            Payment.Status.UNAPPLIED,
+            null,
+            null,
+            reference,
+            null,
+            new Span(placedAt(), null),
+            false);
+    return payments.page(filter, new Paging(Sort.NEWEST, null, MAX_CLUES_PER_KIND)).stream()
+        .filter(payment -> reference.equals(payment.order()))
         .map(
             payment ->
-                check(
+                paymentClue(
                     "%s arrived with this order's reference instead of its id, and is unapplied."
                         .formatted(Amounts.written(payment.amountMinor(), payment.currency())),
                     payment));
   }
 
-  private Clue check(String sentence, PaymentList.Row payment) {
+  private Clue paymentClue(String sentence, PaymentList.Row payment) {
     return new Clue(
         sentence,
         "Check this payment",
         Address.of("payment", "id", payment.id()) + "&" + Address.pair("for", order.getId()));
   }
 
-  private Stream<Clue> dead() {
-    Clue away =
+  private Stream<Clue> deadLetters() {
+    Clue brokerUnavailable =
         new Clue(
             "The broker is unavailable. A payment result may be waiting there, and is processed when it is back.",
             "See what needs attention",
             "index.xhtml");
     if (!relay.reachesBroker().orElse(true)) {
-      return Stream.of(away);
+      return Stream.of(brokerUnavailable);
     }
     try {
       return letters
@@ -138,7 +146,7 @@ public class MissingMoney {
           .stream()
           .filter(
               letter -> NamedOrder.in(letter.message().text()).equals(Optional.of(order.getId())))
-          .limit(MOST)
+          .limit(MAX_CLUES_PER_KIND)
           .map(
               letter ->
                   new Clue(
@@ -146,12 +154,12 @@ public class MissingMoney {
                       "Open the dead letter",
                       DeadLettersPage.addressOf(letter)));
     } catch (ProblemException e) {
-      return Stream.of(away);
+      return Stream.of(brokerUnavailable);
     }
   }
 
-  private Stream<Clue> notUnderstood() {
-    return backlogs.providerEventsNaming(order.getId(), placed(), MOST).stream()
+  private Stream<Clue> ignoredProviderEvents() {
+    return backlogs.providerEventsNaming(order.getId(), placedAt(), MAX_CLUES_PER_KIND).stream()
         .map(
             id ->
                 new Clue(
@@ -160,15 +168,17 @@ public class MissingMoney {
                     Address.of("provider-event", "id", id)));
   }
 
-  /** Money for an order that there is not; what names another order is probably that one's. */
-  private Stream<Clue> sameAmount() {
+  /** Finds unapplied payments of the amount due that refer to an unknown order. */
+  private Stream<Clue> paymentsOfSameAmount() {
     long due = order.getOrder().dueMinor();
-    return payments.unapplied(due, order.currencyOfOrder(), new Span(placed(), null), MOST).stream()
+    return payments
+        .unapplied(due, order.currencyOfOrder(), new Span(placedAt(), null), MAX_CLUES_PER_KIND)
+        .stream()
         .filter(payment -> !order.getId().equals(payment.order()))
         .filter(payment -> !Objects.equals(payment.order(), order.getOrder().reference()))
         .map(
             payment ->
-                check(
+                paymentClue(
                     "%s, which is what is due, arrived with the reference %s and is unapplied. It names the unknown order “%s”."
                         .formatted(
                             Amounts.written(due, payment.currency()),
@@ -177,8 +187,8 @@ public class MissingMoney {
                     payment));
   }
 
-  private Stream<Clue> refused() {
-    return backlogs.refusedCallbacks(placed()).count() > 0
+  private Stream<Clue> rejectedWebhooks() {
+    return backlogs.refusedCallbacks(placedAt()).count() > 0
         ? Stream.of(
             new Clue(
                 "Since it was placed, inbound webhooks were rejected for their signature. Its payment may be among them.",
@@ -187,9 +197,9 @@ public class MissingMoney {
         : Stream.empty();
   }
 
-  /** Also those that are still retried, and dead letters that {@link #dead} does not reach. */
-  private Stream<Clue> failing() {
-    return backlogs.failedPayments(placed()).count() > 0
+  /** Also covers messages that are being retried, and dead letters beyond the search limit. */
+  private Stream<Clue> failedMessages() {
+    return backlogs.failedPayments(placedAt()).count() > 0
         ? Stream.of(
             new Clue(
                 "Since it was placed, payment results or inbound webhooks have failed. Its payment may be among them.",
@@ -198,7 +208,7 @@ public class MissingMoney {
         : Stream.empty();
   }
 
-  private Instant placed() {
+  private Instant placedAt() {
     return order.getOrder().createdAt();
   }
 }

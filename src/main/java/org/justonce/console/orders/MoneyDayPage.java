@@ -20,7 +20,7 @@ import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyMovement;
 import org.justonce.spreadsheet.TableFormat;
 
-/** Each payment, refund and dispute of a day in the console. */
+/** The console's list of the payments, refunds and disputes of one day. */
 @Named("moneyDay")
 @RequestScoped
 public class MoneyDayPage {
@@ -30,7 +30,7 @@ public class MoneyDayPage {
 
   private ListedPage<MoneyMovement> found = ListedPage.empty();
 
-  /** Reads the page that the address names, or gives the whole day as a file. */
+  /** Loads a page of the list, or sends the whole day as a file if the URL asks for one. */
   public void load() throws IOException {
     found =
         ListedPage.read(

@@ -21,7 +21,7 @@ import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
 
-/** The money by day in the console, its totals, and the comparison with the orders. */
+/** The console's reconciliation page: daily totals, and their comparison with the orders. */
 @Named("money")
 @RequestScoped
 public class MoneyPage {
@@ -33,7 +33,7 @@ public class MoneyPage {
   private List<MoneyOfDay> items = List.of();
   private List<MoneyCheck> checks;
 
-  /** Reads the days that the address names, or gives their sums or their movements as a file. */
+  /** Loads the daily totals, or sends totals or movements as a file if the URL asks for one. */
   public void load() throws IOException {
     days =
         ConsolePage.orTell(
@@ -46,14 +46,14 @@ public class MoneyPage {
       return;
     }
     items = days.list(money);
-    if (isCheckable() && isAskedFor("check")) {
+    if (isCheckable() && isFlagSet("check")) {
       checks = days.check(money);
     }
   }
 
   private boolean sendFile(TableFormat format) throws IOException {
     Locale language = ConsolePage.language();
-    return isAskedFor("movements")
+    return isFlagSet("movements")
         ? ConsolePage.sendOrTell(
             () ->
                 files.ofMovements(
@@ -64,16 +64,16 @@ public class MoneyPage {
             () -> files.ofDays(days, format, language), format, MoneyFiles.nameOf(days));
   }
 
-  private static boolean isAskedFor(String name) {
+  private static boolean isFlagSet(String name) {
     return Boolean.parseBoolean(ConsolePage.request().getParameter(name));
   }
 
-  /** Null when the address is not understood. */
+  /** Returns the selected date range, or null if the URL parameters are invalid. */
   public MoneyDays getDays() {
     return days;
   }
 
-  /** Of this page with these days alone. */
+  /** Returns this page's URL with only the date range and the tenant as parameters. */
   public String getAddress() {
     return Address.of("money", "from", days.from())
         + "&"
@@ -85,7 +85,7 @@ public class MoneyPage {
     return items;
   }
 
-  /** One for each currency. */
+  /** Returns one total per currency. */
   public List<MoneyOfDay> getTotals() {
     return MoneyOfDay.totals(items);
   }
@@ -94,7 +94,7 @@ public class MoneyPage {
     return MoneyFigure.values();
   }
 
-  /** Null unless they were asked for. */
+  /** Returns the results of the comparison, or null if it was not requested. */
   public List<MoneyCheck> getChecks() {
     return checks;
   }
@@ -104,12 +104,12 @@ public class MoneyPage {
     return checks.stream().map(MoneyCheck::difference).allMatch(BigInteger.ZERO::equals);
   }
 
-  /** Null for all. */
+  /** Returns the selected tenant, or null for all tenants. */
   public String getTenant() {
     return days.tenant().only().orElse(null);
   }
 
-  /** The check reads the orders of all tenants. */
+  /** Whether the comparison is available. It always reads the orders of all tenants. */
   public boolean isCheckable() {
     return days.tenant().isAll() && CurrentCaller.get().isAtLeast(Roles.OPS);
   }

@@ -18,7 +18,7 @@ import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
-/** The part of an order's page that shows its disputes, and asks its providers. */
+/** The section of the order page that shows disputes and refreshes the order from its providers. */
 @Named("atProvider")
 @RequestScoped
 public class OrderAtProvider {
@@ -26,21 +26,21 @@ public class OrderAtProvider {
   @Inject private AuditTrail audit;
   @Inject private OrderPage order;
   @Inject private PaymentAttemptsPart attempts;
-  @Inject private DisputeList list;
+  @Inject private DisputeList disputeList;
   @Inject private PaymentProviders providers;
   @Inject private OperatorInquiries inquiries;
 
   private List<DisputeList.Row> disputes;
 
-  /** None before the order is read. */
+  /** Returns the order's disputes. The list is empty until the order is loaded. */
   public List<DisputeList.Row> getDisputes() {
     if (disputes == null && order.getOrder() != null) {
-      disputes = list.ofOrder(id());
+      disputes = disputeList.ofOrder(id());
     }
     return disputes == null ? List.of() : disputes;
   }
 
-  /** What stands beside its status. */
+  /** Returns the refund and dispute badges to show beside the order's status. */
   public List<String> getBadges() {
     OrderView shown = order.getOrder();
     return shown == null
@@ -50,12 +50,12 @@ public class OrderAtProvider {
                 shown.paidMinor(),
                 shown.refundedMinor(),
                 getDisputes().stream()
-                    .filter(one -> one.state() != DisputeList.State.WON)
+                    .filter(dispute -> dispute.state() != DisputeList.State.WON)
                     .mapToLong(DisputeList.Row::amountMinor)
                     .sum());
   }
 
-  /** Whether it has an attempt or a payment at a provider with lookups. */
+  /** Whether the order has an attempt or a payment at a provider that supports status lookups. */
   public boolean isAskable() {
     return Stream.concat(
             attempts.getItems().stream().map(attempt -> attempt.view().provider()),

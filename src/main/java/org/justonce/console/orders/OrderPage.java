@@ -25,7 +25,7 @@ import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.ProblemException;
 
-/** One order in the console: what it is, its payments, what has happened to it; to be settled. */
+/** The console page of an order, with its payments, its history and a form to mark it as paid. */
 @Named("order")
 @RequestScoped
 public class OrderPage {
@@ -41,7 +41,7 @@ public class OrderPage {
           "reason", "Reason");
 
   @Inject private OrderQueries orders;
-  @Inject private PaymentQueries ledger;
+  @Inject private PaymentQueries paymentQueries;
   @Inject private DualControl money;
   @Inject private ApprovalStore approvals;
   @Inject private KnownProviders providers;
@@ -61,10 +61,7 @@ public class OrderPage {
   private String currency;
   private String reason;
 
-  /**
-   * Reads the order that the parameter names, and the page of its history. Proposes what is due as
-   * the amount to pay.
-   */
+  /** Loads the order and a page of its history, and fills the payment form with the amount due. */
   public void load() {
     found = Optional.ofNullable(id).flatMap(one -> orders.find(TenantScope.ALL, one));
     if (found.isPresent()) {
@@ -72,7 +69,7 @@ public class OrderPage {
         currency = currencyOfOrder();
         amount = Amounts.writtenNumber(getOrder().dueMinor(), currency);
       }
-      payments = ledger.ofOrder(id, LIMIT + 1);
+      payments = paymentQueries.ofOrder(id, LIMIT + 1);
       history =
           ConsolePage.orTell(
               () ->
@@ -84,7 +81,7 @@ public class OrderPage {
     }
   }
 
-  /** Null when there is none. */
+  /** Returns the order, or null if it does not exist. */
   public OrderView getOrder() {
     return found.orElse(null);
   }
@@ -93,9 +90,7 @@ public class OrderPage {
     return found.map(OrderView::tenant).orElse(null);
   }
 
-  /**
-   * The most that the operator can refund or book alone, as a plain number; null for any amount.
-   */
+  /** Returns the largest amount that needs no approval, or null if there is no limit. */
   public String getAllowance() {
     return preview()
         .map(DualControl.Preview::aloneMinor)
@@ -104,12 +99,12 @@ public class OrderPage {
         .orElse(null);
   }
 
-  /** Whether the dialog of the form that was sent has said that it only requests approval. */
+  /** Whether the confirmation dialog told the operator that the form only requests approval. */
   static boolean requestsApproval() {
     return Boolean.parseBoolean(ConsolePage.request().getParameter("requestsApproval"));
   }
 
-  /** Empty before the order is read. */
+  /** Returns the operator's limits for this order; empty until the order is loaded. */
   Optional<DualControl.Preview> preview() {
     if (preview.isEmpty()) {
       preview = found.flatMap(order -> money.preview(order.id()));
@@ -117,12 +112,12 @@ public class OrderPage {
     return preview;
   }
 
-  /** Of all its amounts; null when there is no order. */
+  /** Returns null if the order does not exist. */
   String currencyOfOrder() {
     return found.map(OrderView::currency).orElse(null);
   }
 
-  /** The first that came, settling it or claiming it. */
+  /** Returns the earliest payments that refer to the order, whether applied or not. */
   public List<PaymentView> getPayments() {
     return payments.stream().limit(LIMIT).toList();
   }
@@ -136,7 +131,7 @@ public class OrderPage {
     return history.size() > LIMIT ? HistoryPage.cursor(history.get(LIMIT - 1)) : null;
   }
 
-  /** A title for each entry of this page of the history, and for the approvals of its time. */
+  /** Returns the current page of the history, merged with the approvals decided in that period. */
   public List<Timeline.Entry> getHistory() {
     List<Timeline.Entry> entries = entries().stream().map(Timeline::entry).toList();
     return entries.isEmpty()
@@ -149,7 +144,7 @@ public class OrderPage {
     return history;
   }
 
-  /** The names that payments usually come by. */
+  /** Returns the provider names to suggest in the payment form. */
   public List<String> getProviders() {
     if (providerNames == null) {
       providerNames = providers.names();
@@ -158,25 +153,25 @@ public class OrderPage {
   }
 
   public boolean isWaiting() {
-    return is(OrderStatus.INVENTORY_RESERVED);
+    return hasStatus(OrderStatus.INVENTORY_RESERVED);
   }
 
   public boolean isPaid() {
-    return is(OrderStatus.PAID);
+    return hasStatus(OrderStatus.PAID);
   }
 
-  private boolean is(OrderStatus status) {
+  private boolean hasStatus(OrderStatus status) {
     return found.filter(one -> one.status() == status).isPresent();
   }
 
   /**
-   * Settles the order by the payment that was typed in. However often the form is sent, a payment
-   * takes effect once: the order knows it by its provider and reference.
+   * Records the payment entered in the form. A repeated submission has no effect, because provider
+   * and reference identify the payment.
    */
   public String markPaid() {
     try {
       MarkOrderPaid command =
-          members().read(document -> MarkOrderPaid.read(document, id, ConsolePage.operator()));
+          formFields().read(document -> MarkOrderPaid.read(document, id, ConsolePage.operator()));
       Guarded<PaymentResult> guarded = money.markPaid(command, requestsApproval());
       if (guarded.waiting().isPresent()) {
         return ApprovalPage.leadTo(guarded.waiting().get());
@@ -202,7 +197,7 @@ public class OrderPage {
     }
   }
 
-  /** What a payment has made of its order. */
+  /** Returns the success message for a recorded payment. */
   static String paid(OrderView order) {
     return paid(order.dueMinor(), order.currency());
   }
@@ -214,7 +209,7 @@ public class OrderPage {
             .formatted(Amounts.written(dueMinor, currency));
   }
 
-  private FormMembers members() {
+  private FormMembers formFields() {
     return new FormMembers()
         .with("provider", provider)
         .with("providerRef", providerRef)

@@ -16,15 +16,12 @@ import org.justonce.order.OrderView;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.Adjustment;
 
-/**
- * The part of an order's page that shows its items and sums, its metadata, and its customer's other
- * orders.
- */
+/** The section of the order page with items, totals, metadata and the customer's other orders. */
 @Named("summary")
 @RequestScoped
 public class OrderSummary {
 
-  private static final int MOST_RELATED = 5;
+  private static final int MAX_RELATED = 5;
 
   @Inject private OrderPage page;
   @Inject private ProductQueries products;
@@ -37,24 +34,25 @@ public class OrderSummary {
   /**
    * A line of the order.
    *
-   * @param name for a product its name of today, else its SKU
+   * @param name the product's current name, or else the line's own name or its SKU
    * @param sku null for a line without a product
    */
   public record Item(String name, String sku, int quantity, String unitPrice, String total) {}
 
-  /** A row below the items. */
+  /** A row of the totals below the items. A main row is emphasized. */
   public record Sum(String label, String amount, boolean isMain) {}
 
   /** A key of the metadata with its value. */
   public record Field(String key, String value) {}
 
-  /** None before the order is read. */
+  /** Returns the order's lines. The list is empty until the order is loaded. */
   public List<Item> getItems() {
     if (items == null && page.getOrder() != null) {
       List<OrderView.Line> lines = page.getOrder().lines();
-      Map<String, Product> named =
+      Map<String, Product> productsBySku =
           products.named(lines.stream().map(OrderView.Line::sku).filter(Objects::nonNull).toList());
-      items = lines.stream().map(line -> item(line, named, page.currencyOfOrder())).toList();
+      items =
+          lines.stream().map(line -> item(line, productsBySku, page.currencyOfOrder())).toList();
     }
     return items == null ? List.of() : items;
   }
@@ -80,7 +78,7 @@ public class OrderSummary {
     return page.getOrder() == null ? List.of() : sums(page.getOrder());
   }
 
-  /** Of an order as the API shows it. Sums that say nothing are left out. */
+  /** Builds the totals. Subtotal, refunded and disputed amounts appear only where they apply. */
   static List<Sum> sums(OrderView order) {
     String currency = order.currency();
 
@@ -117,7 +115,7 @@ public class OrderSummary {
     return metadata.keySet().stream().map(key -> new Field(key, metadata.get(key))).toList();
   }
 
-  /** The first searchable key that the order has, with its value; null for none. */
+  /** Returns the order's first searchable metadata field, or null. */
   public Field getSearchable() {
     return index
         .firstKeyIn(metadata())
@@ -125,15 +123,18 @@ public class OrderSummary {
         .orElse(null);
   }
 
-  /** The newest other orders of its tenant with that value. */
+  /** Returns the tenant's newest other orders with the same {@link #getSearchable} field. */
   public List<OrderList.Row> getRelated() {
-    Field same = getSearchable();
-    if (related == null && same != null) {
+    Field sharedField = getSearchable();
+    if (related == null && sharedField != null) {
       String id = page.getOrder().id();
       related =
-          orders.withMetadata(page.getTenant(), same.key(), same.value(), MOST_RELATED + 1).stream()
+          orders
+              .withMetadata(
+                  page.getTenant(), sharedField.key(), sharedField.value(), MAX_RELATED + 1)
+              .stream()
               .filter(order -> !order.id().equals(id))
-              .limit(MOST_RELATED)
+              .limit(MAX_RELATED)
               .toList();
     }
     return related == null ? List.of() : related;

@@ -22,7 +22,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 
 /**
- * The part of an order's page about its dates and its authorization: to be captured or cancelled.
+ * The section of the order page with deadlines, the authorization, and capture and cancel forms.
  */
 @Named("terms")
 @RequestScoped
@@ -36,24 +36,24 @@ public class OrderTerms {
 
   private String amount;
 
-  /** Null for none. */
+  /** Returns the order's payment authorization, or null. */
   public AuthorizationView getAuthorization() {
     return order.getOrder() == null ? null : order.getOrder().authorization();
   }
 
-  private boolean is(AuthorizationStatus status) {
+  private boolean hasAuthorizationStatus(AuthorizationStatus status) {
     return getAuthorization() != null && getAuthorization().status() == status;
   }
 
   public boolean isHeld() {
-    return is(AuthorizationStatus.HELD);
+    return hasAuthorizationStatus(AuthorizationStatus.HELD);
   }
 
   public boolean isCapturing() {
-    return is(AuthorizationStatus.CAPTURING);
+    return hasAuthorizationStatus(AuthorizationStatus.CAPTURING);
   }
 
-  /** Whether its money is held or on its way, so that it waits however long that takes. */
+  /** Whether the payment is authorized or processing, which keeps the order from expiring. */
   public boolean isSecured() {
     return isHeld()
         || isCapturing()
@@ -64,14 +64,14 @@ public class OrderTerms {
     return order.getOrder() != null && order.getOrder().overdue();
   }
 
-  /** Null when it will not expire as it is. */
+  /** Returns when the order expires, or null if it cannot expire in its current state. */
   public Instant getExpiry() {
     Instant expiry =
         order.isWaiting() && !isHeld() && !isCapturing() ? order.getOrder().expiresAt() : null;
     return Deadlines.NEVER.equals(expiry) ? null : expiry;
   }
 
-  /** Whether it still waits, well past its expiry. */
+  /** Whether the order is still awaiting payment more than a minute after its expiry time. */
   public boolean isExpiryPutOff() {
     return !isSecured()
         && getExpiry() != null
@@ -101,30 +101,33 @@ public class OrderTerms {
   }
 
   private String decide(
-      BiFunction<String, Decision, Guarded<ChangeResult>> command, String done, String repeated) {
+      BiFunction<String, Decision, Guarded<ChangeResult>> command,
+      String successMessage,
+      String repeatMessage) {
     if (order.getOrder() == null || !ConsolePage.isReason(order.getReason(), MAX_REASON)) {
       return null;
     }
     try {
       return command
           .apply(order.getOrder().id(), new Decision(ConsolePage.operator(), order.getReason()))
-          .map(result -> tell(result, done, repeated), ApprovalPage::leadTo);
+          .map(result -> showResult(result, successMessage, repeatMessage), ApprovalPage::leadTo);
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, Map.of("amountMinor", "Amount"));
       return null;
     }
   }
 
-  private String tell(ChangeResult result, String done, String repeated) {
+  private String showResult(ChangeResult result, String successMessage, String repeatMessage) {
     if (result instanceof ChangeResult.Changed changed) {
-      ConsolePage.done(changed.isRepeat() ? repeated + " Nothing was changed." : done);
+      ConsolePage.done(
+          changed.isRepeat() ? repeatMessage + " Nothing was changed." : successMessage);
       return ConsolePage.leadTo(Address.of("order", "id", changed.order().id()));
     }
     ConsolePage.refusedHere(ConsolePage.words(((ChangeResult.Refused) result).refusal()));
     return null;
   }
 
-  /** What was typed in, else all that is held. */
+  /** Returns the submitted amount or, by default, the full authorized amount. */
   public String getAmount() {
     return address.isSent("capture") || getAuthorization() == null
         ? amount

@@ -17,7 +17,7 @@ import org.justonce.inquiry.Sort;
 import org.justonce.inquiry.Span;
 import org.justonce.order.search.MetadataIndex;
 
-/** The orders of all tenants in the console. */
+/** The console's list of orders. */
 @Named("orders")
 @RequestScoped
 public class OrdersPage extends ListPage<OrderList.Row> {
@@ -39,13 +39,16 @@ public class OrdersPage extends ListPage<OrderList.Row> {
     String reference = Asked.text("reference");
     String providerRef = Asked.text("providerRef");
     BigDecimal total = Asked.amount("total");
-    boolean areFew =
+    boolean isSelectiveFilter =
         reference != null
             || providerRef != null
             || metadata != null
             || (status != null && status.isUnpaid());
-    boolean isRareAmongTotals = total != null && status != null && status.isRare();
-    Span span = Asked.span("created", !areFew && (isRareAmongTotals || !Asked.sort().isByTime()));
+    boolean filtersByTotalAndRareStatus = total != null && status != null && status.isRare();
+    Span span =
+        Asked.span(
+            "created",
+            !isSelectiveFilter && (filtersByTotalAndRareStatus || !Asked.sort().isByTime()));
     return orders.page(
         new OrderList.Filter(
             TenantScope.ofFilter(Asked.text("tenant")),
@@ -81,7 +84,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
     return OrderList.State.values();
   }
 
-  /** The metadata keys that can be searched, as a text; empty for none. */
+  /** Returns the searchable metadata keys, separated by commas. */
   public String getSearchableKeys() {
     return String.join(", ", index.keys());
   }

@@ -23,19 +23,18 @@ import org.justonce.provider.checkout.PaymentAttempts;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
-/**
- * The attempts to pay an order at providers: a part of the order's page, where one can be ended.
- */
+/** The section of the order page that lists payment attempts and lets an operator end one. */
 @Named("attempts")
 @RequestScoped
 public class PaymentAttemptsPart {
 
   private static final int MAX_REASON = 1024;
 
-  private static final Pattern NAME = Pattern.compile("([a-z0-9-]{1,32}):([1-9][0-9]{0,8})");
+  private static final Pattern ATTEMPT_NAME =
+      Pattern.compile("([a-z0-9-]{1,32}):([1-9][0-9]{0,8})");
 
-  /** How an attempt has ended, by the API's reason. */
-  private static final Map<String, String> ENDS =
+  /** The result to display for each end reason of an attempt. */
+  private static final Map<String, String> RESULT_LABELS =
       Map.ofEntries(
           entry("paid", "Paid"),
           entry("payment-failed", "Failed at the provider"),
@@ -59,7 +58,7 @@ public class PaymentAttemptsPart {
    */
   public record Attempt(String name, PaymentAttemptView view, String result, boolean isUnderWay) {}
 
-  /** The first ones first. */
+  /** Returns the order's attempts, oldest first. */
   public List<Attempt> getItems() {
     if (order.getOrder() == null) {
       return List.of();
@@ -68,12 +67,12 @@ public class PaymentAttemptsPart {
     return attempts.list(order.getId()).stream().map(one -> attempt(one, payments)).toList();
   }
 
-  /** Those that can be ended: of an order that waits for its payment. */
+  /** Returns the attempts that can be ended. Only an order that awaits payment has any. */
   public List<Attempt> getUnderWay() {
     return order.isWaiting() ? getItems().stream().filter(Attempt::isUnderWay).toList() : List.of();
   }
 
-  /** What has become of the newest attempt, for an order that is not paid. */
+  /** Describes the result of the newest attempt, for an unpaid order. */
   public String getLastResult() {
     Optional<HistoryView> report =
         order.entries().stream()
@@ -86,7 +85,7 @@ public class PaymentAttemptsPart {
           .map(
               entry ->
                   "Last report of the provider: %s%s."
-                      .formatted(new Labels().of(entry.type()), why(entry)))
+                      .formatted(new Labels().of(entry.type()), reasonSuffix(entry)))
           .orElse("No payment was started through Justonce.");
     }
     Attempt attempt = last.get();
@@ -94,7 +93,7 @@ public class PaymentAttemptsPart {
     String why =
         report
             .filter(entry -> paymentId != null && paymentId.equals(entry.providerRef()))
-            .map(PaymentAttemptsPart::why)
+            .map(PaymentAttemptsPart::reasonSuffix)
             .orElse("");
     return attempt.isUnderWay()
         ? "A payment was started at %s, but not completed.".formatted(attempt.view().provider())
@@ -102,41 +101,41 @@ public class PaymentAttemptsPart {
             .formatted(attempt.view().provider(), attempt.result(), why);
   }
 
-  private static String why(HistoryView entry) {
+  private static String reasonSuffix(HistoryView entry) {
     return entry.reason() != null ? " (" + Timeline.why(entry.reason()) + ")" : "";
   }
 
   static Attempt attempt(PaymentAttemptView view, List<PaymentView> payments) {
     String name = view.provider() + ":" + view.attempt();
-    if (payments.stream().anyMatch(payment -> isOf(payment, view))) {
+    if (payments.stream().anyMatch(payment -> isPaymentOf(payment, view))) {
       return new Attempt(name, view, "Paid", false);
     }
     return view.endedAt() == null
         ? new Attempt(name, view, "In progress", true)
-        : new Attempt(name, view, ENDS.getOrDefault(view.endReason(), "Closed"), false);
+        : new Attempt(name, view, RESULT_LABELS.getOrDefault(view.endReason(), "Closed"), false);
   }
 
-  /** Whether the payment has reached the order by this attempt. */
-  private static boolean isOf(PaymentView payment, PaymentAttemptView attempt) {
+  /** Whether the payment is applied and was made through this attempt. */
+  private static boolean isPaymentOf(PaymentView payment, PaymentAttemptView attempt) {
     return payment.status() == Payment.Status.APPLIED
         && payment.provider().equals(attempt.provider())
         && payment.providerRef().equals(attempt.providerPaymentId());
   }
 
-  /** The name of the attempt that was chosen; null before. */
+  /** Returns the name of the selected attempt, or null before the form is submitted. */
   public String getChosen() {
     return ConsolePage.request().getParameter("which");
   }
 
   /** Ends the chosen attempt, once, however often the form is sent. */
   public String end() {
-    Matcher chosen = NAME.matcher(String.valueOf(getChosen()));
-    Optional<String> wrong =
+    Matcher chosen = ATTEMPT_NAME.matcher(String.valueOf(getChosen()));
+    Optional<String> error =
         chosen.matches()
             ? ConsolePage.wrongReason(reason, MAX_REASON)
             : Optional.of("Choose an attempt. Nothing was changed.");
-    if (wrong.isPresent()) {
-      ConsolePage.refusedHere(wrong.get());
+    if (error.isPresent()) {
+      ConsolePage.refusedHere(error.get());
       return null;
     }
     boolean isEnded =

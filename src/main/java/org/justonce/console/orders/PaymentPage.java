@@ -28,15 +28,15 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 import org.justonce.provider.ProviderEvents;
 
-/** One payment in the console: what has become of it, and the ways to resolve it that can work. */
+/** The console page of a payment, with the forms that resolve an unapplied payment. */
 @Named("payment")
 @RequestScoped
 public class PaymentPage {
 
   private static final int MAX_REASON = 1024;
 
-  /** By the wire names of the actions. */
-  private static final Map<String, String> RESOLVED =
+  /** The label of each resolution action, by its name in the API. */
+  private static final Map<String, String> RESOLUTION_LABELS =
       Map.of("apply", "Applied", "refund", "Refunded", "dismiss", "Dismissed", "split", "Split");
 
   @Inject private PaymentQueries payments;
@@ -53,7 +53,7 @@ public class PaymentPage {
   private long missingMinor;
   private List<Candidates.Candidate> candidates = List.of();
 
-  /** Reads the payment that the parameter names, and the orders that could take it. */
+  /** Loads the payment and the orders to which it could be applied. */
   public void load() {
     payment = Optional.ofNullable(id).flatMap(payments::find).orElse(null);
     if (isUnapplied() && isReadable() && !isOfOtherApplication()) {
@@ -62,7 +62,7 @@ public class PaymentPage {
     }
   }
 
-  /** Null when there is none. */
+  /** Returns the payment, or null if it does not exist. */
   public PaymentView getFound() {
     return payment;
   }
@@ -75,23 +75,23 @@ public class PaymentPage {
         .orElse(null);
   }
 
-  /** Why it was not applied when it came. */
+  /** Returns the reason why the payment was not applied on arrival, or a dash. */
   public String getWhy() {
     return payment.reason() == null ? "–" : Timeline.why(payment.reason());
   }
 
-  /** How much of it was given back or is disputed; null for nothing. */
+  /** Returns the refunded or disputed part of the payment, or null if it is zero. */
   public String getMissing() {
     return missingMinor == 0 ? null : Amounts.written(missingMinor, payment.currency());
   }
 
-  /** Which operator has resolved it, how, when and why; a dash when none has. */
+  /** Describes who resolved the payment, how, when and why; a dash if nobody has. */
   public String getResolution() {
     PaymentView.Resolution resolution = payment.resolution();
     return resolution != null
         ? "%s by %s at %s. Reason: %s"
             .formatted(
-                RESOLVED.get(resolution.action().wireName()),
+                RESOLUTION_LABELS.get(resolution.action().wireName()),
                 resolution.by(),
                 Times.exactly(resolution.at()),
                 resolution.note())
@@ -106,12 +106,12 @@ public class PaymentPage {
     return isUnapplied() && Payment.OTHER_APPLICATION.equals(payment.reason());
   }
 
-  /** Whether it waits, and came under the reference of another payment. */
+  /** Whether the payment is unapplied and has the same provider reference as another payment. */
   public boolean isShare() {
     return isUnapplied() && payment.bookedRef() != null && payment.splitFrom() == null;
   }
 
-  /** Whether it can pay an order: reference, amount and currency are known. */
+  /** Whether reference, amount and currency are known, so that the payment can be applied. */
   public boolean isReadable() {
     return payment != null
         && payment.providerRef() != null
@@ -119,9 +119,7 @@ public class PaymentPage {
         && payment.currency() != null;
   }
 
-  /**
-   * Whether it names an order that there is and that cannot take it, as when that is paid twice.
-   */
+  /** Whether the payment's order exists but cannot accept it, such as an order already paid. */
   public boolean isOfAnotherOrder() {
     return isUnapplied()
         && isReadable()
@@ -137,19 +135,20 @@ public class PaymentPage {
   }
 
   /**
-   * Whether it has a button in this place. While a form is read, before the payment is, each has.
+   * Whether to render the button at this index. True until the payment is loaded, so that Faces
+   * decodes every button of a submitted form.
    */
-  public boolean hasCandidate(int place) {
-    return payment == null || place < candidates.size();
+  public boolean hasCandidate(int index) {
+    return payment == null || index < candidates.size();
   }
 
-  /** What the operator accepts by applying it to this order; empty for nothing. */
-  public String accepted(Candidates.Candidate to) {
-    if (to == null) {
+  /** Describes any discrepancy that the operator accepts by applying the payment to this order. */
+  public String accepted(Candidates.Candidate candidate) {
+    if (candidate == null) {
       return "";
     }
-    long difference = to.differenceMinor();
-    String amount = Amounts.written(Math.abs(difference), to.order().currency());
+    long difference = candidate.differenceMinor();
+    String amount = Amounts.written(Math.abs(difference), candidate.order().currency());
     return (difference == 0
             ? ""
             : "The order counts as paid with %s %s than is due. "
@@ -159,15 +158,12 @@ public class PaymentPage {
             : "%s of the payment was refunded or is disputed. ".formatted(getMissing()));
   }
 
-  /**
-   * To the order that the page has shown in this place, if there is no more to accept than it has
-   * named.
-   */
-  public String applyToCandidate(int place) {
+  /** Applies the payment to a suggested order, unless the page showed a different discrepancy. */
+  public String applyToCandidate(int index) {
     HttpServletRequest request = ConsolePage.request();
-    String order = Objects.toString(request.getParameter("candidate" + place), "");
-    String shown = Objects.toString(request.getParameter("accepted" + place), "");
-    String now =
+    String order = Objects.toString(request.getParameter("candidate" + index), "");
+    String shownDiscrepancy = Objects.toString(request.getParameter("accepted" + index), "");
+    String discrepancy =
         isUnapplied() && isReadable()
             ? search.of(payment, order).stream()
                 .filter(one -> one.order().id().equals(order))
@@ -175,14 +171,14 @@ public class PaymentPage {
                 .findFirst()
                 .orElse("")
             : "";
-    if (!now.isEmpty() && !now.equals(shown)) {
+    if (!discrepancy.isEmpty() && !discrepancy.equals(shownDiscrepancy)) {
       return stay(
           "The order or the payment has changed meanwhile. Look again. Nothing was changed.");
     }
-    return applyTo(order, !now.isEmpty());
+    return applyTo(order, !discrepancy.isEmpty());
   }
 
-  /** To the order whose id or number was typed in. */
+  /** Applies the payment to the order whose id or reference was entered. */
   public String apply() {
     return applyTo(orderId, acceptDifference);
   }
@@ -191,25 +187,25 @@ public class PaymentPage {
     if (order == null || !StoredText.FORM.matcher(order).matches()) {
       return stay("Enter the order that this payment should pay. Nothing was changed.");
     }
-    List<OrderList.Row> named = orderList.named(order, Candidates.MOST_NAMED);
-    if (!Candidates.isOfOneTenant(named)) {
+    List<OrderList.Row> matches = orderList.named(order, Candidates.MOST_NAMED);
+    if (!Candidates.isOfOneTenant(matches)) {
       return stay(
           "Orders of several tenants have this reference. Enter the order's id. Nothing was changed.");
     }
-    // of the orders with one number, only the newest can still wait
+    // Among orders with the same reference, only the newest can still be awaiting payment.
     return resolve(
         ResolutionAction.APPLY,
-        named.isEmpty() ? order : named.get(0).id(),
+        matches.isEmpty() ? order : matches.get(0).id(),
         isDifferenceAccepted,
         List.of());
   }
 
-  /** Notes that the money was sent back. */
+  /** Records that the payment was refunded outside Justonce. */
   public String refund() {
     return resolve(ResolutionAction.REFUND, null, false, List.of());
   }
 
-  /** Notes that no money has come with it. */
+  /** Records that no money arrived for this payment. */
   public String dismiss() {
     return resolve(ResolutionAction.DISMISS, null, false, List.of());
   }
@@ -219,25 +215,25 @@ public class PaymentPage {
       String toOrder,
       boolean isDifferenceAccepted,
       List<PaymentShare> shares) {
-    Optional<String> wrong = ConsolePage.wrongReason(reason, MAX_REASON);
-    if (wrong.isPresent()) {
-      return stay(wrong.get());
+    Optional<String> error = ConsolePage.wrongReason(reason, MAX_REASON);
+    if (error.isPresent()) {
+      return stay(error.get());
     }
     Decision decision = new Decision(ConsolePage.operator(), reason);
     try {
       return money
           .resolve(
               id, new ResolvePayment(action, toOrder, null, isDifferenceAccepted, shares, decision))
-          .map(result -> tell(result, toOrder), ApprovalPage::leadTo);
+          .map(result -> showResult(result, toOrder), ApprovalPage::leadTo);
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, Map.of());
       return null;
     }
   }
 
-  private String tell(ResolutionResult result, String toOrder) {
-    if (result instanceof ResolutionResult.Refused refused) {
-      return stay(ConsolePage.words(refused.refusal()));
+  private String showResult(ResolutionResult result, String toOrder) {
+    if (result instanceof ResolutionResult.Refused rejection) {
+      return stay(ConsolePage.words(rejection.refusal()));
     }
     if (!(result instanceof ResolutionResult.Resolved resolved)) {
       return stay(
@@ -257,9 +253,9 @@ public class PaymentPage {
         .orElse("");
   }
 
-  /** With what was typed in, and the payment as it is now. */
-  String stay(String refusal) {
-    ConsolePage.refusedHere(refusal);
+  /** Shows an error and reloads the payment, keeping the form's input. */
+  String stay(String message) {
+    ConsolePage.refusedHere(message);
     load();
     return null;
   }

@@ -12,7 +12,7 @@ import org.justonce.order.value.Decision;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.PaymentProviders;
 
-/** The form on the page of an unapplied payment that has its provider refund it. */
+/** The console form that asks the provider to refund an unapplied payment. */
 @Named("paymentRefund")
 @RequestScoped
 public class PaymentRefundForm {
@@ -30,7 +30,7 @@ public class PaymentRefundForm {
         && providers.find(payment.getFound().provider()).isPresent();
   }
 
-  /** Refunds it once, however often the form is sent. */
+  /** Requests the refund once, however often the form is submitted. */
   public String send() {
     if (!ConsolePage.isReason(payment.getReason(), MAX_REASON)) {
       return null;
@@ -39,14 +39,14 @@ public class PaymentRefundForm {
       return money
           .refundUnapplied(
               payment.getId(), new Decision(ConsolePage.operator(), payment.getReason()))
-          .map(this::tell, ApprovalPage::leadTo);
+          .map(this::showResult, ApprovalPage::leadTo);
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, Map.of());
       return null;
     }
   }
 
-  private String tell(RefundResult result) {
+  private String showResult(RefundResult result) {
     if (result instanceof RefundResult.Refused rejected) {
       ConsolePage.refusedHere(ConsolePage.words(rejected.refusal()));
       return null;

@@ -17,14 +17,14 @@ import org.justonce.inquiry.Span;
 import org.justonce.order.Payment;
 import org.justonce.security.CurrentCaller;
 
-/** The payments of all providers in the console. */
+/** The console's list of payments. */
 @Named("payments")
 @RequestScoped
 public class PaymentsPage extends ListPage<PaymentList.Row> {
 
   @Inject private PaymentList payments;
 
-  /** Whose payments can be listed apart. */
+  /** The filter for payments of other applications that share the provider account. */
   public enum Owner {
     OTHER_APPLICATION
   }
@@ -36,16 +36,21 @@ public class PaymentsPage extends ListPage<PaymentList.Row> {
     String providerRef = Asked.text("providerRef");
     String order = Asked.text("order");
     BigDecimal amount = Asked.amount("amount");
-    boolean isOfOthers = Asked.name("owner", Owner.class) != null;
-    boolean areFew =
-        providerRef != null || order != null || (status == Payment.Status.UNAPPLIED && !isOfOthers);
-    boolean isSettledOfTenant =
+    boolean isOtherApplication = Asked.name("owner", Owner.class) != null;
+    boolean isSelectiveFilter =
+        providerRef != null
+            || order != null
+            || (status == Payment.Status.UNAPPLIED && !isOtherApplication);
+    boolean listsResolvedOfOneTenant =
         !CurrentCaller.scope().isAll()
             && (status == Payment.Status.REFUNDED || status == Payment.Status.DISMISSED);
-    boolean hasIndex = provider == null && amount == null && !isOfOthers && Asked.sort().isByTime();
-    Span span = Asked.span("received", !areFew && (!hasIndex || isSettledOfTenant));
+    boolean hasIndex =
+        provider == null && amount == null && !isOtherApplication && Asked.sort().isByTime();
+    Span span =
+        Asked.span("received", !isSelectiveFilter && (!hasIndex || listsResolvedOfOneTenant));
     return payments.page(
-        new PaymentList.Filter(status, provider, providerRef, order, amount, span, isOfOthers),
+        new PaymentList.Filter(
+            status, provider, providerRef, order, amount, span, isOtherApplication),
         Asked.page(after, limit));
   }
 

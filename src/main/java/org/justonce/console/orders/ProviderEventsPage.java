@@ -14,12 +14,12 @@ import org.justonce.console.page.ListedPage;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEvents;
 
-/** What payment providers have sent and nobody has understood, in the console: list and read. */
+/** The console's list and detail pages of provider webhooks that were ignored or rejected. */
 @Named("providerEvents")
 @RequestScoped
 public class ProviderEventsPage {
 
-  /** What an operator does about an event, by the reason for which it is listed. */
+  /** The advice for operators, by the reason why an event is listed. */
   static final Map<String, String> ADVICE =
       Map.of(
           "unknown-type",
@@ -53,7 +53,6 @@ public class ProviderEventsPage {
   private ListedPage<ProviderEvent> found = ListedPage.empty();
   private Optional<ProviderEvent> event = Optional.empty();
 
-  /** Reads the page that the parameters name. */
   public void load() {
     found =
         ListedPage.read(
@@ -66,7 +65,7 @@ public class ProviderEventsPage {
             last -> last.cursor().encode());
   }
 
-  /** Reads the event that the parameter names. */
+  /** Loads the event for the detail page. */
   public void loadOne() {
     event = Optional.ofNullable(id).flatMap(events::find);
   }
@@ -80,17 +79,16 @@ public class ProviderEventsPage {
     return found.next();
   }
 
-  /** Null when there is none. */
+  /** Returns the event of the detail page, or null if it does not exist. */
   public ProviderEvent getEvent() {
     return event.orElse(null);
   }
 
-  /** The order that its body names; null for none. */
+  /** Returns the order id in the event's body, or null. */
   public String getOrderId() {
     return NamedOrder.in(getEvent().body()).orElse(null);
   }
 
-  /** A sentence that says what to do about an event. */
   public String advice(ProviderEvent of) {
     return ADVICE.get(of.reason());
   }

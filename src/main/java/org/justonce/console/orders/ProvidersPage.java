@@ -21,13 +21,13 @@ import org.justonce.provider.reconcile.WorkItems;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
-/** The payment providers in the console: how webhooks and reconciliation stand. */
+/** The console's list and detail pages of providers, with their webhook and polling status. */
 @Named("providers")
 @RequestScoped
 public class ProvidersPage {
 
-  private static final int MOST_MISSED = 20;
-  private static final int MOST_STUCK = 50;
+  private static final int MAX_MISSED = 20;
+  private static final int MAX_STUCK = 50;
 
   @Inject private AuditTrail audit;
   @Inject private PaymentProviders providers;
@@ -41,12 +41,12 @@ public class ProvidersPage {
   /** A configured provider. */
   public record Row(PaymentProvider provider, ProviderAccount account, WorkItems.Backlog work) {
 
-    /** Since when the oldest item waits for a thread; null for none. */
+    /** Returns when the oldest waiting work item became due, or null if none is waiting. */
     public Instant waitingSince() {
       return work.due() == 0 ? null : StoredInstant.now().minus(work.oldestWait());
     }
 
-    /** As a state. */
+    /** Returns the status code to display for the account's mode, live or test. */
     public String mode() {
       return provider
           .mode()
@@ -54,7 +54,7 @@ public class ProvidersPage {
           .orElse("NOT_KNOWN");
     }
 
-    /** Of reconciliation, as a state. */
+    /** Returns the status code to display for the polling of this provider. */
     public String state() {
       if (!provider.canBeAsked()) {
         return "WEBHOOKS_ONLY";
@@ -76,7 +76,7 @@ public class ProvidersPage {
     return items;
   }
 
-  /** The one that the address names; null for none. */
+  /** Returns the provider in the {@code id} parameter, or null. */
   public Row getOne() {
     String name = ConsolePage.request().getParameter("id");
     return getItems().stream()
@@ -85,20 +85,20 @@ public class ProvidersPage {
         .orElse(null);
   }
 
-  /** The newest of its events that only polling has found. */
+  /** Returns the newest events that polling found because their webhook never arrived. */
   public List<ProviderEvent> getMissed() {
     return getOne() == null
         ? List.of()
         : events.list(
-            getOne().provider().name(), ProviderEvents.Reason.WEBHOOK_MISSED, null, MOST_MISSED);
+            getOne().provider().name(), ProviderEvents.Reason.WEBHOOK_MISSED, null, MAX_MISSED);
   }
 
-  /** The items that have failed longest. */
+  /** Returns the provider's work items that have been failing the longest. */
   public List<WorkItem> getStuck() {
-    return getOne() == null ? List.of() : work.stuck(getOne().provider().name(), MOST_STUCK);
+    return getOne() == null ? List.of() : work.stuck(getOne().provider().name(), MAX_STUCK);
   }
 
-  /** The order that an event names; null for none. */
+  /** Returns the order id in the event's body, or null. */
   public String orderOf(ProviderEvent event) {
     return NamedOrder.in(event.body()).orElse(null);
   }

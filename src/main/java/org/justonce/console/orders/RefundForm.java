@@ -23,13 +23,13 @@ import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
 
-/** The refunds on the page of an order, and the form that asks for one more. */
+/** The section of the order page that lists refunds and requests a new one. */
 @Named("refundForm")
 @RequestScoped
 public class RefundForm {
 
-  /** In front of a sku, in the name of the field with the pieces that came back. */
-  private static final String RETURNED = "returned:";
+  /** The field with a product's returned quantity is named by this prefix and the SKU. */
+  private static final String RETURNED_PREFIX = "returned:";
 
   @Inject private DualControl money;
   @Inject private RefundService refunds;
@@ -38,41 +38,41 @@ public class RefundForm {
   @Inject private OrderSummary summary;
   @Inject private Address address;
 
-  private List<RefundView> requested;
+  private List<RefundView> requestedRefunds;
   private String amount;
   private String reason;
 
-  /** Tells one form from another, so that each asks for one refund, however often it is sent. */
+  /** Identifies the rendered form, so that repeated submissions request only one refund. */
   private String reference = "console-" + UUID.randomUUID();
 
-  /** Those of the order that were requested here, the first ones first. */
+  /** Returns the order's refunds that were requested through Justonce, oldest first. */
   public List<RefundView> getItems() {
-    if (requested == null && order.isPaid()) {
-      requested =
+    if (requestedRefunds == null && order.isPaid()) {
+      requestedRefunds =
           refunds.ofOrder(TenantScope.ALL, order.getId()).orElse(List.of()).stream()
               .map(Refund::view)
               .toList();
     }
-    return requested == null ? List.of() : requested;
+    return requestedRefunds == null ? List.of() : requestedRefunds;
   }
 
-  /** What can still be refunded, in minor units; null before the order is read. */
+  /** Returns the refundable amount in minor units, or null until the order is loaded. */
   public Long getLeftMinor() {
     return order.preview().map(DualControl.Preview::mostMinor).orElse(null);
   }
 
-  /** As {@link #getLeftMinor}, as it would be typed. */
+  /** Returns the refundable amount, formatted for an input field. */
   public String getLeft() {
     return Amounts.writtenNumber(getLeftMinor(), order.currencyOfOrder());
   }
 
-  /** Asks for the refund that was typed in. */
+  /** Requests the refund entered in the form. */
   public String ask(String orderId) {
     if (order.getOrder() == null) {
       ConsolePage.refusedHere("This order does not exist. Nothing was changed.");
       return null;
     }
-    List<String> returned = returnedSkus();
+    List<String> returnLines = returnedSkus();
     try {
       AskRefund command =
           new FormMembers()
@@ -80,7 +80,7 @@ public class RefundForm {
               .with("reason", reason)
               .with("paymentId", getPayment())
               .with("reference", reference)
-              .withObjects("returnLines", returned.stream().map(this::returnLine).toList())
+              .withObjects("returnLines", returnLines.stream().map(this::returnLine).toList())
               .read(AskRefund::read);
       if (command.reason() == null) {
         ConsolePage.refusedHere("Give a reason. Nothing was changed.");
@@ -91,8 +91,8 @@ public class RefundForm {
         return ApprovalPage.leadTo(guarded.waiting().get());
       }
       RefundResult result = guarded.result().orElseThrow();
-      if (result instanceof RefundResult.Refused refused) {
-        ConsolePage.refusedHere(ConsolePage.words(refused.refusal()));
+      if (result instanceof RefundResult.Refused rejection) {
+        ConsolePage.refusedHere(ConsolePage.words(rejection.refusal()));
         return null;
       }
       ConsolePage.done(
@@ -104,39 +104,39 @@ public class RefundForm {
               : "This refund was already requested. Nothing was changed.");
       return "/admin/order.xhtml?faces-redirect=true&id=" + orderId;
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, labels(returned));
+      ConsolePage.refusedHere(e, labels(returnLines));
       return null;
     }
   }
 
-  /** Of the fields, by the names of the members. */
-  private static Map<String, String> labels(List<String> returned) {
+  /** Maps the command's field names to the form's labels, for error messages. */
+  private static Map<String, String> labels(List<String> returnLines) {
     Map<String, String> labels = new HashMap<>();
     labels.put("amountMinor", "Amount");
     labels.put("returnLines", "Returned units");
-    for (int i = 0; i < returned.size(); i++) {
-      String label = "Returned units of " + returned.get(i);
+    for (int i = 0; i < returnLines.size(); i++) {
+      String label = "Returned units of " + returnLines.get(i);
       labels.put("returnLines[" + i + "].sku", label);
       labels.put("returnLines[" + i + "].quantity", label);
     }
     return labels;
   }
 
-  /** The id of the payment that was chosen; null for any. */
+  /** Returns the id of the payment selected for the refund, or null for any payment. */
   public String getPayment() {
     return Asked.text("ofPayment");
   }
 
-  /** What was typed in as the pieces of a sku that came back; null before. */
+  /** Returns the quantity entered as returned for a SKU, or null before the form is submitted. */
   public String returnedOf(String sku) {
-    return ConsolePage.request().getParameter(RETURNED + sku);
+    return ConsolePage.request().getParameter(RETURNED_PREFIX + sku);
   }
 
   /** Returns the SKUs for which a returned quantity was entered. */
   private List<String> returnedSkus() {
     return ConsolePage.request().getParameterMap().keySet().stream()
-        .filter(name -> name.startsWith(RETURNED))
-        .map(name -> name.substring(RETURNED.length()))
+        .filter(name -> name.startsWith(RETURNED_PREFIX))
+        .map(name -> name.substring(RETURNED_PREFIX.length()))
         .filter(sku -> !returnedOf(sku).strip().matches("0?"))
         .toList();
   }
@@ -145,7 +145,7 @@ public class RefundForm {
     return new FormMembers().with("sku", sku).withNumber("quantity", returnedOf(sku).strip());
   }
 
-  /** What was typed in, else all that is left. */
+  /** Returns the submitted amount or, by default, the full refundable amount. */
   public String getAmount() {
     return address.isSent("refund") || order.getOrder() == null ? amount : getLeft();
   }
@@ -180,7 +180,7 @@ public class RefundForm {
             .sum();
   }
 
-  /** The lines of products of which units can still be returned. */
+  /** Returns the product lines that still have units to return. */
   public List<OrderSummary.Item> getReturnable() {
     return summary.getItems().stream()
         .filter(item -> item.sku() != null && unitsLeft(item) > 0)

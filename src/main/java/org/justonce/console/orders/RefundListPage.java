@@ -15,7 +15,7 @@ import org.justonce.order.RefundService;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
 
-/** The refunds of all orders in the console: the pending ones oldest first, else newest first. */
+/** The console's list of refunds: oldest first for pending refunds, otherwise newest first. */
 @Named("refundList")
 @RequestScoped
 public class RefundListPage extends ListPage<RefundView> {

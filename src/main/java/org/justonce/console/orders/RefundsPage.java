@@ -15,7 +15,7 @@ import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
-/** One refund in the console: read it, and end it if its provider does not. */
+/** The console page of a refund, on which an operator can mark it as succeeded or failed. */
 @Named("refunds")
 @RequestScoped
 public class RefundsPage {
@@ -32,22 +32,21 @@ public class RefundsPage {
 
   private Optional<Refund> refund = Optional.empty();
 
-  /** Reads the refund that the parameter names. */
   public void loadOne() {
     refund = Optional.ofNullable(id).flatMap(refunds::find);
   }
 
-  /** Null when there is none. */
+  /** Returns the refund, or null if it does not exist. */
   public RefundView getRefund() {
     return refund.map(Refund::view).orElse(null);
   }
 
-  /** Whether an operator can say how it ended: the provider is not being asked. */
+  /** Whether an operator may record the result: the refund is pending, with no attempt due. */
   public boolean isOpen() {
     return refund.filter(one -> one.isPending() && !one.isToBeTried()).isPresent();
   }
 
-  /** What happens next, in a sentence. */
+  /** Returns a sentence that describes the refund's progress. */
   public String next(RefundView of) {
     if (of.needsOperator()) {
       return "Needs manual action: the provider is not connected, or has not confirmed the refund.";
@@ -74,31 +73,31 @@ public class RefundsPage {
     return decide(false);
   }
 
-  private String decide(boolean isMade) {
-    Optional<String> wrong = ConsolePage.wrongReason(reason, MAX_REASON);
-    if (wrong.isPresent()) {
-      return stay(wrong.get());
+  private String decide(boolean succeeded) {
+    Optional<String> error = ConsolePage.wrongReason(reason, MAX_REASON);
+    if (error.isPresent()) {
+      return showError(error.get());
     }
     String reference = refundRef == null || refundRef.isBlank() ? null : refundRef.strip();
     if (reference != null
         && (reference.length() > MAX_REFERENCE || !StoredText.FORM.matcher(reference).matches())) {
-      return stay("The provider's refund id is not valid. Nothing was changed.");
+      return showError("The provider's refund id is not valid. Nothing was changed.");
     }
     try {
       return money
-          .endRefund(id, isMade, reference, new Decision(ConsolePage.operator(), reason))
-          .map(this::tell, ApprovalPage::leadTo);
+          .endRefund(id, succeeded, reference, new Decision(ConsolePage.operator(), reason))
+          .map(this::showResult, ApprovalPage::leadTo);
     } catch (ProblemException e) {
-      return stay(
+      return showError(
           e.problem().type().retryable()
               ? "The provider did not report the status of the refund. Try again later. Nothing was changed."
               : e.problem().detail());
     }
   }
 
-  private String tell(RefundResult result) {
-    if (result instanceof RefundResult.Refused refused) {
-      return stay(ConsolePage.words(refused.refusal()));
+  private String showResult(RefundResult result) {
+    if (result instanceof RefundResult.Refused rejection) {
+      return showError(ConsolePage.words(rejection.refusal()));
     }
     ConsolePage.done(
         result instanceof RefundResult.Asked
@@ -107,8 +106,8 @@ public class RefundsPage {
     return "/admin/refund.xhtml?faces-redirect=true&id=" + id;
   }
 
-  private String stay(String refusal) {
-    ConsolePage.refusedHere(refusal);
+  private String showError(String message) {
+    ConsolePage.refusedHere(message);
     loadOne();
     return null;
   }

@@ -19,7 +19,7 @@ import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredText;
 
-/** The form on the page of an unapplied payment that divides it among orders. */
+/** The console form that splits an unapplied payment among several orders. */
 @Named("split")
 @RequestScoped
 public class SplitForm {
@@ -35,17 +35,17 @@ public class SplitForm {
     return payment.getFound() == null ? List.of() : payments.sharesOf(payment.getId());
   }
 
-  /** The numbers of its rows. */
+  /** Returns the numbers of the form's input rows. */
   public List<Integer> getRows() {
     return IntStream.rangeClosed(1, ROWS).boxed().toList();
   }
 
-  /** What was typed into a field of a row; empty for nothing. */
+  /** Returns the submitted value of a field in a row, or an empty string. */
   public String typed(String field, int row) {
     return Objects.toString(ConsolePage.request().getParameter(field + row), "").strip();
   }
 
-  /** Splits it into the rows that are filled in. */
+  /** Splits the payment into one share for each row that is filled in. */
   public String send() {
     if (!payment.isReadable()) {
       return payment.stay("This payment's data cannot be read. Nothing was changed.");
@@ -58,27 +58,27 @@ public class SplitForm {
       if (order.isEmpty() && amount.isEmpty()) {
         continue;
       }
-      List<OrderList.Row> named =
+      List<OrderList.Row> matches =
           StoredText.FORM.matcher(order).matches()
               ? orders.named(order, Candidates.MOST_NAMED)
               : List.of();
       Optional<BigInteger> minor =
           Amounts.minor(amount, currency)
               .filter(number -> number.signum() > 0 && number.bitLength() < Long.SIZE);
-      String fault =
-          named.isEmpty()
+      String error =
+          matches.isEmpty()
               ? "No order has this reference or id."
-              : !Candidates.isOfOneTenant(named)
+              : !Candidates.isOfOneTenant(matches)
                   ? "Orders of several tenants have this reference. Enter the order's id."
-                  : shares.containsKey(named.get(0).id())
+                  : shares.containsKey(matches.get(0).id())
                       ? "This order already has a share."
                       : minor.isEmpty()
                           ? "Enter an amount such as " + new Amounts().example(currency) + "."
                           : null;
-      if (fault != null) {
-        return payment.stay("Order %d: %s Nothing was changed.".formatted(row, fault));
+      if (error != null) {
+        return payment.stay("Order %d: %s Nothing was changed.".formatted(row, error));
       }
-      String id = named.get(0).id();
+      String id = matches.get(0).id();
       shares.put(
           id,
           new PaymentShare(

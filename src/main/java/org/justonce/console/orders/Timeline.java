@@ -16,10 +16,10 @@ import org.justonce.order.AttemptOutcome;
 import org.justonce.order.HistoryView;
 import org.justonce.order.value.Door;
 
-/** Gives each entry of an order's history a short title, and its details. */
+/** Formats the entries of an order's history for the console. */
 public final class Timeline {
 
-  /** By the type of the entry; {@code %s} stands for its amount. */
+  /** The title for each type of entry; {@code %s} stands for the amount. */
   private static final Map<String, String> TITLES =
       Map.ofEntries(
           Map.entry("placed", "Order placed"),
@@ -47,8 +47,8 @@ public final class Timeline {
           Map.entry("payment-refused", "Payment request rejected by the provider"),
           Map.entry("payment-attempt-ended", "Payment attempt closed"));
 
-  /** How the layers recognize a duplicate. */
-  private static final Map<AttemptOutcome, String> REPEATS =
+  /** How each deduplication layer recognizes a duplicate. */
+  private static final Map<AttemptOutcome, String> DUPLICATE_REASONS =
       Map.of(
           AttemptOutcome.REPLAYED, "same idempotency key",
           AttemptOutcome.DUPLICATE_DELIVERY, "same message id",
@@ -65,24 +65,24 @@ public final class Timeline {
    */
   public record Entry(Instant at, String title, String details, String layer, String note) {}
 
-  /** Of an entry as the API shows it. One of a type that is not known is called by that. */
+  /** Formats a history entry. An entry of an unknown type gets the type as its title. */
   static Entry entry(HistoryView view) {
     String type = view.type();
     String amount =
         view.amountMinor() != null ? Amounts.written(view.amountMinor(), view.currency()) : null;
     AttemptOutcome outcome = view.outcome();
-    String repeat = outcome == null ? null : REPEATS.get(outcome);
-    Door door = view.door();
+    String duplicateReason = outcome == null ? null : DUPLICATE_REASONS.get(outcome);
+    Door channel = view.door();
     String details =
         Stream.of(
-                view.reason() != null ? why(view.reason()) : repeat,
-                repeat == null ? null : amount,
-                door == null || door == Door.OPERATOR
+                view.reason() != null ? why(view.reason()) : duplicateReason,
+                duplicateReason == null ? null : amount,
+                channel == null || channel == Door.OPERATOR
                     ? null
                     : "via "
-                        + (door == Door.API
-                            ? door
-                            : new Labels().of(door).toLowerCase(Locale.ROOT)),
+                        + (channel == Door.API
+                            ? channel
+                            : new Labels().of(channel).toLowerCase(Locale.ROOT)),
                 view.provider(),
                 view.providerRef(),
                 view.actor() != null ? "by " + view.actor() : null)
@@ -94,16 +94,16 @@ public final class Timeline {
             ? TITLES
                 .getOrDefault(type, new Labels().of(type).replace("%", "%%"))
                 .formatted(Objects.toString(amount, "–"))
-            : ofPayment(type, outcome, amount == null ? "" : " of " + amount),
+            : paymentTitle(type, outcome, amount == null ? "" : " of " + amount),
         details,
-        repeat == null ? null : view.stoppedBy(),
+        duplicateReason == null ? null : view.stoppedBy(),
         view.note());
   }
 
   /**
-   * The first entries, each followed by the requests that were decided before the next.
+   * Merges a page of entries with the approval decisions of the same period, in time order.
    *
-   * @param entries one more than the limit, unless it is the last page
+   * @param entries one more than the limit, except on the last page
    */
   static List<Entry> page(List<Entry> entries, int limit, List<Approval> approvals) {
     List<Entry> page = new ArrayList<>();
@@ -112,16 +112,18 @@ public final class Timeline {
       Instant until = i + 1 < entries.size() ? entries.get(i + 1).at() : Instant.MAX;
       page.add(entries.get(i));
       approvals.stream()
-          .filter(one -> one.decidedAt() != null)
-          .filter(one -> !one.decidedAt().isBefore(from) && one.decidedAt().isBefore(until))
+          .filter(approval -> approval.decidedAt() != null)
+          .filter(
+              approval ->
+                  !approval.decidedAt().isBefore(from) && approval.decidedAt().isBefore(until))
           .sorted(Comparator.comparing(Approval::decidedAt))
-          .forEach(one -> page.add(entry(one)));
+          .forEach(approval -> page.add(entry(approval)));
     }
     return page;
   }
 
   private static Entry entry(Approval approval) {
-    String decided =
+    String decision =
         switch (approval.status()) {
           case APPROVED -> "approved";
           case FAILED -> "approved too late";
@@ -129,7 +131,7 @@ public final class Timeline {
         };
     return new Entry(
         approval.decidedAt(),
-        "Request " + decided,
+        "Request " + decision,
         "%s · %s · requested by %s · decided by %s"
             .formatted(
                 new Labels().of(approval.request().kind()),
@@ -140,7 +142,7 @@ public final class Timeline {
         new Amounts().formatted(approval.note()));
   }
 
-  private static String ofPayment(String type, AttemptOutcome outcome, String ofAmount) {
+  private static String paymentTitle(String type, AttemptOutcome outcome, String ofAmount) {
     String payment = (type.equals("part-paid") ? "Partial payment" : "Payment") + ofAmount;
     return switch (outcome) {
       case APPLIED -> payment + (type.equals("payment-resolution") ? " applied" : " received");
@@ -152,7 +154,7 @@ public final class Timeline {
     };
   }
 
-  /** Why a payment was not applied, as a part of a sentence; any other reason as its words. */
+  /** Turns a reason code, such as that of an unapplied payment, into part of a sentence. */
   static String why(String reason) {
     return switch (reason) {
       case "order-not-found" -> "it names an unknown order";

@@ -13,24 +13,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The address of a page of the console, relative to the others. The bean is that of the page that
- * is shown, from which its links to itself are made.
- */
+/** Builds relative URLs of console pages, including variations of the current page's URL. */
 @Named("address")
 @RequestScoped
 public class Address {
 
   @Inject private PageTrail trail;
 
-  /** Of the page with one parameter; pages are named without their extension. */
+  /** Returns the URL of a page with one parameter. The page name has no extension. */
   public String to(String page, String name, Object value) {
     return of(page, name, value);
   }
 
-  /** Of a list with a parameter, narrowed to a tenant. */
-  public String withTenant(String list, String tenant) {
-    return list + "&" + pair("tenant", tenant);
+  /** Adds a tenant filter to a URL that already has a query string. */
+  public String withTenant(String url, String tenant) {
+    return url + "&" + pair("tenant", tenant);
   }
 
   public static String of(String page, String name, Object value) {
@@ -41,36 +38,37 @@ public class Address {
     return name + "=" + URLEncoder.encode(String.valueOf(value), StandardCharsets.UTF_8);
   }
 
-  /** Its name, without parameters. */
+  /** Returns the file name of the current page, such as {@code orders.xhtml}. */
   public String getPage() {
     String view = FacesContext.getCurrentInstance().getViewRoot().getViewId();
     return view.substring(view.lastIndexOf('/') + 1);
   }
 
-  /** With its parameters. */
+  /** Returns the current URL with its parameters. */
   public String getSelf() {
-    return join(without(Set.of()));
+    return join(parametersExcept(Set.of()));
   }
 
-  /** Whether it has parameters that narrow a list. */
+  /** Whether the current URL has filter parameters. */
   public boolean isFiltered() {
-    return without(Set.of("after", "sort", "id", "queue")).findAny().isPresent();
+    return parametersExcept(Set.of("after", "sort", "id", "queue")).findAny().isPresent();
   }
 
-  /** Of another page of its list; of the first for null or an empty text. */
+  /** Returns the URL of the list page after a cursor; a null or empty cursor gives page one. */
   public String behind(String cursor) {
     return join(
         Stream.concat(
-            without(Set.of("after")), Stream.of(pair("after", Objects.toString(cursor, "")))));
+            parametersExcept(Set.of("after")),
+            Stream.of(pair("after", Objects.toString(cursor, "")))));
   }
 
-  /** Of the page of its list that follows this one, from which {@link #getPrevious} leads back. */
+  /** Returns the URL of the next list page, and remembers the way back for {@link #getPrevious}. */
   public String next(String cursor) {
     trail.add(current(), behind(cursor));
     return behind(cursor);
   }
 
-  /** Of the page before this one in its list; null if that is not known. */
+  /** Returns the URL of the previous list page, or null if it is unknown. */
   public String getPrevious() {
     return trail.before(current());
   }
@@ -79,47 +77,49 @@ public class Address {
     return behind(ConsolePage.request().getParameter("after"));
   }
 
-  /** Of all that its filter finds, as a file: {@code csv} or {@code xlsx}. */
+  /** Returns the URL that exports the whole filtered list as {@code csv} or {@code xlsx}. */
   public String asFile(String format) {
     return join(
         Stream.concat(
-            without(Set.of("after", "sort", "format")), Stream.of(pair("format", format))));
+            parametersExcept(Set.of("after", "sort", "format")),
+            Stream.of(pair("format", format))));
   }
 
-  /** With other days. */
+  /** Returns the current URL with a different date range. */
   public String days(LocalDate from, LocalDate to) {
-    return join(Stream.concat(withoutTime(), Stream.of(pair("from", from), pair("to", to))));
+    return join(
+        Stream.concat(parametersExceptTime(), Stream.of(pair("from", from), pair("to", to))));
   }
 
-  /** With the last 24 hours in place of days. */
+  /** Returns the current URL with the last 24 hours as its time range. */
   public String getLastHours() {
-    return join(Stream.concat(withoutTime(), Stream.of(pair("hours", 24))));
+    return join(Stream.concat(parametersExceptTime(), Stream.of(pair("hours", 24))));
   }
 
-  /** Whether the form with this id is what was sent; Faces says so by one of two parameters. */
+  /** Whether this form was submitted. The marker parameter depends on the Faces implementation. */
   public boolean isSent(String form) {
     HttpServletRequest request = ConsolePage.request();
     return ConsolePage.isPostback()
         && (request.getParameter(form + "_SUBMIT") != null || request.getParameter(form) != null);
   }
 
-  /** Whether the line of a list with this name was ticked when its form was sent. */
+  /** Whether the list row with this name was selected in the submitted form. */
   public boolean isChosen(String name) {
     return ConsolePage.chosen().contains(name);
   }
 
-  private static Stream<String> withoutTime() {
-    return without(Set.of("after", "from", "to", "hours"));
+  private static Stream<String> parametersExceptTime() {
+    return parametersExcept(Set.of("after", "from", "to", "hours"));
   }
 
-  /** As they were sent, but those that are empty. */
-  private static Stream<String> without(Set<String> names) {
+  /** Returns the current query's {@code name=value} pairs, except empty and excluded ones. */
+  private static Stream<String> parametersExcept(Set<String> excludedNames) {
     return Stream.of(Objects.toString(ConsolePage.request().getQueryString(), "").split("&", -1))
         .filter(
             pair ->
                 pair.contains("=")
                     && pair.indexOf('=') < pair.length() - 1
-                    && !names.contains(pair.substring(0, pair.indexOf('='))));
+                    && !excludedNames.contains(pair.substring(0, pair.indexOf('='))));
   }
 
   private String join(Stream<String> pairs) {

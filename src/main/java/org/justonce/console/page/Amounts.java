@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
 import org.justonce.order.value.Stake;
 
 /**
- * Amounts of money as operators read and type them: with the decimals of their currency, where the
- * API has minor units. A point and a comma both stand before the decimals, and nothing is typed
- * between thousands.
+ * Converts between minor units and the decimal amounts that operators read and type. Input may use
+ * a point or a comma as the decimal separator, and has no thousands separator.
  */
 @Named("amounts")
 @ApplicationScoped
@@ -22,16 +21,16 @@ public class Amounts {
 
   private static final String NONE = "–";
 
-  private static final Pattern TYPED = Pattern.compile("([0-9]{1,18})(?:[.,]([0-9]+))?");
+  private static final Pattern INPUT_FORMAT = Pattern.compile("([0-9]{1,18})(?:[.,]([0-9]+))?");
 
   private static final Pattern IN_MINOR_UNITS = Pattern.compile("\\b([0-9]+) ([A-Z]{3})\\b");
 
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
 
-  private static final int USUAL_DIGITS = 2;
+  private static final int DEFAULT_DIGITS = 2;
 
   /**
-   * For example {@code €50.69} or {@code CHF 1,290.00}; a dash for none.
+   * Formats an amount, for example as {@code €50.69} or {@code CHF 1,290.00}; null gives a dash.
    *
    * @param minor an integer of any type, in minor units
    */
@@ -47,17 +46,18 @@ public class Amounts {
     if (currency.equals(Stake.UNKNOWN)) {
       return "Unknown amount";
     }
-    String sign = known(currency).map(one -> one.getSymbol(Locale.ENGLISH)).orElse(currency);
+    String symbol =
+        findCurrency(currency).map(one -> one.getSymbol(Locale.ENGLISH)).orElse(currency);
     return String.format(
         Locale.ENGLISH,
         "%s%s%s%,." + amount.scale() + "f",
         amount.signum() < 0 ? "-" : "",
-        sign,
-        Character.isLetter(sign.charAt(sign.length() - 1)) ? " " : "",
+        symbol,
+        Character.isLetter(symbol.charAt(symbol.length() - 1)) ? " " : "",
         amount.abs());
   }
 
-  /** With the decimals of its currency; null for none. */
+  /** Converts minor units to a decimal amount. Returns null if either argument is null. */
   public static BigDecimal decimal(Object minor, String currency) {
     return minor == null || currency == null
         ? null
@@ -70,13 +70,13 @@ public class Amounts {
   }
 
   /**
-   * What somebody has typed, in minor units; empty when it is no such amount.
+   * Parses an operator's input into minor units. Returns empty if the input is invalid.
    *
-   * @param currency if there is none of this code, an amount may have as many decimals as any has
+   * @param currency an unknown currency code allows three decimals
    */
-  public static Optional<BigInteger> minor(String typed, String currency) {
-    int digits = known(currency).map(Amounts::digits).orElse(3);
-    Matcher amount = TYPED.matcher(typed.strip());
+  public static Optional<BigInteger> minor(String input, String currency) {
+    int digits = findCurrency(currency).map(Amounts::digits).orElse(3);
+    Matcher amount = INPUT_FORMAT.matcher(input.strip());
     if (!amount.matches() || (amount.group(2) != null && amount.group(2).length() > digits)) {
       return Optional.empty();
     }
@@ -85,22 +85,22 @@ public class Amounts {
         new BigInteger(amount.group(1) + decimals + "0".repeat(digits - decimals.length())));
   }
 
-  /** How an amount in this currency can be typed. */
+  /** Returns an example of valid input for the currency. */
   public String example(String currency) {
     return exampleOf(currency);
   }
 
   private static String exampleOf(String currency) {
-    int digits = known(currency).map(Amounts::digits).orElse(USUAL_DIGITS);
+    int digits = findCurrency(currency).map(Amounts::digits).orElse(DEFAULT_DIGITS);
     return digits == 0 ? "1290" : "12.9" + "0".repeat(digits - 1);
   }
 
-  /** What is wrong with an amount that is none. */
+  /** Returns the error message for an invalid amount. */
   static String rule(String currency) {
     return "must be an amount such as " + exampleOf(currency);
   }
 
-  /** Formats the amounts in minor units that a sentence of the API has; null stays null. */
+  /** Formats the minor-unit amounts within an API message. A null message gives null. */
   public String formatted(String sentence) {
     if (sentence == null || !sentence.contains("in minor units")) {
       return sentence;
@@ -110,14 +110,14 @@ public class Amounts {
         .replaceAll(
             amount ->
                 Matcher.quoteReplacement(
-                    known(amount.group(2)).isPresent()
+                    findCurrency(amount.group(2)).isPresent()
                         ? written(amount.group(1), amount.group(2))
                         : amount.group()));
   }
 
-  /** Replaces the numbers of a sentence, which are all amounts in minor units of the currency. */
+  /** Formats every integer in a message as an amount in minor units of the currency. */
   static String inWords(String detail, String currency) {
-    return known(currency)
+    return findCurrency(currency)
         .map(
             one ->
                 INTEGER
@@ -130,14 +130,14 @@ public class Amounts {
   }
 
   private static int digits(String currency) {
-    return known(currency).map(Amounts::digits).orElse(0);
+    return findCurrency(currency).map(Amounts::digits).orElse(0);
   }
 
   private static int digits(Currency currency) {
     return Math.max(0, currency.getDefaultFractionDigits());
   }
 
-  private static Optional<Currency> known(String code) {
+  private static Optional<Currency> findCurrency(String code) {
     try {
       return Optional.ofNullable(code)
           .map(one -> Currency.getInstance(one.strip().toUpperCase(Locale.ROOT)));

@@ -24,14 +24,14 @@ import org.justonce.security.CurrentCaller;
 import org.justonce.spreadsheet.TableFormat;
 
 /**
- * What the address of a list asks for. Blanks around a value are ignored, and an empty one is null.
- * What is not understood is a {@link ProblemException}, 400 {@code invalid-parameter}.
+ * Reads the URL parameters of the current console page. Values are trimmed, and an empty value is
+ * null. An invalid value throws a {@link ProblemException}, 400 {@code invalid-parameter}.
  */
 public final class Asked {
 
   private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,18}([.,][0-9]{1,4})?");
 
-  private static final int USUAL_DAYS = 31;
+  private static final int DEFAULT_DAYS = 31;
   private static final String ANY = "ANY";
 
   private Asked() {}
@@ -40,25 +40,26 @@ public final class Asked {
     return QueryParameter.text(name, ConsolePage.request().getParameter(name));
   }
 
-  public static <E extends Enum<E>> E name(String name, Class<E> names) {
-    return QueryParameter.name(name, text(name), names);
+  public static <E extends Enum<E>> E name(String name, Class<E> type) {
+    return QueryParameter.name(name, text(name), type);
   }
 
-  /** The parameter {@code status} of a list that shows one status unless asked; null for any. */
-  public static <E extends Enum<E>> E status(E usual) {
+  /** Returns the {@code status} parameter, the default if it is absent, or null for "ANY". */
+  public static <E extends Enum<E>> E status(E defaultStatus) {
     return ANY.equals(text("status"))
         ? null
-        : Objects.requireNonNullElse(name("status", usual.getDeclaringClass()), usual);
+        : Objects.requireNonNullElse(
+            name("status", defaultStatus.getDeclaringClass()), defaultStatus);
   }
 
-  /** The choices of such a parameter. */
+  /** Returns the options of a status filter, including "ANY". */
   public static List<String> statuses(Enum<?>[] all) {
     return Stream.concat(Stream.of(ANY), Stream.of(all).map(Enum::name)).toList();
   }
 
-  /** By the days of the filter, and a cursor that is null for the first page. */
-  public static TimeSlice slice(String verb, boolean isNewestFirst, String cursor) {
-    Span span = span(verb);
+  /** Combines the time range of {@link #span(String)} with a cursor, which is null on page one. */
+  public static TimeSlice slice(String prefix, boolean isNewestFirst, String cursor) {
+    Span span = span(prefix);
     return new TimeSlice(
         span.after(),
         span.before(),
@@ -70,7 +71,7 @@ public final class Asked {
     return QueryParameter.day(name, text(name));
   }
 
-  /** In no certain currency. */
+  /** Reads a decimal amount without a currency. */
   public static BigDecimal amount(String name) {
     String text = text(name);
     if (text != null && !AMOUNT.matcher(text).matches()) {
@@ -79,7 +80,7 @@ public final class Asked {
     return text == null ? null : new BigDecimal(text.replace(',', '.'));
   }
 
-  /** The newest first, unless something else is asked for. */
+  /** Returns the paging for the requested sort order, by default newest first. */
   public static Paging page(String after, int limit) {
     return new Paging(sort(), after, limit);
   }
@@ -89,38 +90,39 @@ public final class Asked {
   }
 
   /**
-   * By {@code from} and {@code to}, else by {@code hours}; and by two instants, as in the API.
+   * Reads the time range from {@code from} and {@code to}, or else from {@code hours}. The API's
+   * two timestamp parameters narrow the range further.
    *
-   * @param verb with which the names of the instants begin, as in {@code createdAfter}
+   * @param prefix "created" selects the parameters {@code createdAfter} and {@code createdBefore}
    */
-  public static Span span(String verb) {
+  public static Span span(String prefix) {
     LocalDate from = day("from");
     LocalDate to = day("to");
     if (from != null && to != null && from.isAfter(to)) {
       throw invalid("'from' must not be after the last day.");
     }
     Span days = from == null && to == null ? lastHours() : Span.ofDays(from, to);
-    return days.and(new Span(instant(verb + "After"), instant(verb + "Before")));
+    return days.and(new Span(instant(prefix + "After"), instant(prefix + "Before")));
   }
 
   /**
-   * As {@link #span(String)}, for a list that may have to read all rows in its span. Without a
-   * beginning that is its last 31 days, and the page says so.
+   * Reads the time range like {@link #span(String)}. If the query needs a scan and the range has no
+   * start, limits the range to 31 days and warns the operator.
    *
-   * @param readsAll whether no index serves what is asked for
+   * @param needsScan whether no index serves the filter
    */
-  public static Span span(String verb, boolean readsAll) {
-    Span asked = span(verb);
-    if (!readsAll || asked.after() != null) {
-      return asked;
+  public static Span span(String prefix, boolean needsScan) {
+    Span range = span(prefix);
+    if (!needsScan || range.after() != null) {
+      return range;
     }
-    Instant last = asked.before() == null ? StoredInstant.now() : asked.before().minusNanos(1);
-    LocalDate first = LocalDate.ofInstant(last, BusinessTime.zone()).minusDays(USUAL_DAYS - 1);
+    Instant last = range.before() == null ? StoredInstant.now() : range.before().minusNanos(1);
+    LocalDate first = LocalDate.ofInstant(last, BusinessTime.zone()).minusDays(DEFAULT_DAYS - 1);
     if (format().isEmpty()) {
       ConsolePage.warn(
           "This list goes back to " + first + ". Choose an earlier From day to see more.");
     }
-    return asked.and(Span.ofDays(first, null));
+    return range.and(Span.ofDays(first, null));
   }
 
   private static Span lastHours() {
@@ -137,7 +139,7 @@ public final class Asked {
     return QueryParameter.instant(name, text(name));
   }
 
-  /** In which the list is wanted as a file; empty for the page. */
+  /** Returns the requested export format, or empty if the HTML page is requested. */
   public static Optional<TableFormat> format() {
     String format = ConsolePage.request().getParameter("format");
     return Stream.of(TableFormat.values())
@@ -149,7 +151,7 @@ public final class Asked {
     return new ProblemException(CommonProblem.INVALID_PARAMETER, detail);
   }
 
-  /** As {@link CurrentCaller#tenantFilter}. */
+  /** Returns the tenant filter, limited to the tenants that the operator may see. */
   public static TenantScope tenant() {
     return CurrentCaller.tenantFilter(text("tenant"));
   }

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
 
 /**
- * Courses of a figure, to be drawn and to be read as a table.
+ * A line chart, which can also be shown as a table.
  *
- * @param figures what is worth knowing of them
- * @param axis what the labels are
- * @param courses the first is the main one; none has more values than there are labels
+ * @param figures the summary values, such as the peak
+ * @param axis the title of the x-axis
+ * @param courses the lines, main line first; none has more values than there are labels
  */
 public record Chart(
     String title, List<Figure> figures, String axis, List<String> labels, List<Course> courses) {
@@ -31,24 +31,24 @@ public record Chart(
   /**
    * One line of a chart.
    *
-   * @param values {@code NaN} where it was not known
+   * @param values {@code NaN} marks a missing value
    */
   public record Course(String name, List<Double> values) {
 
-    private String textAt(int place) {
-      return place < values.size() ? number(values.get(place)) : "–";
+    private String textAt(int index) {
+      return index < values.size() ? number(values.get(index)) : "–";
     }
 
-    private String sumOfFirst(int places) {
-      return number(values.stream().limit(places).mapToDouble(Double::doubleValue).sum());
+    private String sumOfFirst(int count) {
+      return number(values.stream().limit(count).mapToDouble(Double::doubleValue).sum());
     }
   }
 
   /**
-   * Of values that were taken up to now.
+   * Creates a chart of samples that end at the current time.
    *
-   * @param step between two of them
-   * @param values one or more, the oldest first
+   * @param step the time between two samples
+   * @param values at least one sample, oldest first
    */
   public static Chart ofMinutes(String title, Duration step, List<Double> values) {
     double peak =
@@ -64,27 +64,28 @@ public record Chart(
             new Figure("Peak", number(peak))),
         "Minutes ago",
         IntStream.range(0, values.size())
-            .mapToObj(place -> step.multipliedBy(values.size() - 1L - place))
+            .mapToObj(index -> step.multipliedBy(values.size() - 1L - index))
             .map(ago -> String.format(Locale.ROOT, "%d:%02d", ago.toMinutes(), ago.toSecondsPart()))
             .toList(),
         List.of(new Course("Value", values)));
   }
 
   /**
-   * Of days by hour. They are compared in the hours that are over on the first of them.
+   * Creates a chart that compares days by hour. The totals cover the first day's completed hours.
    *
-   * @param isRunning whether the last hour of the first day has not ended
+   * @param isRunning whether the first day's last hour is still in progress
    */
   public static Chart ofDays(String title, List<Course> days, boolean isRunning) {
     Course first = days.get(0);
-    int whole = first.values().size() - (isRunning ? 1 : 0);
+    int completedHours = first.values().size() - (isRunning ? 1 : 0);
     List<Figure> figures = new ArrayList<>();
     if (isRunning) {
-      figures.add(new Figure("This hour", first.textAt(whole)));
+      figures.add(new Figure("This hour", first.textAt(completedHours)));
     }
-    if (whole > 0) {
-      String until = isRunning ? " by " + hour(whole) : "";
-      days.forEach(day -> figures.add(new Figure(day.name() + until, day.sumOfFirst(whole))));
+    if (completedHours > 0) {
+      String until = isRunning ? " by " + hour(completedHours) : "";
+      days.forEach(
+          day -> figures.add(new Figure(day.name() + until, day.sumOfFirst(completedHours))));
     }
     return new Chart(
         title,
@@ -101,31 +102,30 @@ public record Chart(
   /** The figures as one text, for screen readers. */
   public String summary() {
     return figures.stream()
-        .map(one -> one.label() + " " + one.value())
+        .map(figure -> figure.label() + " " + figure.value())
         .collect(Collectors.joining(", "));
   }
 
-  /** For each label: the label, then the value of each course. */
+  /** Returns the table's rows: each label, followed by the value of each line. */
   public List<List<String>> rows() {
     return IntStream.range(0, labels.size())
         .mapToObj(
-            place ->
+            index ->
                 Stream.concat(
-                        Stream.of(labels.get(place)),
-                        courses.stream().map(course -> course.textAt(place)))
+                        Stream.of(labels.get(index)),
+                        courses.stream().map(line -> line.textAt(index)))
                     .toList())
         .toList();
   }
 
-  /** As Chart.js takes it; the console's script adds the colours. */
+  /** Returns the Chart.js configuration. The console's script adds the colours. */
   public String json() {
     JsonArrayBuilder datasets = JSON.createArrayBuilder();
-    for (Course course : courses) {
+    for (Course line : courses) {
       JsonArrayBuilder data = JSON.createArrayBuilder();
-      course
-          .values()
+      line.values()
           .forEach(value -> data.add(value.isNaN() ? JsonValue.NULL : JSON.createValue(value)));
-      datasets.add(JSON.createObjectBuilder().add("label", course.name()).add("data", data));
+      datasets.add(JSON.createObjectBuilder().add("label", line.name()).add("data", data));
     }
     return JSON.createObjectBuilder()
         .add("type", "line")
@@ -139,7 +139,7 @@ public record Chart(
         .toString();
   }
 
-  /** With up to one decimal. */
+  /** Formats a value with at most one decimal. */
   private static String number(double value) {
     if (Double.isNaN(value)) {
       return "unknown";

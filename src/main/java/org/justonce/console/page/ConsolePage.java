@@ -21,10 +21,12 @@ import org.justonce.platform.StoredText;
 import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TooManyRowsException;
 
-/** What all pages of the console need of the request that they serve. */
+/**
+ * Gives console pages access to the current Faces request: input, messages, redirects and files.
+ */
 public final class ConsolePage {
 
-  /** At the end of a sentence that says in which state something is. */
+  /** Matches the status code at the end of a sentence such as "The order is PAID." */
   private static final Pattern STATE = Pattern.compile("(?<= is )[A-Z_]{4,}(?=\\.$)");
 
   private ConsolePage() {}
@@ -38,59 +40,59 @@ public final class ConsolePage {
     return request().getUserPrincipal().getName();
   }
 
-  /** Tells the operator, on this page or on the one that follows. */
-  private static void tell(FacesMessage.Severity severity, String text) {
+  /** Adds a message that survives a redirect. */
+  private static void addFlashMessage(FacesMessage.Severity severity, String text) {
     FacesContext faces = FacesContext.getCurrentInstance();
     faces.getExternalContext().getFlash().setKeepMessages(true);
     faces.addMessage(null, new FacesMessage(severity, text, null));
   }
 
   public static void done(String text) {
-    tell(FacesMessage.SEVERITY_INFO, text);
+    addFlashMessage(FacesMessage.SEVERITY_INFO, text);
   }
 
   public static void warn(String text) {
-    tell(FacesMessage.SEVERITY_WARN, text);
+    addFlashMessage(FacesMessage.SEVERITY_WARN, text);
   }
 
   public static void refused(String text) {
-    tell(FacesMessage.SEVERITY_ERROR, text);
+    addFlashMessage(FacesMessage.SEVERITY_ERROR, text);
   }
 
-  /** As {@link #refused}, on this page alone. */
+  /** Shows an error on the current page only. It does not survive a redirect. */
   public static void refusedHere(String text) {
     FacesContext.getCurrentInstance()
         .addMessage(null, new FacesMessage(FacesMessage.SEVERITY_ERROR, text, null));
   }
 
   /**
-   * Tells what is wrong with what was typed in.
+   * Shows the validation errors of a form.
    *
-   * @param labels of the fields, by the names of the members
+   * @param labels maps the command's field names to the form's labels
    */
-  public static void refusedHere(ProblemException wrong, Map<String, String> labels) {
-    String members =
-        wrong.problem().errors().stream()
+  public static void refusedHere(ProblemException invalid, Map<String, String> labels) {
+    String fieldErrors =
+        invalid.problem().errors().stream()
             .map(error -> label(error.field(), labels) + " " + error.detail())
             .collect(Collectors.joining("; "));
     refusedHere(
         "%s Nothing was changed."
             .formatted(
-                members.isEmpty()
-                    ? new Amounts().formatted(wrong.problem().detail())
-                    : members + "."));
+                fieldErrors.isEmpty()
+                    ? new Amounts().formatted(invalid.problem().detail())
+                    : fieldErrors + "."));
   }
 
-  /** Of a member without a label of its own, the words of its last name. */
+  /** A field without a label gets one derived from the last segment of its path. */
   private static String label(String field, Map<String, String> labels) {
     return labels.getOrDefault(field, SearchWords.label(field.replaceAll(".*\\.|\\[.*", "")));
   }
 
-  /** A refusal in the words of the console. */
-  public static String words(Refusal refusal) {
+  /** Formats a rejection for operators, with readable amounts and statuses. */
+  public static String words(Refusal rejection) {
     String detail =
         STATE
-            .matcher(new Amounts().formatted(refusal.detail()))
+            .matcher(new Amounts().formatted(rejection.detail()))
             .replaceAll(
                 state ->
                     state.group().equals("PAID")
@@ -100,10 +102,10 @@ public final class ConsolePage {
   }
 
   /**
-   * Leads to another page of the console, with what it is told. The address may have any text as a
-   * parameter, which an outcome may not.
+   * Redirects to a console page and keeps the messages. Unlike a Faces navigation outcome, the URL
+   * may have any text as a parameter.
    *
-   * @return the outcome of an action that is over
+   * @return always null, for an action method to return as its outcome
    */
   public static String leadTo(String address) {
     FacesContext faces = FacesContext.getCurrentInstance();
@@ -117,25 +119,25 @@ public final class ConsolePage {
     return null;
   }
 
-  /** The one that the browser wants most. */
+  /** Returns the browser's preferred language. */
   public static Locale language() {
     return FacesContext.getCurrentInstance().getExternalContext().getRequestLocale();
   }
 
   /**
-   * Answers with a file to save, in place of a page, and deletes it.
+   * Sends a file as a download instead of the page, and then deletes the file.
    *
-   * @param name under which browsers save it, without its extension
+   * @param name the name of the download, without its extension
    */
   public static void send(Path file, TableFormat format, String name) throws IOException {
     FacesContext faces = FacesContext.getCurrentInstance();
-    ExternalContext answer = faces.getExternalContext();
-    answer.responseReset();
-    answer.setResponseContentType(format.mediaType());
-    answer.setResponseHeader(
+    ExternalContext response = faces.getExternalContext();
+    response.responseReset();
+    response.setResponseContentType(format.mediaType());
+    response.setResponseHeader(
         "Content-Disposition", "attachment; filename=\"" + format.fileName(name) + "\"");
     try {
-      Files.copy(file, answer.getResponseOutputStream());
+      Files.copy(file, response.getResponseOutputStream());
     } finally {
       Files.delete(file);
     }
@@ -147,9 +149,7 @@ public final class ConsolePage {
     Path write() throws IOException;
   }
 
-  /**
-   * As {@link #send}; false, with a message on this page, when the file would have too many rows.
-   */
+  /** Sends a file like {@link #send}. With too many rows, shows an error and returns false. */
   public static boolean sendOrTell(FileSource file, TableFormat format, String name)
       throws IOException {
     try {
@@ -161,7 +161,7 @@ public final class ConsolePage {
     }
   }
 
-  /** Whether something was ticked; if not, the operator is told, on this page. */
+  /** Returns true if any row is selected, and shows an error otherwise. */
   public static boolean isSomeChosen(List<?> chosen) {
     if (chosen.isEmpty()) {
       refusedHere("Select at least one message. Nothing was changed.");
@@ -169,24 +169,24 @@ public final class ConsolePage {
     return !chosen.isEmpty();
   }
 
-  /** Tells to how many of the ticked ones it was done. */
-  public static void doneWith(String what, int done, int chosen) {
+  /** Reports for how many of the selected rows a bulk action succeeded. */
+  public static void doneWith(String resultLabel, int done, int chosen) {
     done(
         "%s: %d.%s"
             .formatted(
-                what,
+                resultLabel,
                 done,
                 done == chosen
                     ? ""
                     : " Already gone, or in use by somebody else: %d.".formatted(chosen - done)));
   }
 
-  /** Whether {@link #orTell} has told the operator. */
+  /** Whether {@link #orTell} has reported an error during this request. */
   public static boolean isSearchRefused() {
     return request().getAttribute("refusedSearch") != null;
   }
 
-  /** What was ticked in a list before its form was sent. */
+  /** Returns the names of the rows selected in the submitted form. */
   public static List<String> chosen() {
     String[] chosen = request().getParameterValues("ticked");
     return chosen == null ? List.of() : List.of(chosen);
@@ -197,14 +197,14 @@ public final class ConsolePage {
     return FacesContext.getCurrentInstance().isPostback();
   }
 
-  /** Whether the reason can be kept; if not, the operator is told, on this page. */
+  /** Returns true if the operator's reason is valid, and shows an error otherwise. */
   public static boolean isReason(String reason, int maxLength) {
-    Optional<String> wrong = wrongReason(reason, maxLength);
-    wrong.ifPresent(ConsolePage::refusedHere);
-    return wrong.isEmpty();
+    Optional<String> error = wrongReason(reason, maxLength);
+    error.ifPresent(ConsolePage::refusedHere);
+    return error.isEmpty();
   }
 
-  /** Why a reason cannot be kept; empty when it can. */
+  /** Returns the error message for an invalid reason, or empty for a valid one. */
   public static Optional<String> wrongReason(String reason, int maxLength) {
     if (reason == null || reason.isBlank()) {
       return Optional.of("Give a reason. Nothing was changed.");
@@ -217,16 +217,16 @@ public final class ConsolePage {
   }
 
   /**
-   * What was found; instead of it, when the operator's words mean nothing, a message. The page then
-   * has the attribute {@code refusedSearch}, and does not say that nothing was found.
+   * Runs a search. If the search is rejected, shows the error, returns the fallback, and sets the
+   * request attribute {@code refusedSearch}, which hides the page's "nothing found" text.
    */
-  public static <T> T orTell(Supplier<T> search, T nothing) {
+  public static <T> T orTell(Supplier<T> search, T fallback) {
     try {
       return search.get();
     } catch (ProblemException e) {
       request().setAttribute("refusedSearch", true);
       refusedHere(SearchWords.of(e.problem().detail()));
-      return nothing;
+      return fallback;
     }
   }
 }

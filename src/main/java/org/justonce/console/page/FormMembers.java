@@ -16,15 +16,15 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
 /**
- * What somebody has typed into the form of a command, as the API would have received it: so both
- * are read and refused by the same rules. A field that is left empty is absent.
+ * Collects a form's input as the JSON body of an API command, so that console and API validate by
+ * the same rules. Empty fields are omitted.
  */
 public final class FormMembers {
 
   private final JsonObjectBuilder json = JSON.createObjectBuilder();
 
-  /** What the operator is told of an amount, by its member. */
-  private final Map<String, Function<FieldError, String>> amounts = new HashMap<>();
+  /** For each amount field, the function that rewrites its validation error for operators. */
+  private final Map<String, Function<FieldError, String>> amountErrors = new HashMap<>();
 
   public FormMembers with(String name, String text) {
     if (text != null && !text.isEmpty()) {
@@ -33,10 +33,7 @@ public final class FormMembers {
     return this;
   }
 
-  /**
-   * A text of 1 to 40 digits, with or without a minus, is a number; any other stays a text, and is
-   * refused as one.
-   */
+  /** Adds an integer as a JSON number. Other input stays a string, which validation rejects. */
   public FormMembers withNumber(String name, String text) {
     if (text != null && text.matches("-?[0-9]{1,40}")) {
       json.add(name, new BigInteger(text));
@@ -45,21 +42,21 @@ public final class FormMembers {
     return with(name, text);
   }
 
-  /** An amount of money, which the API has in minor units of the currency. */
+  /** Adds a decimal amount, converted to minor units of the currency. */
   public FormMembers withAmount(String name, String text, String currency) {
     Optional<BigInteger> minor =
         Optional.ofNullable(text).flatMap(typed -> Amounts.minor(typed, currency));
     if (minor.isEmpty()) {
-      amounts.put(name, error -> Amounts.rule(currency));
+      amountErrors.put(name, error -> Amounts.rule(currency));
       return with(name, text);
     }
-    amounts.put(name, error -> Amounts.inWords(error.detail(), currency));
+    amountErrors.put(name, error -> Amounts.inWords(error.detail(), currency));
     json.add(name, minor.get());
     return this;
   }
 
-  public FormMembers with(String name, boolean truth) {
-    json.add(name, truth);
+  public FormMembers with(String name, boolean value) {
+    json.add(name, value);
     return this;
   }
 
@@ -70,7 +67,7 @@ public final class FormMembers {
     return this;
   }
 
-  /** Objects that were typed in likewise; none are absent. */
+  /** Adds an array of objects, unless the list is empty. */
   public FormMembers withObjects(String name, List<FormMembers> objects) {
     if (!objects.isEmpty()) {
       json.add(
@@ -85,10 +82,9 @@ public final class FormMembers {
   }
 
   /**
-   * Reads the command that the members are.
+   * Parses the fields as a command.
    *
-   * @throws ProblemException 422 {@code validation-failed}; amounts in it are as operators type
-   *     them
+   * @throws ProblemException 422 {@code validation-failed}, with amounts formatted as decimals
    */
   public <T> T read(Function<RequestDocument, T> command) {
     try {
@@ -97,13 +93,14 @@ public final class FormMembers {
       List<FieldError> errors = e.problem().errors();
       throw errors.isEmpty()
           ? e
-          : new ProblemException(Problem.validation(errors.stream().map(this::inWords).toList()));
+          : new ProblemException(
+              Problem.validation(errors.stream().map(this::withFormattedAmounts).toList()));
     }
   }
 
-  private FieldError inWords(FieldError error) {
-    return error.code().equals("required") || !amounts.containsKey(error.field())
+  private FieldError withFormattedAmounts(FieldError error) {
+    return error.code().equals("required") || !amountErrors.containsKey(error.field())
         ? error
-        : new FieldError(error.field(), error.code(), amounts.get(error.field()).apply(error));
+        : new FieldError(error.field(), error.code(), amountErrors.get(error.field()).apply(error));
   }
 }

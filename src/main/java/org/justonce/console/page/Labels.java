@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.justonce.platform.Identifiers;
 
-/** Shows the names of states, actions and problem codes as words. Filters and the API keep them. */
+/** Turns the codes of states, actions and problems into display labels. */
 @Named("labels")
 @ApplicationScoped
 public class Labels {
 
-  /** Where the name itself does not say enough. */
-  private static final Map<String, String> OWN =
+  /** The labels that cannot be derived from their code. */
+  private static final Map<String, String> CUSTOM_LABELS =
       Map.ofEntries(
           entry("INVENTORY_RESERVED", "Awaiting payment"),
           entry("API", "API"),
@@ -71,8 +71,8 @@ public class Labels {
           entry("API_KEY_ROTATED", "API key replaced"),
           entry("API_KEY_REVOKED", "API key revoked"));
 
-  /** Ids of one minute begin alike, so their end is shown. */
-  private static final int SHORT_ID = 8;
+  /** Ids created at about the same time share a prefix, so a short id is the suffix. */
+  private static final int SHORT_ID_LENGTH = 8;
 
   /**
    * The name as words, for example {@code ALREADY_PAID} as "Already paid".
@@ -81,30 +81,30 @@ public class Labels {
    */
   public String of(Object name) {
     String text = String.valueOf(name);
-    String own = OWN.get(text);
-    if (own != null || text.isEmpty()) {
-      return own == null ? "" : own;
+    String customLabel = CUSTOM_LABELS.get(text);
+    if (customLabel != null || text.isEmpty()) {
+      return customLabel == null ? "" : customLabel;
     }
     String words = text.replaceAll("[_-]", " ").toLowerCase(Locale.ROOT);
     return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
   }
 
-  /** For example "Domain layer", of the name that the metrics have. */
+  /** Returns the label of a deduplication layer, such as "Domain layer" for {@code domain}. */
   public String ofLayer(String layer) {
     return of(layerOf(layer).toUpperCase(Locale.ROOT)) + " layer";
   }
 
-  /** The metrics count the domain layer's payments and its other requests apart. */
-  public static String layerOf(String counted) {
-    return counted.replace("_requests", "");
+  /** Maps a metric's layer tag to its layer: {@code domain_requests} belongs to {@code domain}. */
+  public static String layerOf(String metricTag) {
+    return metricTag.replace("_requests", "");
   }
 
   /** The end of an id that Justonce has assigned; any other text stays whole. */
   public String shortId(String id) {
-    return Identifiers.isWellFormed(id) ? "…" + id.substring(id.length() - SHORT_ID) : id;
+    return Identifiers.isWellFormed(id) ? "…" + id.substring(id.length() - SHORT_ID_LENGTH) : id;
   }
 
-  /** The states that stand beside the status of an order with this money. */
+  /** Returns the refund and dispute badges to show beside an order's status. */
   public List<String> badges(long paidMinor, long refundedMinor, long disputedMinor) {
     List<String> badges = new ArrayList<>();
     if (refundedMinor > 0) {

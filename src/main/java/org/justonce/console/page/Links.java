@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Gives links the same address with every implementation of Faces: parameters by name, and none
- * that is null, at which Mojarra would fail.
+ * A view handler that makes link URLs the same on every Faces implementation. It sorts parameters
+ * by name and drops null values, on which Mojarra fails.
  */
 public class Links extends ViewHandlerWrapper {
   /** For the container. */
@@ -24,8 +24,9 @@ public class Links extends ViewHandlerWrapper {
       String viewId,
       Map<String, List<String>> parameters,
       boolean includeViewParams) {
-    Map<String, List<String>> given = new TreeMap<>(parameters == null ? Map.of() : parameters);
-    given.values().removeIf(values -> values.stream().anyMatch(Objects::isNull));
-    return super.getBookmarkableURL(context, viewId, given, includeViewParams);
+    Map<String, List<String>> sortedParameters =
+        new TreeMap<>(parameters == null ? Map.of() : parameters);
+    sortedParameters.values().removeIf(values -> values.stream().anyMatch(Objects::isNull));
+    return super.getBookmarkableURL(context, viewId, sortedParameters, includeViewParams);
   }
 }

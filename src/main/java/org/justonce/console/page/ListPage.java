@@ -13,49 +13,47 @@ import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TableWriter;
 
 /**
- * A page with a list that its address narrows, and that can be saved as a file.
+ * The superclass of console lists that URL parameters filter and that can be exported as a file.
  *
- * @param <T> its rows
+ * @param <T> the type of a row
  */
 public abstract class ListPage<T> {
 
-  private static final int ROWS_AT_ONCE = 1000;
+  private static final int EXPORT_BATCH_SIZE = 1000;
 
   @Inject private OrderNames names;
 
-  private ListedPage<T> found = ListedPage.empty();
+  private ListedPage<T> page = ListedPage.empty();
 
   /**
-   * The rows that the address asks for.
+   * Reads the rows that match the URL parameters.
    *
-   * @param after as {@link #cursor}; null for the first ones
-   * @throws ProblemException when the address is not understood
+   * @param after a value of {@link #cursor}; null for the first page
+   * @throws ProblemException if a parameter is invalid
    */
   protected abstract List<T> read(String after, int limit);
 
-  /** The place behind a row. */
+  /** Returns the cursor that continues the list after this row. */
   protected abstract String cursor(T row);
 
-  /** Those of the file. */
+  /** Returns the columns of the exported file. */
   protected abstract List<FileColumn<T>> columns();
 
-  /**
-   * The id of a row's order, whose reference ends the row in the file; empty for no such column.
-   */
+  /** Returns a function from row to order id if the export needs an "Order reference" column. */
   protected Optional<Function<T, String>> orderOfRow() {
     return Optional.empty();
   }
 
   /**
-   * A column of the file.
+   * A column of the exported file.
    *
-   * @param cell gives what {@link TableWriter#write} takes
+   * @param cell extracts a value of a type that {@link TableWriter#write} accepts
    */
   public record FileColumn<T>(String title, Function<T, Object> cell) {}
 
-  /** Reads the page that the address names, or answers with all pages as a file. */
+  /** Loads a page of the list, or sends the whole list as a file if the URL asks for one. */
   public void load() throws IOException {
-    found = ListedPage.read(limit -> read(Asked.text("after"), limit), this::cursor);
+    page = ListedPage.read(limit -> read(Asked.text("after"), limit), this::cursor);
     Optional<TableFormat> format = Asked.format();
     if (format.isPresent() && !ConsolePage.isSearchRefused()) {
       String name = new Address().getPage().replace(".xhtml", "");
@@ -68,14 +66,14 @@ public abstract class ListPage<T> {
 
   private void writeTo(TableWriter table) throws IOException {
     table.write(columnsFor(List.of()).stream().map(FileColumn::title).toList());
-    List<T> rows = read(null, ROWS_AT_ONCE);
+    List<T> rows = read(null, EXPORT_BATCH_SIZE);
     while (!rows.isEmpty()) {
       List<FileColumn<T>> columns = columnsFor(rows);
       for (T row : rows) {
         table.write(
             columns.stream().map(column -> BusinessTime.cell(column.cell().apply(row))).toList());
       }
-      rows = read(cursor(rows.get(rows.size() - 1)), ROWS_AT_ONCE);
+      rows = read(cursor(rows.get(rows.size() - 1)), EXPORT_BATCH_SIZE);
     }
   }
 
@@ -92,11 +90,11 @@ public abstract class ListPage<T> {
   }
 
   public List<T> getItems() {
-    return found.items();
+    return page.items();
   }
 
   /** The cursor of the next page; null on the last. */
   public String getNext() {
-    return found.next();
+    return page.next();
   }
 }

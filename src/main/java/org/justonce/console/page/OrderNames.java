@@ -13,14 +13,14 @@ import org.justonce.inquiry.OrderList;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 
-/** Names an order as its customer knows it: by its reference, else by the end of its id. */
+/** Supplies the display name of an order: the shop's reference, or else the end of its id. */
 @Named("orderNames")
 @RequestScoped
 public class OrderNames {
 
-  private static final int MOST_NAMED = 1000;
+  private static final int MAX_MATCHES = 1000;
 
-  private final Map<String, Optional<OrderList.Row>> found = new HashMap<>();
+  private final Map<String, Optional<OrderList.Row>> cache = new HashMap<>();
 
   private OrderList orders;
 
@@ -37,44 +37,44 @@ public class OrderNames {
     return find(id).isPresent();
   }
 
-  /** A text that is the id of no order stays whole, since it may be mistyped; a dash for none. */
+  /** Returns an order's name. An unknown id is shown whole, since it may be mistyped. */
   public String of(String id) {
     return find(id)
         .map(order -> known(order.id(), order.reference()))
         .orElse(id == null || id.isEmpty() ? "–" : id);
   }
 
-  /** Of an order that was read; the reference is null or empty for none. */
+  /** Returns an order's name without a query. The reference may be null or empty. */
   public String known(String id, String reference) {
     return reference == null || reference.isEmpty() ? new Labels().shortId(id) : reference;
   }
 
-  /** The references of those that have one, by id, for files. */
+  /** Returns the references by order id, omitting orders that have none. */
   public Map<String, String> references(Collection<String> ids) {
     return orders.references(ids);
   }
 
   /**
-   * The id of the newest order with this id or reference; else the text, also null.
+   * Returns the id of the newest order with this id or reference, or the input if none matches.
    *
-   * @throws ProblemException 400 {@code invalid-parameter} if several of the tenants have it
+   * @throws ProblemException 400 {@code invalid-parameter} if orders of several tenants match
    */
   public String idOf(String text, TenantScope tenants) {
-    List<OrderList.Row> named =
+    List<OrderList.Row> matches =
         text == null
             ? List.of()
-            : orders.named(text, MOST_NAMED).stream()
+            : orders.named(text, MAX_MATCHES).stream()
                 .filter(order -> tenants.includes(order.tenant()))
                 .toList();
-    if (named.stream().map(OrderList.Row::tenant).distinct().count() > 1) {
+    if (matches.stream().map(OrderList.Row::tenant).distinct().count() > 1) {
       throw Asked.invalid("Orders of several tenants have this reference. Enter the order's id.");
     }
-    return named.isEmpty() ? text : named.get(0).id();
+    return matches.isEmpty() ? text : matches.get(0).id();
   }
 
   private Optional<OrderList.Row> find(String id) {
     return Identifiers.isWellFormed(id)
-        ? found.computeIfAbsent(id, any -> Optional.ofNullable(orders.byId(List.of(id)).get(id)))
+        ? cache.computeIfAbsent(id, any -> Optional.ofNullable(orders.byId(List.of(id)).get(id)))
         : Optional.empty();
   }
 }

@@ -5,28 +5,25 @@ import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Remembers from which page of a list each later one was reached, since a cursor leads only
- * forwards.
- */
+/** Remembers the previous page of each visited list page, because cursors only lead forwards. */
 @SessionScoped
 public class PageTrail implements Serializable {
 
   private static final long serialVersionUID = 1L;
-  private static final int MOST = 200;
+  private static final int MAX_ENTRIES = 200;
 
-  /** The addresses of pages, by those of the pages that follow them. */
+  /** Maps the URL of a page to the URL of the page before it. */
   private final Map<String, String> previous = new LinkedHashMap<>();
 
   synchronized void add(String page, String next) {
     previous.remove(next);
     previous.put(next, page);
-    if (previous.size() > MOST) {
+    if (previous.size() > MAX_ENTRIES) {
       previous.remove(previous.keySet().iterator().next());
     }
   }
 
-  /** Null if the page was not reached from another one in this session. */
+  /** Returns the previous page's URL, or null if this session has not recorded one. */
   synchronized String before(String page) {
     return previous.get(page);
   }

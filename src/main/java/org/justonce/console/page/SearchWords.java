@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the API says of a parameter, in the words of the console's forms. */
+/** Rewrites the API's parameter errors to use the labels of the console's search forms. */
 final class SearchWords {
 
   private static final Pattern PARAMETER = Pattern.compile("^'([a-zA-Z]+)'");
 
-  /** The fields whose label is not made of the parameter's own words. */
+  /** The labels that cannot be derived from the parameter name. */
   private static final Map<String, String> LABELS =
       Map.of("providerRef", "Payment reference", "q", "The search");
 
@@ -27,7 +27,7 @@ final class SearchWords {
     return label(parameter.group(1)) + detail.substring(parameter.end());
   }
 
-  /** For example "Created after". */
+  /** Returns a parameter's label, such as "Created after" for {@code createdAfter}. */
   static String label(String name) {
     String words = name.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
     return LABELS.getOrDefault(name, Character.toUpperCase(words.charAt(0)) + words.substring(1));

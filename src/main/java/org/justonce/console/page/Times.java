@@ -11,7 +11,7 @@ import java.util.Locale;
 import org.justonce.application.BusinessTime;
 import org.justonce.platform.StoredInstant;
 
-/** Times as operators read them: how long ago, and exactly. All are in the business time zone. */
+/** Formats absolute and relative times for the console, in the business time zone. */
 @Named("times")
 @ApplicationScoped
 public class Times {
@@ -24,34 +24,35 @@ public class Times {
     return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
   }
 
-  /** Whether it is an instant or the text of one, and not null or a dash. */
+  /** Whether the value holds a time, rather than null, an empty string or a dash. */
   public boolean isTime(Object time) {
     return time != null && !time.equals(NONE) && !time.equals("");
   }
 
-  /** For example {@code 2030-12-31 23:59:59 UTC}. */
+  /** Formats a time like {@code 2030-12-31 23:59:59 UTC}. */
   public String exact(Object time) {
     return exactly(instant(time));
   }
 
-  /** For example "3 min ago", "in 2 h"; the date for what is a day or more away. */
+  /** Formats a time like "3 min ago" or "in 2 h", or as a date if it is a day or more away. */
   public String near(Object time) {
     return near(instant(time), StoredInstant.now());
   }
 
   static String near(Instant time, Instant now) {
-    Duration away = Duration.between(time, now).abs();
-    if (away.toDays() > 0) {
+    Duration distance = Duration.between(time, now).abs();
+    if (distance.toDays() > 0) {
       return DAY.format(time.atZone(BusinessTime.zone()));
     }
-    if (away.toMinutes() == 0) {
+    if (distance.toMinutes() == 0) {
       return time.isAfter(now.plusSeconds(1)) ? "within a minute" : "just now";
     }
-    String length = away.toHours() > 0 ? away.toHours() + " h" : away.toMinutes() + " min";
+    String length =
+        distance.toHours() > 0 ? distance.toHours() + " h" : distance.toMinutes() + " min";
     return time.isAfter(now) ? "in " + length : length + " ago";
   }
 
-  /** As {@link #exact}; a dash for null. */
+  /** Formats a time like {@link #exact}. Null gives a dash. */
   public static String exactly(Instant time) {
     return time == null ? NONE : EXACT.format(time.atZone(BusinessTime.zone()));
   }
@@ -60,14 +61,12 @@ public class Times {
     return time instanceof Instant instant ? instant : Instant.parse(time.toString());
   }
 
-  /** The day in the business time zone that lies so many days back. */
-  public LocalDate day(int back) {
-    return BusinessTime.today().minusDays(back);
+  public LocalDate day(int daysAgo) {
+    return BusinessTime.today().minusDays(daysAgo);
   }
 
-  /** The month that lies so many months back. */
-  public YearMonth month(int back) {
-    return YearMonth.from(BusinessTime.today()).minusMonths(back);
+  public YearMonth month(int monthsAgo) {
+    return YearMonth.from(BusinessTime.today()).minusMonths(monthsAgo);
   }
 
   /** The time of day, as {@code 23:59:59}. */

@@ -5,13 +5,13 @@ import jakarta.faces.context.FacesContext;
 import jakarta.faces.convert.Converter;
 import jakarta.faces.convert.FacesConverter;
 
-/** Ignores blanks around whatever is typed or pasted into a field of the console. */
+/** Trims the input of every console text field, and converts blank input to null. */
 @FacesConverter(forClass = String.class)
 public class TrimmedText implements Converter<String> {
 
   @Override
-  public String getAsObject(FacesContext faces, UIComponent field, String typed) {
-    return typed == null || typed.isBlank() ? null : typed.strip();
+  public String getAsObject(FacesContext faces, UIComponent field, String input) {
+    return input == null || input.isBlank() ? null : input.strip();
   }
 
   @Override

@@ -1,2 +1,2 @@
-/** What all pages are made of. */
+/** The shared building blocks of console pages: parameters, lists, links and formatting. */
 package org.justonce.console.page;

@@ -20,10 +20,7 @@ import org.justonce.productfiles.ImportOptions;
 import org.justonce.productfiles.ProductFile;
 import org.justonce.productfiles.ProductImports;
 
-/**
- * The file of products that an operator has sent last, kept so that it can be read again with other
- * choices.
- */
+/** Keeps the session's last uploaded product file, to preview it again with other options. */
 @Named("importForm")
 @SessionScoped
 public class ImportForm implements Serializable {
@@ -35,18 +32,18 @@ public class ImportForm implements Serializable {
   private String importId;
   private final Map<String, String> choices = new HashMap<>();
 
-  /** Keeps the file, and leads to what it would change. */
+  /** Stores the upload and redirects to its preview. */
   synchronized String send(Part file) throws IOException {
-    forget();
-    Path kept = Files.createTempFile("justonce-", ".upload");
-    path = kept.toString();
+    deleteUpload();
+    Path upload = Files.createTempFile("justonce-", ".upload");
+    path = upload.toString();
     try (InputStream in = file.getInputStream()) {
-      copy(in, kept);
+      copy(in, upload);
     }
     return read();
   }
 
-  /** Reads the kept file by the parameters of this request. */
+  /** Starts a preview of the stored file with the import options of this request. */
   synchronized String read() throws IOException {
     choices.clear();
     try {
@@ -65,7 +62,7 @@ public class ImportForm implements Serializable {
     }
   }
 
-  /** Into the file as it is, which no other account can read. */
+  /** Writes into the existing temporary file, to keep its owner-only permissions. */
   private static void copy(InputStream in, Path to) throws IOException {
     try (OutputStream out = Files.newOutputStream(to)) {
       in.transferTo(out);
@@ -76,7 +73,7 @@ public class ImportForm implements Serializable {
     return id != null && id.equals(importId) && Files.exists(Path.of(path));
   }
 
-  /** What was chosen for the import that the page shows; empty for nothing. */
+  /** Returns an option of the displayed import, or an empty string if it was not set. */
   public synchronized String choice(String name) {
     return hasFileOf(ConsolePage.request().getParameter("id"))
         ? choices.getOrDefault(name, "")
@@ -84,7 +81,7 @@ public class ImportForm implements Serializable {
   }
 
   @PreDestroy
-  synchronized void forget() {
+  synchronized void deleteUpload() {
     importId = null;
     try {
       if (path != null) {

@@ -9,19 +9,18 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.productfiles.ProductExport;
 import org.justonce.spreadsheet.TableFormat;
 
-/** Gives all products as a file to save. */
+/** The console actions that download all products as a file. */
 @Named("productExport")
 @RequestScoped
 public class ProductExportPage {
 
   @Inject private ProductExport export;
 
-  /** For Excel and others. */
   public void xlsx() throws IOException {
     send(TableFormat.XLSX);
   }
 
-  /** As the browser's language writes numbers. */
+  /** Downloads a CSV file with the number format of the browser's language. */
   public void csv() throws IOException {
     send(TableFormat.CSV);
   }

@@ -7,10 +7,10 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.FormMembers;
 import org.justonce.platform.ProblemException;
 
-/** What is typed in of a product beside its sku. */
+/** The input fields for creating or editing a product, except its SKU. */
 public final class ProductForm {
 
-  /** Of the fields, by the names of the members. */
+  /** Maps the command's field names to the form's labels, for error messages. */
   static final Map<String, String> LABELS =
       Map.of("sku", "SKU", "name", "Name", "currency", "Currency", "priceMinor", "Price");
 
@@ -19,7 +19,7 @@ public final class ProductForm {
   private String price;
   private boolean untracked;
 
-  /** As the product is now. */
+  /** Fills the form with the product's current values. */
   void fill(ProductView product) {
     name = product.name();
     currency = product.currency();
@@ -28,7 +28,7 @@ public final class ProductForm {
   }
 
   /**
-   * The command that makes the product so.
+   * Builds the command that saves the form's values.
    *
    * @throws ProblemException 422 {@code validation-failed}
    */

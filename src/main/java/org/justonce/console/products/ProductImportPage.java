@@ -22,17 +22,16 @@ import org.justonce.productfiles.ImportView;
 import org.justonce.productfiles.ProductImport;
 import org.justonce.productfiles.ProductImports;
 
-/** A file of products in the console: sent, seen, imported. */
+/** The console page that uploads, previews and imports a product file. */
 @Named("productImport")
 @RequestScoped
 public class ProductImportPage {
 
   static final String PLACE = "product-import.xhtml?id=";
 
-  /** While a file is read, the page shows itself anew after so many seconds. */
-  private static final String SOON = "2";
+  private static final String REFRESH_SECONDS = "2";
 
-  private static final Map<String, String> MEMBERS =
+  private static final Map<String, String> CHANGE_LABELS =
       Map.of(
           "name",
           "name",
@@ -45,7 +44,7 @@ public class ProductImportPage {
           "trackStock",
           "stock tracking");
 
-  private static final Map<String, String> FIELDS =
+  private static final Map<String, String> FIELD_LABELS =
       Map.of(
           "handle",
           "Handle, which groups variants",
@@ -74,28 +73,30 @@ public class ProductImportPage {
   private String id;
   private Part file;
 
-  private Optional<ProductImport> shown = Optional.empty();
+  private Optional<ProductImport> productImport = Optional.empty();
 
-  /** A form of the page counts only if what it belongs to is known before it is read. */
+  /** Loads the import early, because Faces decodes only forms whose render condition holds. */
   @PostConstruct
   void load() {
     id = ConsolePage.request().getParameter("id");
-    shown = Optional.ofNullable(id).flatMap(imports::find);
+    productImport = Optional.ofNullable(id).flatMap(imports::find);
   }
 
-  /** While there is more to come. */
+  /** Makes the browser reload the page while the import is running. */
   public void showSoonAgain() {
-    if (shown.filter(ProductImport::isRunning).isPresent()) {
-      FacesContext.getCurrentInstance().getExternalContext().setResponseHeader("Refresh", SOON);
+    if (productImport.filter(ProductImport::isRunning).isPresent()) {
+      FacesContext.getCurrentInstance()
+          .getExternalContext()
+          .setResponseHeader("Refresh", REFRESH_SECONDS);
     }
   }
 
-  /** Null when there is none. */
+  /** Returns the import, or null if it does not exist. */
   public ImportView getFound() {
-    return shown.map(ProductImport::view).orElse(null);
+    return productImport.map(ProductImport::view).orElse(null);
   }
 
-  /** Reads the file and leads to what it would change. */
+  /** Uploads the file and redirects to the preview of its changes. */
   public String send() throws IOException {
     if (file == null || file.getSize() == 0) {
       ConsolePage.refusedHere("Choose a file that is not empty.");
@@ -104,9 +105,10 @@ public class ProductImportPage {
     return form.send(file);
   }
 
-  /** Whether its file can be read again with other choices. */
+  /** Whether the uploaded file can be previewed again with other options. */
   public boolean isAdjustable() {
-    return (isConfirmable() || shown.filter(one -> one.state() == ImportState.REFUSED).isPresent())
+    return (isConfirmable()
+            || productImport.filter(one -> one.state() == ImportState.REFUSED).isPresent())
         && form.hasFileOf(id);
   }
 
@@ -115,9 +117,9 @@ public class ProductImportPage {
   }
 
   /**
-   * What a column can be mapped to.
+   * A product field to which a column of the file can be mapped.
    *
-   * @param title of the column that was taken; null for none
+   * @param title the title of the mapped column, or null
    */
   public record Field(String key, String label, String title) {}
 
@@ -125,7 +127,7 @@ public class ProductImportPage {
     ImportView report = getFound();
     return report != null && report.columns() != null
         ? ImportOptions.FIELDS.stream()
-            .map(key -> new Field(key, FIELDS.get(key), report.columns().get(key)))
+            .map(key -> new Field(key, FIELD_LABELS.get(key), report.columns().get(key)))
             .toList()
         : List.of();
   }
@@ -141,12 +143,12 @@ public class ProductImportPage {
         .toList();
   }
 
-  /** Whether it waits to be imported. */
+  /** Whether the preview is complete and awaits confirmation. */
   public boolean isConfirmable() {
-    return shown.filter(one -> one.state() == ImportState.PREVIEWED).isPresent();
+    return productImport.filter(one -> one.state() == ImportState.PREVIEWED).isPresent();
   }
 
-  /** Changes the products as it was shown. */
+  /** Applies the previewed changes to the products. */
   public String confirm() {
     try {
       imports.confirm(id);
@@ -156,24 +158,24 @@ public class ProductImportPage {
     return ConsolePage.leadTo(PLACE + id);
   }
 
-  /** Where it stands, in words. */
+  /** Returns a sentence that describes the import's progress or result. */
   public String getSummary() {
     ImportView report = getFound();
-    int wrong = report.wrong();
+    int errorCount = report.wrong();
     int hidden = report.hiddenRows();
     String counts =
         "%d new, %d changed, %d unchanged"
                 .formatted(report.made(), report.changed(), report.unchanged())
             + (report.skipped() == 0 ? "" : ", " + report.skipped() + " skipped")
             + (hidden == 0 ? "" : " (hidden rows included: " + hidden + ")");
-    return switch (shown.orElseThrow().state()) {
+    return switch (productImport.orElseThrow().state()) {
       case READING -> "The file is being read: %d rows so far.".formatted(report.rowsRead());
       case REFUSED ->
           "%d %s wrong%s. Nothing was changed. Change how the file is read, or correct it and send it again."
               .formatted(
-                  wrong,
-                  wrong == 1 ? "thing is" : "things are",
-                  wrong > report.problems().size() ? "; these are the first" : "");
+                  errorCount,
+                  errorCount == 1 ? "thing is" : "things are",
+                  errorCount > report.problems().size() ? "; these are the first" : "");
       case PREVIEWED -> "Nothing was changed yet. The import would make this: " + counts + ".";
       case APPLYING ->
           "The products are being changed: %d of %d."
@@ -184,7 +186,7 @@ public class ProductImportPage {
     };
   }
 
-  /** What of the file was not read; null for nothing. */
+  /** Lists the columns and sheets that were ignored, or returns null. */
   public String getIgnored() {
     List<String> ignored = new ArrayList<>();
     ignored.addAll(getFound().ignoredColumns());
@@ -192,9 +194,11 @@ public class ProductImportPage {
     return ignored.isEmpty() ? null : "Ignored: " + String.join(", ", ignored) + ".";
   }
 
-  /** What changes, as far as it is listed. */
+  /** Returns the changes to products. A long list is truncated. */
   public List<ImportView.Change> getChanges() {
-    return shown.orElseThrow().state() == ImportState.REFUSED ? List.of() : getFound().changes();
+    return productImport.orElseThrow().state() == ImportState.REFUSED
+        ? List.of()
+        : getFound().changes();
   }
 
   public String describe(ImportView.Change change) {
@@ -212,7 +216,8 @@ public class ProductImportPage {
       after = Amounts.written(after, currency);
     }
     return "%s %s%s"
-        .formatted(MEMBERS.get(difference.field()), before.isEmpty() ? "" : before + " → ", after);
+        .formatted(
+            CHANGE_LABELS.get(difference.field()), before.isEmpty() ? "" : before + " → ", after);
   }
 
   public String getId() {

@@ -22,7 +22,7 @@ import org.justonce.order.RefundService;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
-/** One product in the console: its price and stock, changed, filled, withdrawn. */
+/** The console page that edits a product, adjusts its stock, or withdraws it from sale. */
 @Named("product")
 @RequestScoped
 public class ProductPage {
@@ -43,30 +43,29 @@ public class ProductPage {
   private String reference;
   private String reason;
 
-  /** Where the page of a product is, from another page of the console. */
+  /** Returns the relative URL of a product's page. */
   static String place(String sku) {
     return "product.xhtml?sku=" + URLEncoder.encode(sku, StandardCharsets.UTF_8);
   }
 
-  /** Reads the product that the parameter names. */
   public void load() {
     product = Optional.ofNullable(sku).flatMap(queries::find);
     if (!ConsolePage.isPostback()) {
-      fill();
+      fillEditForm();
     }
   }
 
-  /** The form that changes the product shows it as it is, unless that form was sent. */
-  private void fill() {
+  /** Fills the edit form with the stored values. Not called when that form was submitted. */
+  private void fillEditForm() {
     product.ifPresent(form::fill);
   }
 
-  /** Where its forms are sent to, so that a refused one stays at its product. */
+  /** Returns the forms' target URL, which keeps the SKU when a submission is rejected. */
   public String getAddress() {
     return place(sku);
   }
 
-  /** Null when there is none. */
+  /** Returns the product, or null if it does not exist. */
   public ProductView getFound() {
     return product.orElse(null);
   }
@@ -79,7 +78,7 @@ public class ProductPage {
     return product.filter(found -> !found.withdrawn()).isPresent();
   }
 
-  /** The id of the order from which a movement has returned units; null for any other movement. */
+  /** Returns the id of the order whose refund caused a stock movement, or null. */
   public String orderOf(StockMovement movement) {
     String reason = Objects.toString(movement.reason(), "");
     return movement.actor().equals("refund") && reason.startsWith(RefundService.RETURN_REASON)
@@ -87,36 +86,36 @@ public class ProductPage {
         : null;
   }
 
-  /** What came and went last. */
+  /** Returns the latest stock movements. */
   public List<StockMovement> getMovements() {
     return queries.movements(sku, null, LAST_MOVEMENTS).orElse(List.of());
   }
 
-  /** Gives the product another name or price. */
+  /** Saves the edit form. */
   public String change() {
     try {
-      return ended(catalogue.put(form.command(sku)), "The product is saved, and on sale.");
+      return showResult(catalogue.put(form.command(sku)), "The product is saved, and on sale.");
     } catch (ProblemException e) {
       ConsolePage.refusedHere(e, ProductForm.LABELS);
       return null;
     }
   }
 
-  /** Sells no more of it. */
+  /** Withdraws the product from sale. */
   public String withdraw() {
-    fill();
-    return ended(catalogue.withdraw(sku), "The product is withdrawn. It cannot be ordered.");
+    fillEditForm();
+    return showResult(catalogue.withdraw(sku), "The product is withdrawn. It cannot be ordered.");
   }
 
-  private String ended(ProductResult result, String done) {
-    if (result instanceof ProductResult.Refused refused) {
-      return refused(refused.problem());
+  private String showResult(ProductResult result, String successMessage) {
+    if (result instanceof ProductResult.Refused rejection) {
+      return showError(rejection.problem());
     }
-    ConsolePage.done(done);
+    ConsolePage.done(successMessage);
     return ConsolePage.leadTo(place(sku));
   }
 
-  /** Counts pieces that came or went. */
+  /** Records a stock movement, which adds or removes units. */
   public String move() {
     try {
       MoveStock command =
@@ -128,9 +127,9 @@ public class ProductPage {
                   .with("reason", reason)
                   .document());
       MovementResult result = catalogue.move(command, ConsolePage.operator());
-      if (result instanceof MovementResult.Refused refused) {
-        fill();
-        return refused(refused.problem());
+      if (result instanceof MovementResult.Refused rejection) {
+        fillEditForm();
+        return showError(rejection.problem());
       }
       ConsolePage.done(
           result instanceof MovementResult.MovedBefore
@@ -138,13 +137,13 @@ public class ProductPage {
               : "The stock is changed.");
       return ConsolePage.leadTo(place(sku));
     } catch (ProblemException e) {
-      fill();
+      fillEditForm();
       ConsolePage.refusedHere(e, MOVEMENT_LABELS);
       return null;
     }
   }
 
-  private static String refused(Problem problem) {
+  private static String showError(Problem problem) {
     ConsolePage.refusedHere(
         "%s. %s Nothing was changed."
             .formatted(problem.type().description().title(), problem.detail()));

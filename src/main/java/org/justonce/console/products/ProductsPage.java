@@ -15,7 +15,7 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ListedPage;
 import org.justonce.platform.ProblemException;
 
-/** The console's list of products, and the form that makes one. */
+/** The console's list of products, with the form that creates one. */
 @Named("products")
 @RequestScoped
 public class ProductsPage {
@@ -31,7 +31,6 @@ public class ProductsPage {
   private String sku;
   private final ProductForm form = new ProductForm();
 
-  /** Reads the page that the parameters name. */
   public void load() {
     found =
         ListedPage.read(
@@ -45,12 +44,12 @@ public class ProductsPage {
             last -> TextCursor.encode(last.sku()));
   }
 
-  /** Whether there is nothing to sell at all. */
+  /** Whether no product exists yet. */
   public boolean isFirst() {
     return queries.isEmpty();
   }
 
-  /** Makes a product and leads to its page; here, with what is wrong, when none was made. */
+  /** Creates a product and redirects to its page. On an error, shows the form again. */
   public String create() {
     try {
       PutProduct command = form.command(sku);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class OrderPageTest {
 
   @Test
-  void aPartPaymentSaysWhatIsStillDue() {
+  void theMessageForAPartialPaymentNamesTheAmountDue() {
     assertThat(OrderPage.paid(150, "EUR"))
         .isEqualTo("Partial payment recorded. €1.50 is still due.");
     assertThat(OrderPage.paid(0, "EUR")).isEqualTo("The order is paid.");

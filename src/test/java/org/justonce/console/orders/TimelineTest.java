@@ -21,7 +21,7 @@ class TimelineTest {
   }
 
   @Test
-  void aPaymentSaysWhereItCameFromAndWhatBecameOfIt() {
+  void aPaymentEntryShowsItsChannelAndOutcome() {
     HistoryView entry =
         new HistoryView(
             "",
@@ -59,7 +59,7 @@ class TimelineTest {
   }
 
   @Test
-  void onlyADuplicateIsMarkedByItsLayer() {
+  void onlyADuplicateShowsTheLayerThatStoppedIt() {
     assertThat(entry("payment-attempt", AttemptOutcome.ALREADY_PAID, null, null))
         .isEqualTo(
             new Timeline.Entry(
@@ -80,7 +80,7 @@ class TimelineTest {
   }
 
   @Test
-  void whatALaterReleaseNotesIsCalledByItsType() {
+  void anEntryOfAnUnknownTypeUsesTheTypeAsItsTitle() {
     assertThat(entry("fee-kept", null, null, null).title()).isEqualTo("Fee kept");
   }
 }

@@ -29,7 +29,7 @@ class AmountsTest {
   }
 
   @Test
-  void whatIsNoAmountIsShownAsADash() {
+  void aMissingAmountOrCurrencyIsShownAsADash() {
     assertThat(amounts.text(null, "EUR")).isEqualTo("–");
     assertThat(amounts.text(1, null)).isEqualTo("–");
   }
@@ -66,7 +66,7 @@ class AmountsTest {
     "١٢, EUR",
     "'', EUR"
   })
-  void anythingElseIsNoAmount(String typed, String currency) {
+  void malformedAmountsAreRejected(String typed, String currency) {
     assertThat(Amounts.minor(typed, currency)).isEmpty();
   }
 
@@ -79,7 +79,7 @@ class AmountsTest {
   }
 
   @Test
-  void aSentenceOfTheApiIsShownWithoutMinorUnits() {
+  void minorUnitsInApiMessagesAreFormattedAsAmounts() {
     assertThat(new Amounts().formatted("The order's total is 5069 EUR in minor units."))
         .isEqualTo("The order's total is €50.69.");
     assertThat(new Amounts().formatted("The amount due is 500 JPY in minor units."))
