@@ -22,8 +22,8 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Keeps an order and its authorizations in step, and tells of their changes. All methods join the
- * caller's transaction, which has locked the order.
+ * Changes the status of authorization holds, and updates the order, its history and its events to
+ * match. All methods join the caller's transaction, which has locked the order.
  */
 @NodeSingleton
 class AuthorizationLedger {
@@ -32,7 +32,7 @@ class AuthorizationLedger {
   private final OrderStore orders;
   private final PaymentLedger payments;
   private final OrderHistory history;
-  private final Event<ProviderWorkDue> work;
+  private final Event<ProviderWorkDue> workDue;
 
   @Inject
   AuthorizationLedger(
@@ -40,20 +40,20 @@ class AuthorizationLedger {
       OrderStore orders,
       PaymentLedger payments,
       OrderHistory history,
-      Event<ProviderWorkDue> work) {
+      Event<ProviderWorkDue> workDue) {
     this.store = store;
     this.orders = orders;
     this.payments = payments;
     this.history = history;
-    this.work = work;
+    this.workDue = workDue;
   }
 
-  /** Without a query unless the order is captured manually. */
+  /** The order's holds. This costs no query unless the order is captured manually. */
   List<PaymentAuthorization> of(Order order) {
     return order.isManualCapture() ? store.ofOrder(order.id()) : List.of();
   }
 
-  /** Makes a hold the order's own if the order can use it, and else has it released. */
+  /** Makes a hold the order's current one if the order can use it, and otherwise releases it. */
   void admit(Order order, PaymentAuthorization hold, Arrival arrival) {
     if (!order.isWaiting()) {
       follow(order);
@@ -64,30 +64,30 @@ class AuthorizationLedger {
     } else {
       hold.announce();
       order.show(hold);
-      note(order, hold.note("authorized", null, arrival));
-      tell(order, hold, "order.authorized", "", JSON.createObjectBuilder());
+      addToHistory(order, hold.note("authorized", null, arrival));
+      publish(order, hold, "order.authorized", "", JSON.createObjectBuilder());
     }
   }
 
   void capture(Order order, PaymentAuthorization hold, long amountMinor, Arrival arrival) {
     hold.beginCapture(amountMinor);
-    begin(order, hold, hold.note("capture-requested", null, arrival));
+    scheduleProviderCall(order, hold, hold.note("capture-requested", null, arrival));
   }
 
   void release(Order order, PaymentAuthorization hold, String reason) {
     hold.beginRelease(reason);
-    begin(order, hold, hold.note("release-requested", reason, Arrival.byNobody()));
+    scheduleProviderCall(order, hold, hold.note("release-requested", reason, Arrival.byNobody()));
   }
 
-  private void begin(Order order, PaymentAuthorization hold, MoneyNote note) {
+  private void scheduleProviderCall(Order order, PaymentAuthorization hold, MoneyNote note) {
     show(order, hold);
-    note(order, note);
-    work.fire(new ProviderWorkDue(note.provider()));
+    addToHistory(order, note);
+    workDue.fire(new ProviderWorkDue(note.provider()));
   }
 
   /**
-   * After the order has ended, releases what it does not need. A capture that was sent goes on
-   * until its outcome is known, unless an operator has booked its money.
+   * Releases the holds of an order that is paid, cancelled or expired. A capture that was sent
+   * continues until its outcome is known, unless an operator has booked its payment.
    */
   void follow(Order order) {
     for (PaymentAuthorization hold :
@@ -102,7 +102,7 @@ class AuthorizationLedger {
     }
   }
 
-  /** Money that is only held pays no order, whoever takes it for a payment. */
+  /** Rejects a reported payment that is only an uncaptured hold. */
   Optional<Refusal> refusalToBook(Order order, PaymentFact fact, Door door) {
     return of(order).stream()
         .filter(hold -> hold.isOf(fact) && hold.status().securesOrder())
@@ -121,9 +121,9 @@ class AuthorizationLedger {
   }
 
   /**
-   * Takes a provider's report of a payment, before that is booked.
+   * Marks the matching hold as captured when a provider reports a payment, before that is booked.
    *
-   * @return whether it is a capture that pays the order though it is less than the total
+   * @return whether the payment is a partial capture, which settles the order below its total
    */
   boolean takeReport(Order order, PaymentFact fact) {
     Optional<PaymentAuthorization> source =
@@ -149,12 +149,12 @@ class AuthorizationLedger {
     MoneyNote note = hold.note("capture-failed", reason, arrival);
     hold.failCapture(reason);
     show(order, hold);
-    failed(order, hold, note);
+    reportCaptureFailure(order, hold, note);
   }
 
-  private void failed(Order order, PaymentAuthorization hold, MoneyNote note) {
-    note(order, note);
-    tell(
+  private void reportCaptureFailure(Order order, PaymentAuthorization hold, MoneyNote note) {
+    addToHistory(order, note);
+    publish(
         order,
         hold,
         "order.capture-failed",
@@ -165,7 +165,7 @@ class AuthorizationLedger {
             .add("reason", note.reason()));
   }
 
-  /** Ends a live hold without money. */
+  /** Ends a live hold that was not captured. */
   void end(Order order, PaymentAuthorization hold, boolean isCancelled, Arrival arrival) {
     Optional<MoneyNote> failure =
         Optional.of(hold.note("capture-failed", "authorization-ended", arrival))
@@ -174,31 +174,35 @@ class AuthorizationLedger {
     hold.end(isCancelled, StoredInstant.now());
     store.forgetRelease(hold);
     show(order, hold);
-    failure.ifPresent(note -> failed(order, hold, note));
-    note(order, hold.note("authorization-ended", hold.reason(), arrival));
+    failure.ifPresent(note -> reportCaptureFailure(order, hold, note));
+    addToHistory(order, hold.note("authorization-ended", hold.reason(), arrival));
     if (hold.isAnnounced()) {
-      tell(order, hold, "order.authorization-ended", "", JSON.createObjectBuilder());
+      publish(order, hold, "order.authorization-ended", "", JSON.createObjectBuilder());
     }
   }
 
-  /** Has the order take the change of a hold, if that is its own. */
+  /** Updates the order's copy of the hold, if this is the order's current hold. */
   void show(Order order, PaymentAuthorization hold) {
     if (order.shows(hold)) {
       order.show(hold);
     }
   }
 
-  private void note(Order order, MoneyNote note) {
+  private void addToHistory(Order order, MoneyNote note) {
     history.noted(order.id(), note, StoredInstant.now());
   }
 
-  private void tell(
-      Order order, PaymentAuthorization hold, String type, String subject, JsonObjectBuilder more) {
+  private void publish(
+      Order order,
+      PaymentAuthorization hold,
+      String type,
+      String subject,
+      JsonObjectBuilder fields) {
     orders.tellAbout(
         order,
         type,
         hold.id() + subject,
-        more.add("authorization", AuthorizationView.of(hold).json()),
+        fields.add("authorization", AuthorizationView.of(hold).json()),
         StoredInstant.now());
   }
 }

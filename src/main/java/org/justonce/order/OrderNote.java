@@ -1,6 +1,5 @@
 package org.justonce.order;
 
-
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -13,7 +12,7 @@ import org.justonce.order.value.Door;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.platform.Identifiers;
 
-/** Something that happened to the money of an order beside its payments. Written once. */
+/** An immutable history entry of an order, such as a refund, dispute, capture or extension. */
 @Entity
 @Table(name = "order_note")
 @IdClass(HistoryEntry.Key.class)
@@ -55,23 +54,22 @@ public class OrderNote {
   /** For JPA. */
   protected OrderNote() {}
 
-  OrderNote(String orderId, MoneyNote said, Instant now) {
+  OrderNote(String orderId, MoneyNote content, Instant now) {
     this.orderId = orderId;
     this.id = Identifiers.next();
     this.occurredAt = now;
-    this.type = said.type();
-    this.door = said.arrival().door();
-    this.provider = said.provider();
-    this.providerRef = said.providerRef();
-    this.amountMinor = said.amountMinor();
-    this.currency = said.currency();
-    this.reason = said.reason();
-    this.deliveryId = said.arrival().deliveryId();
-    this.actor = said.arrival().actor();
-    this.note = said.arrival().note();
+    this.type = content.type();
+    this.door = content.arrival().door();
+    this.provider = content.provider();
+    this.providerRef = content.providerRef();
+    this.amountMinor = content.amountMinor();
+    this.currency = content.currency();
+    this.reason = content.reason();
+    this.deliveryId = content.arrival().deliveryId();
+    this.actor = content.arrival().actor();
+    this.note = content.arrival().note();
   }
 
-  /** As a part of the order's history. */
   public HistoryView view(boolean forOperators) {
     return new HistoryView(
         id,

@@ -17,6 +17,7 @@ import org.justonce.order.value.Decision;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.PaymentReversalFact.Kind;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -67,11 +68,10 @@ public class PaymentReversalLedger {
 
   /** Finds a refund by the provider's id of it. */
   Optional<PaymentReversal> find(String provider, String refundRef) {
-    return find(provider, PaymentReversalFact.Kind.REFUND, refundRef);
+    return find(provider, Kind.REFUND, refundRef);
   }
 
-  private Optional<PaymentReversal> find(
-      String provider, PaymentReversalFact.Kind kind, String reference) {
+  private Optional<PaymentReversal> find(String provider, Kind kind, String reference) {
     return entityManager
         .createQuery(
             """
@@ -119,7 +119,7 @@ public class PaymentReversalLedger {
             AND b.amountMinor = :amount AND (b.toldAt >= :since OR b.refundId IS NOT NULL) AND NOT EXISTS (
               SELECT r FROM Refund r WHERE r.provider = b.provider AND r.backRef = b.reference)""",
             PaymentReversal.class)
-        .setParameter("refund", PaymentReversalFact.Kind.REFUND)
+        .setParameter("refund", Kind.REFUND)
         .setParameter("provider", fact.payment().provider())
         .setParameter("payments", Nfc.stored(fact.payment().providerRef()))
         .setParameter("amount", fact.payment().amountMinor())
@@ -195,13 +195,10 @@ public class PaymentReversalLedger {
   }
 
   private static void count(Order order, List<PaymentReversal> all) {
-    order
-        .balance()
-        .miss(
-            sum(all, PaymentReversalFact.Kind.REFUND), sum(all, PaymentReversalFact.Kind.DISPUTE));
+    order.balance().miss(sum(all, Kind.REFUND), sum(all, Kind.DISPUTE));
   }
 
-  private static long sum(List<PaymentReversal> all, PaymentReversalFact.Kind kind) {
+  private static long sum(List<PaymentReversal> all, Kind kind) {
     return all.stream()
         .filter(reversal -> reversal.is(kind))
         .mapToLong(PaymentReversal::missingMinor)
@@ -316,7 +313,7 @@ public class PaymentReversalLedger {
         ofPayment(payment.provider(), payment.providerRef()).stream()
             .filter(reversal -> reversal.currency().equals(payment.currency()))
             .toList();
-    return sum(reversals, PaymentReversalFact.Kind.REFUND);
+    return sum(reversals, Kind.REFUND);
   }
 
   /** The payment itself or, locked and refreshed, the payment as which its money was booked. */

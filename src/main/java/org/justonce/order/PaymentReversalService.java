@@ -70,13 +70,12 @@ public class PaymentReversalService {
   public PaymentReversalResult take(PaymentReversalFact reported, Arrival arrival) {
     database.connect();
     PaymentReversalFact routed = routeToShare(reported);
-    PaymentFact reportedPayment = routed.payment();
-    Optional<String> settledOrderId = payments.settledOrderId(reportedPayment);
+    PaymentFact source = routed.payment();
+    Optional<String> settledOrderId = payments.settledOrderId(source);
     Optional<Order> namedOrder =
-        orders.lock(TenantScope.ALL, settledOrderId.orElse(reportedPayment.orderId()));
-    Optional<Payment> payment =
-        payments.find(reportedPayment).flatMap(found -> payments.lock(found.id()));
-    if (!payments.settledOrderId(reportedPayment).equals(settledOrderId)) {
+        orders.lock(TenantScope.ALL, settledOrderId.orElse(source.orderId()));
+    Optional<Payment> payment = payments.find(source).flatMap(found -> payments.lock(found.id()));
+    if (!payments.settledOrderId(source).equals(settledOrderId)) {
       String message = "The payment has found or lost an order meanwhile.";
       throw new PessimisticLockException(
           message, new SQLTransactionRollbackException(message, "40001"));
@@ -86,9 +85,7 @@ public class PaymentReversalService {
             ? routed.withRefundId(null)
             : routed;
     if (!fact.change().isOfDispute()
-        && payment
-            .filter(found -> !reportedPayment.currency().equals(found.currency()))
-            .isPresent()) {
+        && payment.filter(found -> !source.currency().equals(found.currency())).isPresent()) {
       return PaymentReversalResult.UNKNOWN_SUBJECT;
     }
     if (hasAmountMismatch(fact)) {
@@ -112,19 +109,16 @@ public class PaymentReversalService {
    * first.
    */
   private PaymentReversalFact routeToShare(PaymentReversalFact fact) {
-    PaymentFact reportedPayment = fact.payment();
-    List<Payment> shares =
-        payments.shared().sharesOf(reportedPayment.provider(), reportedPayment.providerRef());
+    PaymentFact source = fact.payment();
+    List<Payment> shares = payments.shared().sharesOf(source.provider(), source.providerRef());
     if (shares.isEmpty()) {
       return fact;
     }
     Optional<String> known = refunds.paymentOf(fact);
-    return Stream.concat(payments.find(reportedPayment).stream(), shares.stream())
+    return Stream.concat(payments.find(source).stream(), shares.stream())
         .filter(
             one ->
-                known
-                    .map(one.providerRef()::equals)
-                    .orElseGet(() -> one.isFor(reportedPayment.orderId())))
+                known.map(one.providerRef()::equals).orElseGet(() -> one.isFor(source.orderId())))
         .findFirst()
         .or(() -> shares.stream().filter(one -> known.isEmpty() && one.isRemainder()).findFirst())
         .filter(Payment::isShare)
@@ -177,12 +171,11 @@ public class PaymentReversalService {
       Optional<String> settledOrderId,
       Optional<Order> namedOrder,
       Arrival arrival) {
-    PaymentFact reportedPayment = fact.payment();
+    PaymentFact source = fact.payment();
     Instant now = StoredInstant.now();
     boolean isUnapplied = payment.isPresent() && settledOrderId.isEmpty();
     Optional<Order> owningOrder =
-        namedOrder.filter(
-            order -> !isUnapplied && order.currency().equals(reportedPayment.currency()));
+        namedOrder.filter(order -> !isUnapplied && order.currency().equals(source.currency()));
     if (!tryRecord(fact, owningOrder.orElse(null), namedOrder, arrival, now)) {
       return PaymentReversalResult.UNKNOWN_SUBJECT;
     }

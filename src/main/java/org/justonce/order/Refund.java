@@ -35,20 +35,20 @@ import org.justonce.order.value.ReturnLines;
 import org.justonce.platform.StoredInstant;
 
 /**
- * A refund that was asked for here. Its provider is asked until it answers; then its word counts,
- * or an operator's where it has none. Each change is made under the lock of the order's row.
+ * A refund that was requested here. It is sent until the provider responds. The provider's result
+ * is final, and without one an operator decides. Each change is made under the order's row lock.
  */
 @Entity
 @Table(name = "refund")
 public class Refund {
 
-  /** A provider that works on a refund for longer has told nobody how it ended. */
-  private static final Duration LONGEST_WORK = Duration.ofDays(7);
+  /** A refund that is pending for longer needs an operator, since its result was probably lost. */
+  private static final Duration MAX_PENDING_TIME = Duration.ofDays(7);
 
-  /** The failure of a refund whose provider gives no reason. */
+  /** The failure code when the provider gives no reason. */
   private static final String BY_PROVIDER = "provider";
 
-  /** The failure of a refund that an operator has marked as failed. */
+  /** The failure code when an operator has marked the refund as failed. */
   static final String BY_OPERATOR = "operator";
 
   @Id private String id;
@@ -57,10 +57,10 @@ public class Refund {
   @Column(name = "order_id")
   private String orderId;
 
-  /** The caller's, or the id. */
+  /** The caller's reference, or the refund's id if there is none. */
   private String reference;
 
-  /** The first refund of its request; null for that one. */
+  /** The id of the request's first part; null in the first part itself. */
   @Column(name = "part_of")
   private String partOf;
 
@@ -76,14 +76,14 @@ public class Refund {
 
   private String reason;
 
-  /** JSON; null for none. */
+  /** The returned lines as JSON; null for none. */
   @Column(name = "return_lines")
   private String returnLines;
 
   @Enumerated(EnumType.STRING)
   private RefundStatus status;
 
-  /** The provider's name of it; null when it has told none. */
+  /** The provider's id of the refund; null until it is known. */
   @Column(name = "back_ref")
   private String backRef;
 
@@ -104,7 +104,7 @@ public class Refund {
   @Column(name = "ended_at")
   private Instant endedAt;
 
-  /** An operator; null when its tenant asked for it. */
+  /** The operator who requested the refund; null when the tenant did. */
   @Column(name = "asked_by")
   private String askedBy;
 
@@ -118,10 +118,10 @@ public class Refund {
   protected Refund() {}
 
   /**
-   * A refund that is to be made, unless it was made before or takes no money.
+   * Creates a refund that is due to be sent, unless the provider already has it or its amount is 0.
    *
    * @param requestId the id of the first part, which has the reference and the returned lines
-   * @param operator who asks for it; null for its tenant
+   * @param operator who requests the refund; null when the tenant does
    */
   Refund(
       String requestId,
@@ -160,23 +160,22 @@ public class Refund {
     return first.id.equals(partOf);
   }
 
-  /** Whether the command has the reference of this one. */
   boolean isKnownBy(AskRefund command) {
     return reference.equals(command.reference());
   }
 
-  /** Whether the command returns the same. */
+  /** Whether the command returns the same SKUs and quantities. */
   boolean hasLinesOf(AskRefund command) {
     Map<String, Integer> wanted = new TreeMap<>();
     command.returnLines().forEach(line -> wanted.put(line.sku(), line.quantity()));
     return returned().equals(wanted);
   }
 
-  /** How many pieces of each sku came back. */
+  /** The returned quantity of each SKU. */
   Map<String, Integer> returned() {
-    Map<String, Integer> pieces = new TreeMap<>();
-    lines().forEach(line -> pieces.put(line.sku(), line.quantity()));
-    return pieces;
+    Map<String, Integer> quantities = new TreeMap<>();
+    lines().forEach(line -> quantities.put(line.sku(), line.quantity()));
+    return quantities;
   }
 
   private List<PlaceOrder.Line> lines() {
@@ -188,57 +187,52 @@ public class Refund {
     }
   }
 
-  /** Whether it takes money of this payment that is not told as gone yet. */
-  boolean isPendingOf(String someProvider, String reference) {
-    return isPending() && provider.equals(someProvider) && providerRef.equals(reference);
+  /** Whether this is a pending refund of the given payment. */
+  boolean isPendingOf(String providerName, String reference) {
+    return isPending() && provider.equals(providerName) && providerRef.equals(reference);
   }
 
-  /** Whether it has not ended. */
   public boolean isPending() {
     return status == RefundStatus.PENDING;
   }
 
-  /** Whether the provider is not asked any more, and will not tell by itself what it did. */
+  /** Whether the refund is pending, is no longer sent, and no provider report is expected. */
   boolean needsOperator() {
-    boolean isLate = askedAt.plus(LONGEST_WORK).isBefore(StoredInstant.now());
+    boolean isLate = askedAt.plus(MAX_PENDING_TIME).isBefore(StoredInstant.now());
     return isPending() && dueAt == null && (backRef == null || isLate);
   }
 
-  /** Whether the provider is being asked, or will be. */
+  /** Whether the refund is being sent to the provider, or will be. */
   public boolean isToBeTried() {
     return dueAt != null;
   }
 
-  /** Takes the provider's name of it; it is not asked again. */
-  void isKnownAs(String itsReference) {
-    backRef = itsReference;
+  /** Records the provider's id of the refund, and stops sending it. */
+  void isKnownAs(String refundRef) {
+    backRef = refundRef;
     dueAt = null;
   }
 
-  /** Leaves it to an operator: what the provider has answered cannot be used. */
+  /** Stops sending the refund, so that an operator decides its result. */
   void needsDecision() {
     dueAt = null;
   }
 
-  /** Notes which operator says how it has ended, and why. */
+  /** Records which operator decided the refund's result, and why. */
   void decide(Decision decision) {
     endedBy = decision.operator();
     endNote = decision.note();
   }
 
-  /**
-   * Ends it, or corrects how it has ended.
-   *
-   * @param why a code, up to 64 characters; null for none
-   */
-  void end(RefundStatus how, String why, Instant now) {
-    status = how;
-    failure = how == RefundStatus.FAILED ? why : null;
+  /** Sets or corrects the result. The failure code has up to 64 characters, and may be null. */
+  void end(RefundStatus result, String failureCode, Instant now) {
+    status = result;
+    failure = result == RefundStatus.FAILED ? failureCode : null;
     dueAt = null;
     endedAt = now;
   }
 
-  /** Ends it as its provider reports; a second refund under its id does not undo the first. */
+  /** Applies the provider's result. A duplicate refund does not overwrite a completed one. */
   void endAs(PaymentReversalFact fact, Instant now) {
     if (status != RefundStatus.DONE || fact.reference().equals(Nfc.of(backRef))) {
       isKnownAs(fact.reference());
@@ -249,16 +243,14 @@ public class Refund {
     }
   }
 
-  /**
-   * Whether it could repeat this refund, whose request is lost. A client may have changed its key.
-   */
+  /** Whether this may duplicate a refund whose request a restore lost, retried under a new key. */
   boolean mayRepeat(ReportedRefund lost) {
     return askedBy == null
         && lost.amountMinor() == amountMinor
         && lost.status() != RefundStatus.FAILED;
   }
 
-  /** What the provider is asked, about the payment that it calls so. */
+  /** Builds the request to the provider, which knows the payment as {@code paymentRef}. */
   RefundRequest request(String paymentRef) {
     return new RefundRequest(
         id,
@@ -275,7 +267,7 @@ public class Refund {
         backRef);
   }
 
-  /** Notes that it is about to be sent. */
+  /** Records when the refund is first sent. */
   void beginSending(Instant now) {
     firstTriedAt = wasSent() ? firstTriedAt : now;
   }
@@ -284,34 +276,34 @@ public class Refund {
     return firstTriedAt != null;
   }
 
-  /** What is said of it once it has ended, with the code of a failure or null. */
-  PaymentReversalFact fact(PaymentReversalFact.Change change, String why) {
+  /** The refund's result in the form of a provider's report. The failure code may be null. */
+  PaymentReversalFact fact(PaymentReversalFact.Change change, String failureCode) {
     return new PaymentReversalFact(
         change,
         new PaymentFact(provider, providerRef, orderId, amountMinor, currency),
         backRef,
         id,
-        new PaymentReversalFact.Details(null, null, why));
+        new PaymentReversalFact.Details(null, null, failureCode));
   }
 
-  /** The refusal of an operator's word. */
+  /** The rejection of an operator's decision that the refund's status does not allow. */
   Refusal conflict() {
     return new Refusal(
         OrderProblem.REFUND_STATE_CONFLICT,
         isPending() ? "The provider is still being asked." : "The refund is " + status + ".");
   }
 
-  /** What stands in the order's history about it. */
+  /** The entry for the order's history. */
   MoneyNote note(String type, Arrival arrival) {
     return new MoneyNote(type, provider, backRef, amountMinor, currency, failure, arrival);
   }
 
-  boolean isOf(String someProvider) {
-    return provider.equals(someProvider);
+  boolean isOf(String providerName) {
+    return provider.equals(providerName);
   }
 
-  public boolean is(RefundStatus one) {
-    return status == one;
+  public boolean is(RefundStatus expected) {
+    return status == expected;
   }
 
   String id() {

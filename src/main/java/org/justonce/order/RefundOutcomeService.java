@@ -271,7 +271,7 @@ public class RefundOutcomeService {
         .isPresent();
   }
 
-  /** Locks the refund's order, or its unapplied payment and claimed order, then reloads it. */
+  /** Reloads a refund under the lock of its order, or of its payment and the order named there. */
   Refund lock(String id) {
     database.connect();
     Refund refund = refunds.find(id).orElseThrow();

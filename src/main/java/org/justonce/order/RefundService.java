@@ -35,15 +35,15 @@ import org.justonce.platform.Outcome;
 import org.justonce.platform.ProblemException;
 
 /**
- * Gives money of paid orders back. A refund is recorded in the transaction of whoever asks for it;
- * {@link RefundOutcomeService} then takes what its provider says.
+ * Refunds paid orders. A refund is recorded in the caller's transaction; {@link
+ * RefundOutcomeService} later records the provider's response.
  *
  * <p>Locks are taken in the same order as by {@link OrderService}.
  */
 @ApplicationScoped
 @Transactional
 public class RefundService {
-  /** With the id of the order behind it, the reason of the stock movement of returned units. */
+  /** The reason of the stock movement for returned units. The order's id is appended. */
   public static final String RETURN_REASON = "returned, order ";
 
   private OrderStore orders;
@@ -53,7 +53,7 @@ public class RefundService {
   private Catalogue catalogue;
   private Reservations reservations;
   private Database database;
-  private Event<ProviderWorkDue> asked;
+  private Event<ProviderWorkDue> workDue;
   private Event<Outcome> outcomes;
 
   /** For the container. */
@@ -68,7 +68,7 @@ public class RefundService {
       Catalogue catalogue,
       Reservations reservations,
       Database database,
-      Event<ProviderWorkDue> asked,
+      Event<ProviderWorkDue> workDue,
       Event<Outcome> outcomes) {
     this.orders = orders;
     this.refundables = refundables;
@@ -77,24 +77,24 @@ public class RefundService {
     this.catalogue = catalogue;
     this.reservations = reservations;
     this.database = database;
-    this.asked = asked;
+    this.workDue = workDue;
     this.outcomes = outcomes;
   }
 
   /**
-   * Records a refund that is to be made, and puts the returned pieces back into the stock. Never is
-   * more given back than was paid, however many callers race: refunds that are under way and money
-   * that a customer's bank wants back count. It is taken from the payment that is named, else
-   * {@linkplain RefundPart#shares from as few as it needs}.
+   * Records a refund to be sent, and restocks the returned units. Refunds never exceed the amount
+   * paid, even for concurrent requests, since pending refunds and disputes count too. The money
+   * comes from the named payment, or otherwise {@linkplain RefundPart#shares from as few payments
+   * as needed}.
    *
-   * <p>Refused: 404 {@code order-not-found}, {@code payment-not-found}; 409 {@code
+   * <p>Rejected: 404 {@code order-not-found}, {@code payment-not-found}; 409 {@code
    * order-state-conflict} unless the order is paid, {@code refund-reference-used}; 422 {@code
    * refund-too-high}, {@code return-too-high}.
    *
    * <p>Transaction: required.
    *
    * @param tenant who must own the order
-   * @throws ProblemException 422 when the shelf takes no more pieces; nothing is recorded
+   * @throws ProblemException 422 when the stock would exceed its limit; nothing is recorded
    */
   public RefundResult ask(TenantScope tenant, String orderId, AskRefund command, Arrival arrival) {
     RefundResult result = plan(tenant, orderId, command, arrival.actor());
@@ -107,7 +107,7 @@ public class RefundService {
     return result;
   }
 
-  /** What {@link #ask} would return. Takes its locks, and changes nothing. */
+  /** A dry run of {@link #ask}, which takes the same locks and changes nothing. */
   public RefundResult plan(TenantScope tenant, String orderId, AskRefund command, String operator) {
     database.connect();
     reservations.lockBeforeOrder(command.returnLines());
@@ -116,30 +116,30 @@ public class RefundService {
       return new RefundResult.Refused(Refusal.orderNotFound(orderId));
     }
     Order order = found.get();
-    List<Refund> before = refunds.ofOrder(order.id());
-    Optional<Refund> known = before.stream().filter(one -> one.isKnownBy(command)).findFirst();
+    List<Refund> earlier = refunds.ofOrder(order.id());
+    Optional<Refund> known = earlier.stream().filter(one -> one.isKnownBy(command)).findFirst();
     if (known.isPresent()) {
-      return repeated(order, known.get(), before, command);
+      return repeated(order, known.get(), earlier, command);
     }
     Optional<Refusal> refusal =
-        order.refusalToRefund().or(() -> refusalToReturn(order, before, command));
+        order.refusalToRefund().or(() -> refusalToReturn(order, earlier, command));
     if (refusal.isPresent()) {
       return new RefundResult.Refused(refusal.get());
     }
-    List<Refundable> left = sources(order, before, command);
-    if (command.paymentId() != null && left.isEmpty()) {
+    List<Refundable> refundable = refundablePayments(order, earlier, command);
+    if (command.paymentId() != null && refundable.isEmpty()) {
       return new RefundResult.Refused(
           new Refusal(
               OrderProblem.PAYMENT_NOT_FOUND,
               "The order has no payment '" + command.paymentId() + "'."));
     }
-    String id = RefundIds.of(order.id(), command, before.stream().map(Refund::id).toList());
-    List<RefundPart> parts = parts(id, command.amountMinor(), left);
+    String id = RefundIds.of(order.id(), command, earlier.stream().map(Refund::id).toList());
+    List<RefundPart> parts = parts(id, command.amountMinor(), refundable);
     if (parts.stream().mapToLong(RefundPart::amountMinor).sum() != command.amountMinor()) {
       return new RefundResult.Refused(
           parts.stream().anyMatch(part -> part.made().isPresent())
               ? referenceUsed(id)
-              : tooHigh(order, left));
+              : tooHigh(order, refundable));
     }
     return new RefundResult.Asked(
         parts.stream()
@@ -150,68 +150,73 @@ public class RefundService {
   private RefundResult repeated(Order order, Refund first, List<Refund> all, AskRefund command) {
     List<Refund> parts =
         Stream.concat(Stream.of(first), all.stream().filter(one -> one.isPartOf(first))).toList();
-    boolean isOfPayment =
+    boolean isSamePayment =
         command.paymentId() == null
             || command.amountMinor() == 0
-            || sources(order, all, command).stream()
+            || refundablePayments(order, all, command).stream()
                 .anyMatch(
                     payment ->
                         first.isOf(payment.provider())
                             && first.providerRef().equals(payment.providerRef()));
-    return isOfPayment
+    return isSamePayment
             && first.hasLinesOf(command)
             && parts.stream().mapToLong(Refund::amountMinor).sum() == command.amountMinor()
         ? new RefundResult.DoneBefore(parts)
         : new RefundResult.Refused(referenceUsed(first.id()));
   }
 
-  private List<Refundable> sources(Order order, List<Refund> before, AskRefund command) {
-    return refundables.of(order, before).stream()
+  private List<Refundable> refundablePayments(
+      Order order, List<Refund> earlier, AskRefund command) {
+    return refundables.of(order, earlier).stream()
         .filter(one -> command.paymentId() == null || one.paymentId().equals(command.paymentId()))
         .toList();
   }
 
-  /** What providers have made of this request before a restore, and new parts for the rest. */
-  private List<RefundPart> parts(String id, long amountMinor, List<Refundable> left) {
+  /**
+   * Reuses the parts that providers refunded before a restore, and adds parts for the remainder.
+   */
+  private List<RefundPart> parts(String id, long amountMinor, List<Refundable> refundable) {
     if (amountMinor == 0) {
       return List.of(new RefundPart(id, Refundable.NOTHING, 0, Optional.empty()));
     }
     List<String> ids =
-        IntStream.range(0, left.size()).mapToObj(part -> RefundIds.ofPart(id, part)).toList();
+        IntStream.range(0, refundable.size()).mapToObj(part -> RefundIds.ofPart(id, part)).toList();
     Map<String, RefundPart> parts = new HashMap<>();
-    List<Refundable> untouched = new ArrayList<>(left);
-    for (Refundable payment : left) {
-      for (ReportedRefund made : refunds.reported(payment.provider(), payment.providerRef())) {
-        if (made.refundId() != null && ids.contains(made.refundId())) {
+    List<Refundable> untouched = new ArrayList<>(refundable);
+    for (Refundable payment : refundable) {
+      for (ReportedRefund reported : refunds.reported(payment.provider(), payment.providerRef())) {
+        if (reported.refundId() != null && ids.contains(reported.refundId())) {
           parts.put(
-              made.refundId(),
-              new RefundPart(made.refundId(), payment, made.amountMinor(), Optional.of(made)));
+              reported.refundId(),
+              new RefundPart(
+                  reported.refundId(), payment, reported.amountMinor(), Optional.of(reported)));
           untouched.remove(payment);
         }
       }
     }
-    long rest = amountMinor - parts.values().stream().mapToLong(RefundPart::amountMinor).sum();
-    for (Refundable share : RefundPart.shares(rest, untouched)) {
+    long unallocatedMinor =
+        amountMinor - parts.values().stream().mapToLong(RefundPart::amountMinor).sum();
+    for (Refundable share : RefundPart.shares(unallocatedMinor, untouched)) {
       ids.stream()
           .filter(one -> !parts.containsKey(one))
           .findFirst()
           .ifPresent(
-              free ->
+              freeId ->
                   parts.put(
-                      free, new RefundPart(free, share, share.leftMinor(), Optional.empty())));
+                      freeId, new RefundPart(freeId, share, share.leftMinor(), Optional.empty())));
     }
     return ids.stream().filter(parts::containsKey).map(parts::get).toList();
   }
 
   private void record(Order order, Refund refund, Arrival arrival) {
     refunds.add(refund);
-    putBack(order, refund);
+    restock(order, refund);
     MoneyNote note =
         refund.amountMinor() == 0
             ? new MoneyNote("returned", null, null, null, arrival)
             : refund.note("refund-requested", arrival);
     history.noted(refund.orderId(), note, refund.askedAt());
-    asked.fire(new ProviderWorkDue(refund.provider()));
+    workDue.fire(new ProviderWorkDue(refund.provider()));
   }
 
   private static Refusal referenceUsed(String refundId) {
@@ -220,34 +225,35 @@ public class RefundService {
         "This order already has a different refund with this reference: " + refundId + ".");
   }
 
-  private static Refusal tooHigh(Order order, List<Refundable> left) {
+  private static Refusal tooHigh(Order order, List<Refundable> refundable) {
     return new Refusal(
         OrderProblem.REFUND_TOO_HIGH,
         "At most %d %s in minor units can be refunded. Pending refunds count, and a disputed payment cannot be refunded."
-            .formatted(left.stream().mapToLong(Refundable::leftMinor).sum(), order.currency()));
+            .formatted(
+                refundable.stream().mapToLong(Refundable::leftMinor).sum(), order.currency()));
   }
 
   private static Optional<Refusal> refusalToReturn(
-      Order order, List<Refund> before, AskRefund command) {
-    Map<String, Integer> left = new TreeMap<>();
+      Order order, List<Refund> earlier, AskRefund command) {
+    Map<String, Integer> returnable = new TreeMap<>();
     order.lines().stream()
         .filter(line -> line.sku() != null)
-        .forEach(line -> left.put(line.sku(), line.quantity()));
-    for (Refund one : before) {
-      one.returned().forEach((sku, quantity) -> left.merge(sku, -quantity, Integer::sum));
+        .forEach(line -> returnable.put(line.sku(), line.quantity()));
+    for (Refund one : earlier) {
+      one.returned().forEach((sku, quantity) -> returnable.merge(sku, -quantity, Integer::sum));
     }
     return command.returnLines().stream()
-        .filter(line -> line.quantity() > left.getOrDefault(line.sku(), 0))
+        .filter(line -> line.quantity() > returnable.getOrDefault(line.sku(), 0))
         .findFirst()
         .map(
             line ->
                 new Refusal(
                     OrderProblem.RETURN_TOO_HIGH,
                     "The returned units of '%s' must be at most %d. Units of earlier refunds are already back in stock, even if the refund failed."
-                        .formatted(line.sku(), left.getOrDefault(line.sku(), 0))));
+                        .formatted(line.sku(), returnable.getOrDefault(line.sku(), 0))));
   }
 
-  private void putBack(Order order, Refund refund) {
+  private void restock(Order order, Refund refund) {
     for (OrderLine line : order.lines()) {
       if (line.holdsStock() && refund.returned().containsKey(line.sku())) {
         MoveStock command =
@@ -263,7 +269,7 @@ public class RefundService {
     }
   }
 
-  /** All refunds of an order that were asked for here, the first ones first. */
+  /** All refunds that were requested for an order, oldest first; empty for an unknown order. */
   public Optional<List<Refund>> ofOrder(TenantScope tenant, String orderId) {
     database.connect();
     return orders.find(tenant, orderId).map(order -> refunds.ofOrder(order.id()));

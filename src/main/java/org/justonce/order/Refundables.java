@@ -17,16 +17,16 @@ import org.justonce.order.value.ResolutionAction;
 class Refundables {
 
   private PaymentLedger payments;
-  private PaymentReversalLedger reversalStore;
+  private PaymentReversalLedger store;
   private RefundStore refunds;
 
   /** For the container. */
   Refundables() {}
 
   @Inject
-  Refundables(PaymentLedger payments, PaymentReversalLedger reversalStore, RefundStore refunds) {
+  Refundables(PaymentLedger payments, PaymentReversalLedger store, RefundStore refunds) {
     this.payments = payments;
-    this.reversalStore = reversalStore;
+    this.store = store;
     this.refunds = refunds;
   }
 
@@ -40,11 +40,11 @@ class Refundables {
    * @param requested the order's refunds that were requested here
    */
   List<Refundable> of(Order order, List<Refund> requested) {
-    List<PaymentReversal> unmatched = new ArrayList<>(reversalStore.ofOrder(order));
+    List<PaymentReversal> unmatched = new ArrayList<>(store.ofOrder(order));
     List<Refundable> refundables = new ArrayList<>();
     for (Payment payment : payments.settling(order.id())) {
       String reference = payments.providersName(payment);
-      List<PaymentReversal> reversals = reversalStore.ofPayment(payment.provider(), reference);
+      List<PaymentReversal> reversals = store.ofPayment(payment.provider(), reference);
       unmatched.removeAll(reversals);
       refundables.add(refundable(payment, reference, reversals, requested));
     }
@@ -62,7 +62,7 @@ class Refundables {
     return refundable(
         payment,
         reference,
-        reversalStore.ofPayment(payment.provider(), reference),
+        store.ofPayment(payment.provider(), reference),
         refunds.ofPayment(payment.provider(), reference));
   }
 
@@ -84,7 +84,7 @@ class Refundables {
                         refundable(
                             payment,
                             refund.providerRef(),
-                            reversalStore.ofPayment(refund.provider(), refund.providerRef()),
+                            store.ofPayment(refund.provider(), refund.providerRef()),
                             others))
                 .toList();
     return refundables.stream()
@@ -98,7 +98,7 @@ class Refundables {
    * reversals of the other payments with its reference.
    */
   long missing(Payment payment) {
-    return reversalStore.missing(payment)
+    return store.missing(payment)
         + (payment.isShare() && !Payment.SHARE.equals(payment.reason())
             ? siblingExcessMinor(payment)
             : 0);
@@ -147,7 +147,7 @@ class Refundables {
                 netMinor(
                     other,
                     other.providerRef(),
-                    reversalStore.ofPayment(provider, other.providerRef()),
+                    store.ofPayment(provider, other.providerRef()),
                     refunds.ofPayment(provider, other.providerRef())))
         .map(netMinor -> Math.max(0, -netMinor))
         .sum();

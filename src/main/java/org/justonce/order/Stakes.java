@@ -158,10 +158,7 @@ public class Stakes {
         .map(payment -> outgoing(payment, payment.isReadable() ? payment.amountMinor() : 0, ""));
   }
 
-  /**
-   * The stake of {@link OrderService#markPaid}; at least the amount due if a difference is
-   * accepted.
-   */
+  /** The stake of {@link OrderService#markPaid}; with a difference, at least the amount due. */
   public Optional<Stake> ofPayment(PaymentFact fact, boolean acceptsDifference) {
     database.connect();
     return orders
@@ -275,9 +272,7 @@ public class Stakes {
         order.id(), order.tenant(), amountMinor, atRiskMinor, earlierMinor, order.currency());
   }
 
-  /**
-   * The stake of money leaving an order. The sum of earlier decisions excludes the given refund.
-   */
+  /** The stake of money leaving an order. The earlier sum excludes the given refund. */
   private Stake outgoing(Order order, long atRiskMinor, String refundId) {
     long earlierMinor =
         sum(REFUNDS_OF_ORDER, order.id(), refundId)

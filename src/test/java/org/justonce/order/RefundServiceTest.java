@@ -30,7 +30,7 @@ import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 
-/** Refunds and disputes of an order that was paid with 200, on every database. */
+/** Tests refunds and disputes of an order that was paid with 200 minor units. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class RefundServiceTest {
@@ -57,7 +57,7 @@ class RefundServiceTest {
     return new PaymentFact("demo", "pay-" + order, order, amountMinor, "EUR");
   }
 
-  private RefundResult ask(long amountMinor, String reference, PlaceOrder.Line... returned) {
+  private RefundResult request(long amountMinor, String reference, PlaceOrder.Line... returned) {
     return shop.refunds.ask(
         TenantScope.of(TENANT),
         order,
@@ -65,8 +65,8 @@ class RefundServiceTest {
         Arrival.byApi());
   }
 
-  private RefundRequest asked(long amountMinor) {
-    Refund refund = ((RefundResult.Asked) ask(amountMinor, null)).parts().get(0);
+  private RefundRequest pendingRefund(long amountMinor) {
+    Refund refund = ((RefundResult.Asked) request(amountMinor, null)).parts().get(0);
     return shop.answers.pending(refund.id()).orElseThrow();
   }
 
@@ -94,7 +94,7 @@ class RefundServiceTest {
   @Test
   void concurrentRefundsTakeNoMoreThanWasPaid() {
     try (Rivals callers = new Rivals()) {
-      assertThat(callers.race(8, () -> outcome(ask(40, null))))
+      assertThat(callers.race(8, () -> outcome(request(40, null))))
           .containsOnly("Asked", "refund-too-high")
           .filteredOn("Asked"::equals)
           .hasSize(5);
@@ -103,18 +103,19 @@ class RefundServiceTest {
 
   @Test
   void aReferenceIdentifiesARefund() {
-    assertThat(outcome(ask(30, "R-1"))).isEqualTo("Asked");
-    assertThat(outcome(ask(30, "R-1"))).isEqualTo("DoneBefore");
-    assertThat(outcome(ask(31, "R-1"))).isEqualTo("refund-reference-used");
+    assertThat(outcome(request(30, "R-1"))).isEqualTo("Asked");
+    assertThat(outcome(request(30, "R-1"))).isEqualTo("DoneBefore");
+    assertThat(outcome(request(31, "R-1"))).isEqualTo("refund-reference-used");
     assertThat(shop.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow()).hasSize(1);
   }
 
   @Test
   void returnedUnitsAreRestockedOnceAndNoMoreThanWereSold() {
-    ask(30, "R-1", new PlaceOrder.Line(sku, 1));
-    ask(30, "R-1", new PlaceOrder.Line(sku, 1));
+    request(30, "R-1", new PlaceOrder.Line(sku, 1));
+    request(30, "R-1", new PlaceOrder.Line(sku, 1));
 
-    assertThat(outcome(ask(30, "R-2", new PlaceOrder.Line(sku, 2)))).isEqualTo("return-too-high");
+    assertThat(outcome(request(30, "R-2", new PlaceOrder.Line(sku, 2))))
+        .isEqualTo("return-too-high");
     assertThat(shop.available(sku)).isEqualTo(9);
   }
 
@@ -125,13 +126,13 @@ class RefundServiceTest {
         .isEqualTo("order-not-found");
 
     order = shop.place(sku, 1, false);
-    assertThat(outcome(ask(1, null))).isEqualTo("order-state-conflict");
+    assertThat(outcome(request(1, null))).isEqualTo("order-state-conflict");
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void theProvidersResponseAndItsWebhookAreOneRefund(boolean isWebhookFirst) {
-    RefundRequest refund = asked(30);
+    RefundRequest refund = pendingRefund(30);
     if (isWebhookFirst) {
       report(Change.REFUNDED, "re", 30);
     }
@@ -144,7 +145,7 @@ class RefundServiceTest {
   }
 
   @Test
-  void aFirstVerdictHasOneIdWhateverCameBeforeIt() {
+  void theEventIdOfAFirstLossDoesNotDependOnEarlierDisputeStates() {
     report(Change.DISPUTED, "dp", 50);
     report(Change.DISPUTE_WON, "dp", 50);
     report(Change.DISPUTE_LOST, "dp", 200);
@@ -155,7 +156,7 @@ class RefundServiceTest {
   }
 
   @Test
-  void aVerdictThatComesBackIsANewEvent() {
+  void aDisputeThatReturnsToAnEarlierVerdictPublishesANewEvent() {
     List<Change> verdicts =
         List.of(Change.DISPUTE_LOST, Change.DISPUTE_WON, Change.DISPUTE_LOST, Change.DISPUTE_WON);
     verdicts.forEach(verdict -> report(verdict, "dp", 200));
@@ -164,7 +165,7 @@ class RefundServiceTest {
   }
 
   @Test
-  void aRefundThatComesBackWithItsPaymentIsOneEvent() {
+  void aRefundIsNotPublishedAgainWhenItsPaymentIsAppliedLater() {
     order = shop.place(sku, 2, false);
     report(Change.REFUNDED, "re", 30);
     shop.orders.markPaid(
@@ -178,8 +179,8 @@ class RefundServiceTest {
   }
 
   @Test
-  void aRefundOfAnotherPaymentUnderItsIdDoesNotEndIt() {
-    RefundRequest refund = asked(30);
+  void aRefundStaysPendingWhenItsIdIsReportedForAnotherPayment() {
+    RefundRequest refund = pendingRefund(30);
     String other = "second-" + order;
     shop.orders.markPaid(
         TenantScope.ALL,
@@ -197,22 +198,22 @@ class RefundServiceTest {
 
   @Test
   void aRejectedRefundFreesItsAmount() {
-    RefundRequest refund = asked(200);
+    RefundRequest refund = pendingRefund(200);
     shop.answers.refuse(refund, "http-422");
 
     assertThat(stored(refund).getString("failure")).isEqualTo("http-422");
     assertThat(shop.events(order)).endsWith("order.refund-failed");
-    assertThat(outcome(ask(200, null))).isEqualTo("Asked");
+    assertThat(outcome(request(200, null))).isEqualTo("Asked");
   }
 
   @ParameterizedTest
   @CsvSource({"REFUNDED, DONE, 30", "REFUND_FAILED, FAILED, 0"})
   void aPendingRefundEndsByAWebhookWithItsAmount(Change change, String status, int refundedMinor) {
-    RefundRequest refund = asked(30);
+    RefundRequest refund = pendingRefund(30);
     shop.answers.take(refund, "re" + order, RefundStatus.PENDING, null);
 
     assertThat(report(change, "re", 20)).isEqualTo(PaymentReversalResult.OTHER_AMOUNT);
-    assertThat(outcome(ask(171, null))).isEqualTo("refund-too-high");
+    assertThat(outcome(request(171, null))).isEqualTo("refund-too-high");
     assertThat(report(change, "re", 30)).isEqualTo(PaymentReversalResult.TAKEN);
     assertThat(stored(refund).getString("status")).isEqualTo(status);
     assertThat(refunded()).isEqualTo(refundedMinor);
@@ -220,8 +221,8 @@ class RefundServiceTest {
 
   @Test
   void aRefundThatGetsTheProvidersIdOfAnotherWaitsForAnOperator() {
-    shop.answers.take(asked(30), "re" + order, RefundStatus.DONE, null);
-    RefundRequest second = asked(30);
+    shop.answers.take(pendingRefund(30), "re" + order, RefundStatus.DONE, null);
+    RefundRequest second = pendingRefund(30);
     shop.answers.take(second, "re" + order, RefundStatus.DONE, null);
 
     assertThat(stored(second).getBoolean("needsOperator")).isTrue();
@@ -229,8 +230,8 @@ class RefundServiceTest {
   }
 
   @Test
-  void anOperatorDecidesOnceAndNotWhileTheProviderIsAsked() {
-    RefundRequest refund = asked(30);
+  void anOperatorDecidesOnceAndNotWhileTheRefundIsBeingSent() {
+    RefundRequest refund = pendingRefund(30);
     assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION)))
         .isEqualTo("refund-state-conflict");
     shop.answers.leaveToOperator(refund.id());
@@ -256,11 +257,11 @@ class RefundServiceTest {
   @CsvSource({"DISPUTE_WON, Asked", "DISPUTE_LOST, refund-too-high"})
   void disputedMoneyIsRefundedOnlyAfterTheDisputeIsWon(Change verdict, String outcome) {
     report(Change.DISPUTED, "dp", 200);
-    assertThat(outcome(ask(1, null))).isEqualTo("refund-too-high");
+    assertThat(outcome(request(1, null))).isEqualTo("refund-too-high");
 
     report(verdict, "dp", 200);
     report(Change.DISPUTED, "dp", 200);
-    assertThat(outcome(ask(200, null))).isEqualTo(outcome);
+    assertThat(outcome(request(200, null))).isEqualTo(outcome);
   }
 
   private void sellForGiftCardAndCard() {
@@ -285,9 +286,9 @@ class RefundServiceTest {
   void aRefundIsSplitOverThePaymentsOnce() {
     sellForGiftCardAndCard();
 
-    assertThat(outcome(ask(201, "R-1"))).isEqualTo("refund-too-high");
-    assertThat(outcome(ask(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("Asked");
-    assertThat(outcome(ask(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("DoneBefore");
+    assertThat(outcome(request(201, "R-1"))).isEqualTo("refund-too-high");
+    assertThat(outcome(request(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("Asked");
+    assertThat(outcome(request(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("DoneBefore");
     assertThat(parts()).containsExactlyInAnyOrder("gift 50", "demo 130");
     assertThat(shop.available(sku)).isEqualTo(7);
   }
@@ -312,10 +313,10 @@ class RefundServiceTest {
   }
 
   @Test
-  void aParcelThatReturnsAfterTheMoneyIsRestockedWithoutAProvider() {
+  void goodsReturnedAfterAFullRefundAreRestockedWithoutAProviderCall() {
     report(Change.REFUNDED, "re", 200);
     Refund returned =
-        ((RefundResult.Asked) ask(0, null, new PlaceOrder.Line(sku, 2))).parts().get(0);
+        ((RefundResult.Asked) request(0, null, new PlaceOrder.Line(sku, 2))).parts().get(0);
 
     assertThat(shop.available(sku)).isEqualTo(10);
     assertThat(returned.isPending() || returned.isToBeTried()).isFalse();
@@ -323,7 +324,7 @@ class RefundServiceTest {
 
   @Test
   void eventsNameTheirRefundAndAPaidOrderSaysWhatIsRefundedAlready() {
-    RefundRequest refund = asked(30);
+    RefundRequest refund = pendingRefund(30);
     shop.answers.take(refund, "re" + order, RefundStatus.DONE, null);
     assertThat(payload("order.refunded"))
         .contains("\"amountMinor\":30", "\"refundId\":\"" + refund.id());
@@ -355,7 +356,7 @@ class RefundServiceTest {
 
     assertThat(shop.strings("SELECT type FROM order_note WHERE order_id = ?", order))
         .containsExactly(change.code());
-    assertThat(outcome(ask(1, null))).isEqualTo(outcome);
+    assertThat(outcome(request(1, null))).isEqualTo(outcome);
   }
 
   @Test

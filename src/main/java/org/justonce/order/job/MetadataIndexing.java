@@ -11,14 +11,14 @@ import org.justonce.order.search.MetadataBackfill;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.platform.StoredInstant;
 
-/** Keeps the index of metadata complete, on every node. The newest orders come first. */
+/** The periodic job that adds missing orders to the metadata index, newest first. */
 @ApplicationScoped
 public class MetadataIndexing {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /** By then an order is committed or rolled back, whatever the clock of its node. */
-  private static final Duration SETTLING = Duration.ofMinutes(5);
+  /** An order this old is committed or rolled back, even if its node's clock is off. */
+  private static final Duration COMMIT_MARGIN = Duration.ofMinutes(5);
 
   private static final int BATCH = 500;
 
@@ -41,15 +41,14 @@ public class MetadataIndexing {
     }
   }
 
-  /** Indexes the orders that have settled. The first run of a node also takes the newer ones. */
+  /** Indexes the orders older than the commit margin, and in a node's first run all orders. */
   public synchronized void catchUp(Instant now) {
-    Instant settled = now.minus(SETTLING);
+    Instant cutoff = now.minus(COMMIT_MARGIN);
     for (String key : index.keys()) {
       Instant from = backfill.completeUntil(key);
       ListCursor last = null;
       do {
-        MetadataBackfill.Batch batch =
-            backfill.read(key, from, hasRun ? settled : now, last, BATCH);
+        MetadataBackfill.Batch batch = backfill.read(key, from, hasRun ? cutoff : now, last, BATCH);
         for (String order : batch.missing()) {
           backfill.index(order, key);
         }
@@ -58,7 +57,7 @@ public class MetadataIndexing {
         }
         last = batch.last();
       } while (last != null);
-      backfill.noteComplete(key, settled);
+      backfill.noteComplete(key, cutoff);
     }
     hasRun = true;
   }

@@ -24,9 +24,8 @@ import org.justonce.recovery.RecoveryWatch;
 import org.justonce.setting.Setting;
 
 /**
- * Expires the orders whose time is over, and announces overdue invoices, on every node; each order
- * in a transaction of its own. The nodes take their orders in different sequence, so that they
- * seldom wait for one another.
+ * The periodic jobs that expire unpaid orders and announce overdue invoices, with one transaction
+ * per order. Each node shuffles its batch, so that nodes seldom wait for each other's locks.
  */
 @ApplicationScoped
 public class OrderExpiry {
@@ -60,15 +59,15 @@ public class OrderExpiry {
   }
 
   /**
-   * An order that cannot be changed must not hold up the others: the first failure is thrown when
-   * all have had their turn, and at once only when the database is gone.
+   * One failing order must not block the others, so the first failure is thrown after all orders
+   * were tried. It is thrown immediately only when the database is unavailable.
    */
   private void changeAll(
       SparingLook look, BiFunction<Overdue, Integer, List<Overdue>> find, Consumer<String> change) {
     List<RuntimeException> failures = new ArrayList<>();
     List<Overdue> batch = look.look(() -> find.apply(null, BATCH)).orElse(List.of());
     if (!batch.isEmpty()) {
-      // their payments may have been lost a moment ago, or while this node was down
+      // Check for a database recovery first, which may have lost the payments of these orders.
       recoveries.lookNow();
       batch = find.apply(null, BATCH);
     }
@@ -90,7 +89,7 @@ public class OrderExpiry {
     }
   }
 
-  /** An order whose rows are in use is left to the next run. */
+  /** A locked order is left to the next run. */
   private void change(String orderId, Consumer<String> change, List<RuntimeException> failures) {
     try {
       change.accept(orderId);

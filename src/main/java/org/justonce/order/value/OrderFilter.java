@@ -22,12 +22,7 @@ public record OrderFilter(
     Instant createdBefore,
     boolean onlyOverdue) {
 
-  /**
-   * The orders of one tenant.
-   *
-   * @param status null for any
-   * @param reference null for any
-   */
+  /** A filter for one tenant's orders. A null status or reference matches any order. */
   public static OrderFilter ofTenant(
       String tenant, OrderStatus status, String reference, boolean onlyOverdue) {
     return new OrderFilter(

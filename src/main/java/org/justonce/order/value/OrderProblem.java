@@ -5,9 +5,7 @@ import java.util.List;
 import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
 
-/**
- * The reasons for rejecting an order, payment or refund. The codes are the same on all channels.
- */
+/** The reasons for rejecting an order, payment or refund, which are the same on all channels. */
 public enum OrderProblem implements ProblemType {
   ORDER_NOT_FOUND(
       "order-not-found",

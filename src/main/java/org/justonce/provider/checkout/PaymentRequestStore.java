@@ -81,11 +81,7 @@ public class PaymentRequestStore {
         .map(PaymentRequest::payment);
   }
 
-  /**
-   * Records a payment as open.
-   *
-   * @return false when another order has a payment of this provider with this id
-   */
+  /** Records a payment as open; false if the provider gave the same id to another order. */
   boolean record(String orderId, String provider, ProviderPayment payment) {
     return database.insertIfAbsent(
         """

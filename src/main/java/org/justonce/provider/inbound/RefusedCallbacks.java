@@ -14,8 +14,8 @@ import org.justonce.provider.ProviderEventCounts;
 import org.justonce.provider.ProviderEvents;
 
 /**
- * Remembers callbacks with a wrong signature until it is time to write them down: whoever sends
- * them costs the database nothing. Forgets what providers have sent long ago.
+ * Counts webhooks with an invalid signature in memory and stores the counts periodically, so that a
+ * flood of them does not load the database. Also purges old provider events.
  */
 @ApplicationScoped
 public class RefusedCallbacks {
@@ -23,36 +23,36 @@ public class RefusedCallbacks {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final int PURGE_BATCH = 1000;
   private static final Duration PURGE_PAUSE = Duration.ofMillis(20);
-  private static final PurgeRule OLD =
+  private static final PurgeRule OLD_EVENTS =
       new PurgeRule("provider_event", List.of("id"), "repeated_at", Duration.ofDays(90), "1 = 1");
 
   @Inject private ProviderEvents events;
   @Inject private ProviderEventCounts counts;
   @Inject private MeasuredPurge purge;
 
-  private record Refused(String provider, ProviderEvents.Reason reason) {}
+  private record Rejection(String provider, ProviderEvents.Reason reason) {}
 
-  private final ConcurrentMap<Refused, Integer> waiting = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Rejection, Integer> unsavedCounts = new ConcurrentHashMap<>();
 
   void schedule(@Observes JobSchedule jobs) {
-    jobs.every(INTERVAL, "Notes of refused callbacks", this::write);
+    jobs.every(INTERVAL, "Notes of refused callbacks", this::flush);
     jobs.every(
         Duration.ofHours(1),
         "Purge of old provider events",
-        () -> purge.run(OLD, PURGE_BATCH, PURGE_PAUSE));
+        () -> purge.run(OLD_EVENTS, PURGE_BATCH, PURGE_PAUSE));
   }
 
-  /** One more of a provider that is configured. */
+  /** Counts one rejected webhook. The provider must be a configured one. */
   public void add(String provider, ProviderEvents.Reason reason) {
     counts.count(provider, reason, null);
-    waiting.merge(new Refused(provider, reason), 1, Integer::sum);
+    unsavedCounts.merge(new Rejection(provider, reason), 1, Integer::sum);
   }
 
-  private void write() {
-    for (Refused refused : waiting.keySet()) {
-      Integer times = waiting.remove(refused);
+  private void flush() {
+    for (Rejection rejection : unsavedCounts.keySet()) {
+      Integer times = unsavedCounts.remove(rejection);
       if (times != null) {
-        events.noteRefused(refused.provider(), refused.reason(), times);
+        events.noteRefused(rejection.provider(), rejection.reason(), times);
       }
     }
   }

@@ -97,6 +97,10 @@ class AuthorizationSender {
     return lookup;
   }
 
+  private static boolean hasCause(Cause cause, ProviderOutcome<?> outcome) {
+    return outcome instanceof ProviderOutcome.Unknown<?> unknown && unknown.cause() == cause;
+  }
+
   private static boolean hasState(PageState state, ProviderOutcome<ProviderLookups.Page> lookup) {
     return lookup.done().filter(page -> page.state() == state).isPresent();
   }
@@ -112,8 +116,7 @@ class AuthorizationSender {
     if (hasState(PageState.PROCESSING, lookup)) {
       return checkAgain(snapshot, provider.pollInterval());
     }
-    if (lookup instanceof ProviderOutcome.Unknown<?> failed
-        && failed.cause() == Cause.RATE_LIMITED) {
+    if (hasCause(Cause.RATE_LIMITED, lookup)) {
       return lookup;
     }
     boolean isHeld = hasState(PageState.AUTHORIZED, lookup);
@@ -153,11 +156,7 @@ class AuthorizationSender {
       done.result().ifPresent(money -> deliveries.receiveFound(provider.name(), money, false));
       return checkAgain(hold, provider.pollInterval());
     }
-    boolean isStoredFailure =
-        response instanceof ProviderOutcome.Unknown<?> failed
-            && failed.cause() == Cause.STORED_FAILURE;
-    if (response instanceof ProviderOutcome.Unknown<?> failed
-        && failed.cause() == Cause.RATE_LIMITED) {
+    if (hasCause(Cause.RATE_LIMITED, response)) {
       return response;
     }
     ProviderOutcome<ProviderLookups.Page> after = lookUp(provider, hold);
@@ -173,7 +172,7 @@ class AuthorizationSender {
       captures.fail(hold, rejected.reason());
       return ProviderOutcome.finished();
     }
-    if (isStoredFailure && hasState(PageState.AUTHORIZED, after)) {
+    if (hasCause(Cause.STORED_FAILURE, response) && hasState(PageState.AUTHORIZED, after)) {
       captures.changeKey(hold);
     }
     return response;

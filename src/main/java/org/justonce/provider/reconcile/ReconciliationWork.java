@@ -48,7 +48,7 @@ public class ReconciliationWork {
       Collections.synchronizedMap(new HashMap<>(Map.of(DueWork.MANUAL, new WakeUp())));
 
   void schedule(@Observes JobSchedule jobs) {
-    // not the container's executor, whose few threads one provider could hold
+    // The container's executor has few threads, and one slow provider could occupy all of them.
     threads = Executors.newCachedThreadPool(jobs.threads());
     jobs.onStop(this::stop);
     List<PaymentProvider> all = providers.all();
@@ -56,7 +56,7 @@ public class ReconciliationWork {
     all.forEach(provider -> scheduleLane(jobs, provider));
     Lane manual = lane(DueWork.MANUAL);
     jobs.every(INTERVAL, "Refunds for operators", manual::run, wakeUps.get(DueWork.MANUAL));
-    jobs.every(INTERVAL, "Notes of the last webhooks", () -> all.forEach(this::noteLastWebhook));
+    jobs.every(INTERVAL, "Notes of the last webhooks", () -> all.forEach(this::recordLastWebhook));
   }
 
   private void scheduleLane(JobSchedule jobs, PaymentProvider provider) {
@@ -109,7 +109,7 @@ public class ReconciliationWork {
     return value;
   }
 
-  void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ProviderWorkDue due) {
+  void wakeLane(@Observes(during = TransactionPhase.AFTER_SUCCESS) ProviderWorkDue due) {
     wakeUps.getOrDefault(due.provider(), wakeUps.get(DueWork.MANUAL)).now();
   }
 
@@ -124,7 +124,7 @@ public class ReconciliationWork {
     }
   }
 
-  private void noteLastWebhook(PaymentProvider provider) {
+  private void recordLastWebhook(PaymentProvider provider) {
     provider.takeLastWebhook().ifPresent(at -> accounts.noteWebhook(provider.name(), at));
   }
 }

@@ -6,7 +6,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.PaymentReversalFact.Change;
 
 /**
  * A Stripe dispute, with the amount actually withdrawn. That differs from the disputed amount when
@@ -16,22 +16,19 @@ import org.justonce.order.value.PaymentReversalFact;
  *
  * @param amount in Stripe's units of the dispute's currency, without fees
  */
-record StripeDispute(PaymentReversalFact.Change change, long amount) {
+record StripeDispute(Change change, long amount) {
 
   /** Parses a dispute; empty when it has no amount, or an unknown status. */
   static Optional<StripeDispute> read(JsonObject dispute) {
-    PaymentReversalFact.Change change =
+    Change change =
         switch (dispute.getString("status", "")) {
-          case "warning_needs_response", "warning_under_review", "warning_closed" ->
-              PaymentReversalFact.Change.INQUIRY;
-          case "needs_response", "under_review" -> PaymentReversalFact.Change.DISPUTED;
-          case "lost" -> PaymentReversalFact.Change.DISPUTE_LOST;
-          case "won" -> PaymentReversalFact.Change.DISPUTE_WON;
+          case "warning_needs_response", "warning_under_review", "warning_closed" -> Change.INQUIRY;
+          case "needs_response", "under_review" -> Change.DISPUTED;
+          case "lost" -> Change.DISPUTE_LOST;
+          case "won" -> Change.DISPUTE_WON;
           // A prevented dispute was blocked, or resolved by a refund, or resolved by a withdrawal.
           case "prevented" ->
-              balanceTransactions(dispute).isEmpty()
-                  ? PaymentReversalFact.Change.DISPUTE_WON
-                  : PaymentReversalFact.Change.DISPUTE_LOST;
+              balanceTransactions(dispute).isEmpty() ? Change.DISPUTE_WON : Change.DISPUTE_LOST;
           default -> null;
         };
     return change != null && dispute.get("amount") instanceof JsonNumber amount
@@ -66,7 +63,7 @@ record StripeDispute(PaymentReversalFact.Change change, long amount) {
         isConverted |= !Objects.equals(entry.get("currency"), dispute.get("currency"));
       }
     }
-    boolean isWon = change == PaymentReversalFact.Change.DISPUTE_WON;
+    boolean isWon = change == Change.DISPUTE_WON;
     // The money of a won dispute may return after the verdict, and at another exchange rate.
     if (withdrawn == 0 || (isWon && (reinstated == 0 || isConverted))) {
       return this;
@@ -76,11 +73,8 @@ record StripeDispute(PaymentReversalFact.Change change, long amount) {
             ? Math.round((double) amount * (withdrawn - reinstated) / withdrawn)
             : withdrawn - reinstated;
     if (netWithdrawn > 0) {
-      return new StripeDispute(
-          isWon ? PaymentReversalFact.Change.DISPUTE_LOST : change, netWithdrawn);
+      return new StripeDispute(isWon ? Change.DISPUTE_LOST : change, netWithdrawn);
     }
-    return change == PaymentReversalFact.Change.DISPUTE_LOST
-        ? new StripeDispute(PaymentReversalFact.Change.DISPUTE_WON, amount)
-        : this;
+    return change == Change.DISPUTE_LOST ? new StripeDispute(Change.DISPUTE_WON, amount) : this;
   }
 }

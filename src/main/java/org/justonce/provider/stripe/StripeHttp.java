@@ -50,11 +50,7 @@ final class StripeHttp extends HttpClient {
     this.accounts = accounts;
   }
 
-  /**
-   * Sends a request.
-   *
-   * @throws ApiConnectionException when there is no response; its cause says why
-   */
+  /** When there is no response, the cause of the exception says why. */
   @Override
   public StripeResponse request(StripeRequest request) throws ApiConnectionException {
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -128,9 +124,7 @@ final class StripeHttp extends HttpClient {
     T run() throws StripeException;
   }
 
-  /**
-   * Runs a call, and maps its exceptions as {@link org.justonce.provider.ProviderProtocol} says.
-   */
+  /** Runs a call, and throws as {@link org.justonce.provider.ProviderProtocol} specifies. */
   static <T> T answer(StripeCall<T> call)
       throws IOException, TimeoutException, InterruptedException {
     try {

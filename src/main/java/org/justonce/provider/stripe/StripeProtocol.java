@@ -222,11 +222,7 @@ public class StripeProtocol implements ProviderProtocol {
     return StripeEvent.read(event, settings.get(provider));
   }
 
-  /**
-   * Whether one of the provider's secrets has signed the event.
-   *
-   * @param maxAgeSeconds how old the signature may be; 0 for any age
-   */
+  /** Whether one of the provider's secrets signed the event. A maximum age of 0 means any age. */
   private boolean isSigned(String provider, String event, String signature, long maxAgeSeconds) {
     boolean signed = false;
     for (String secret : settings.get(provider).webhookSecrets()) {

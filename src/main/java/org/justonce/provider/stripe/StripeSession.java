@@ -1,6 +1,8 @@
 package org.justonce.provider.stripe;
 
 import com.stripe.param.checkout.SessionCreateParams;
+import com.stripe.param.checkout.SessionCreateParams.LineItem;
+import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,10 +48,9 @@ final class StripeSession {
         .putAllMetadata(metadata)
         .putAllMetadata(isManual ? Map.of(MANUAL, "manual") : Map.of())
         .setPaymentIntentData(
-            SessionCreateParams.PaymentIntentData.builder()
+            PaymentIntentData.builder()
                 .setDescription(name)
-                .setCaptureMethod(
-                    isManual ? SessionCreateParams.PaymentIntentData.CaptureMethod.MANUAL : null)
+                .setCaptureMethod(isManual ? PaymentIntentData.CaptureMethod.MANUAL : null)
                 .putAllMetadata(metadata)
                 .build())
         .setSuccessUrl(body.getString("returnUrl", null))
@@ -66,17 +67,14 @@ final class StripeSession {
     return end.isAfter(latest) ? latest : end;
   }
 
-  private static SessionCreateParams.LineItem line(String name, long amount, String currency) {
-    return SessionCreateParams.LineItem.builder()
+  private static LineItem line(String name, long amount, String currency) {
+    return LineItem.builder()
         .setQuantity(1L)
         .setPriceData(
-            SessionCreateParams.LineItem.PriceData.builder()
+            LineItem.PriceData.builder()
                 .setCurrency(currency.toLowerCase(Locale.ROOT))
                 .setUnitAmount(amount)
-                .setProductData(
-                    SessionCreateParams.LineItem.PriceData.ProductData.builder()
-                        .setName(name)
-                        .build())
+                .setProductData(LineItem.PriceData.ProductData.builder().setName(name).build())
                 .build())
         .build();
   }

@@ -59,7 +59,7 @@ public final class TestedShop implements AutoCloseable {
   private static final String SECRET = "whsec_of-the-tests";
   private static final String PREFIX = "justonce.payment.providers.";
 
-  /** Each after those to which it refers. */
+  /** The tables in dependency order: each follows the tables that it references. */
   private static final List<String> TABLES =
       List.of(
           "customer_order",
@@ -92,7 +92,7 @@ public final class TestedShop implements AutoCloseable {
   public StripeLedger stripe;
   public StripeApi api;
 
-  /** By the provider's name. */
+  /** The stand-ins of the generic providers, by provider name. */
   public final Map<String, GenericAccount> generic = new TreeMap<>();
 
   private BiConsumer<OutboundRequest, StripeApi.Response> watcher;
@@ -161,33 +161,33 @@ public final class TestedShop implements AutoCloseable {
                 "CREATE TABLE dump_%1$s AS SELECT * FROM %1$s WITH NO DATA".formatted(table)));
   }
 
-  /** Empty books, and a new account at Stripe. */
+  /** Empties the database, and creates a new Stripe account. */
   void reset() {
     reset(List.of(NAME));
   }
 
   /**
-   * Empty books, and new accounts. Names that begin with {@code stripe} share one; the others are
-   * generic providers, with lookups unless the name is {@code plain}.
+   * Empties the database, and creates provider accounts. Names that begin with {@code stripe} share
+   * one account. The others are generic providers, with lookups unless the name is {@code plain}.
    */
   public void reset(List<String> names) {
     reset(names, Map.of());
   }
 
-  /** With more settings, such as {@code stripe.account}. */
-  void reset(List<String> names, Map<String, String> more) {
+  /** Resets with additional provider settings, such as {@code stripe.account}. */
+  void reset(List<String> names, Map<String, String> extraSettings) {
     clock.reset();
-    empty();
+    deleteAllRows();
     stripe = new StripeLedger(StoredInstant::now);
     api = new StripeApi(stripe);
     generic.clear();
     watcher = (request, response) -> {};
-    restart(names, more);
+    restart(names, extraSettings);
     work();
   }
 
-  /** Reads the settings anew, and keeps the books and the accounts. */
-  void restart(List<String> names, Map<String, String> more) {
+  /** Reloads the settings, and keeps the database and the providers' accounts. */
+  void restart(List<String> names, Map<String, String> extraSettings) {
     Map<String, String> settings = new TreeMap<>();
     for (String name : names) {
       settings.put(PREFIX + name + ".url", "http://127.0.0.1:1");
@@ -200,7 +200,7 @@ public final class TestedShop implements AutoCloseable {
         generic.computeIfAbsent(name, GenericAccount::new);
       }
     }
-    more.forEach((name, value) -> settings.put(PREFIX + name, value));
+    extraSettings.forEach((name, value) -> settings.put(PREFIX + name, value));
     ProviderHttp http = new StandInHttp(this::serve);
     providers.configure(
         List.of(
@@ -225,12 +225,12 @@ public final class TestedShop implements AutoCloseable {
     return response;
   }
 
-  /** Shows each call to a provider, until the next reset. */
+  /** Passes each provider call to the listener, until the next reset. */
   public void watch(BiConsumer<OutboundRequest, StripeApi.Response> each) {
     watcher = each;
   }
 
-  private void empty() {
+  private void deleteAllRows() {
     for (int i = TABLES.size() - 1; i >= 0; i--) {
       clock.database.execute("DELETE FROM " + TABLES.get(i));
     }
@@ -244,7 +244,7 @@ public final class TestedShop implements AutoCloseable {
   }
 
   public void restore() {
-    empty();
+    deleteAllRows();
     TABLES.forEach(
         table ->
             clock.database.execute("INSERT INTO %1$s SELECT * FROM dump_%1$s".formatted(table)));
@@ -255,8 +255,8 @@ public final class TestedShop implements AutoCloseable {
     return place(true);
   }
 
-  public String place(boolean takesParts) {
-    return books.place(sku, TOTAL / 100, takesParts);
+  public String place(boolean partialPayments) {
+    return books.place(sku, TOTAL / 100, partialPayments);
   }
 
   /** The id of a new order of {@link #TOTAL} that is captured manually. */
@@ -275,7 +275,7 @@ public final class TestedShop implements AutoCloseable {
             .formatted(StoredInstant.now().plus(dueIn)));
   }
 
-  /** Of all when the amount is null. */
+  /** Requests a capture, of the full hold when the amount is null. */
   public ChangeResult capture(String order, Long amountMinor) {
     return books.captures.capture(
         TenantScope.of(TENANT), order, new CapturePayment(amountMinor), Arrival.byApi());
@@ -285,7 +285,7 @@ public final class TestedShop implements AutoCloseable {
     return books.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi());
   }
 
-  /** The id of the order's page at Stripe; empty when the order takes no payment request. */
+  /** Opens a payment page at Stripe, and returns its id; empty if the request is rejected. */
   Optional<String> open(String order) {
     return open(order, NAME);
   }
@@ -309,7 +309,7 @@ public final class TestedShop implements AutoCloseable {
         Arrival.byApi());
   }
 
-  /** As the API lists them. */
+  /** The order's refunds as the API lists them. */
   List<JsonObject> refunds(String order) {
     return books.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow().stream()
         .map(refund -> refund.view().json())
@@ -325,7 +325,7 @@ public final class TestedShop implements AutoCloseable {
         provider, new Callback.Genuine(event.id(), event.body().toString(), true).from(provider));
   }
 
-  /** An event of Stripe. */
+  /** Signs a Stripe event, and delivers it as a webhook. */
   public void deliver(String provider, JsonObject event) {
     try {
       String signature =
@@ -346,7 +346,7 @@ public final class TestedShop implements AutoCloseable {
         (name, account) -> account.takeWebhooks().forEach(event -> deliver(name, event)));
   }
 
-  /** One run of each background job, the expiry first, which is the worst order. */
+  /** Runs each background job once. Expiry runs before the lookups, which is the worst case. */
   void work() {
     api.catchUp();
     generic.values().forEach(GenericAccount::catchUp);
@@ -359,7 +359,7 @@ public final class TestedShop implements AutoCloseable {
     work(DueWork.MANUAL);
   }
 
-  /** On this thread. */
+  /** Processes a lane's due items on the calling thread. */
   private void work(String lane) {
     for (long due = reconciliation.findDue(lane).due(); due > 0; due--) {
       reconciliation.claim(lane, true).ifPresent(reconciliation::attempt);

@@ -12,9 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.OnPostgres;
 import org.justonce.stripe.StripeApi.Fault;
 
-/**
- * Captures 1,000 holds while every webhook is lost and each successful capture returns an error.
- */
+/** Captures 1,000 holds while webhooks are lost and each successful capture returns an error. */
 @OnPostgres
 @Tag("proof")
 class ThousandHoldsIT extends HeldOrderContract {
