@@ -36,7 +36,7 @@ public class Attention {
   }
 
   /** Returns the concerns that link to the current page with a different filter. */
-  public List<Concern> getHere() {
+  public List<Concern> getOnCurrentPage() {
     return getAll().stream()
         .filter(
             concern ->

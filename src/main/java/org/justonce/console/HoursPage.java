@@ -71,8 +71,8 @@ public class HoursPage {
         isToday);
   }
 
-  private Chart.Course series(String name, HourlyFigure figure, int daysBack) {
-    return new Chart.Course(
+  private Chart.Line series(String name, HourlyFigure figure, int daysBack) {
+    return new Chart.Line(
         name,
         figures.ofDay(figure, day.minusDays(daysBack)).stream().map(Long::doubleValue).toList());
   }

@@ -72,7 +72,7 @@ public class EndpointPage {
   }
 
   /** Returns the latest delivery attempt, or null. */
-  public Attempt getLastTry() {
+  public Attempt getLastAttempt() {
     return lastAttempt.isEmpty() ? null : lastAttempt.get(0);
   }
 

@@ -50,7 +50,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
   }
 
   /** Returns the URL of a dead letter search for the message, or null for an inbound webhook. */
-  public String amongDeadLetters(FailedMessage row) {
+  public String deadLetterSearchUrl(FailedMessage row) {
     return ConsumedQueues.all().stream()
         .filter(queue -> queue.consumer().equals(row.consumer()))
         .map(
@@ -75,7 +75,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
           closedMessages.acknowledge(failure, reason, ConsolePage.operator()) ? 1 : 0;
     }
     ConsolePage.doneWith("Failures acknowledged", acknowledgedCount, selection.size());
-    return ConsolePage.leadTo(new Address().behind(null));
+    return ConsolePage.leadTo(new Address().afterCursor(null));
   }
 
   public String getReason() {

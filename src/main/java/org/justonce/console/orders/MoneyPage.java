@@ -100,7 +100,7 @@ public class MoneyPage {
   }
 
   /** Whether the orders of these days agree with their movements. */
-  public boolean isRight() {
+  public boolean isBalanced() {
     return checks.stream().map(MoneyCheck::difference).allMatch(BigInteger.ZERO::equals);
   }
 

@@ -56,7 +56,7 @@ public class OrderAtProvider {
   }
 
   /** Whether the order has an attempt or a payment at a provider that supports status lookups. */
-  public boolean isAskable() {
+  public boolean isLookupSupported() {
     return Stream.concat(
             attempts.getItems().stream().map(attempt -> attempt.view().provider()),
             order.getPayments().stream().map(PaymentView::provider))

@@ -72,7 +72,7 @@ public class OrderTerms {
   }
 
   /** Whether the order is still awaiting payment more than a minute after its expiry time. */
-  public boolean isExpiryPutOff() {
+  public boolean isExpiryDelayed() {
     return !isSecured()
         && getExpiry() != null
         && getExpiry().plusSeconds(60).isBefore(StoredInstant.now());

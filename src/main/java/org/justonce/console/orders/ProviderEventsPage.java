@@ -105,7 +105,7 @@ public class ProviderEventsPage {
     return ProviderEvents.Reason.values();
   }
 
-  /** Which field of the event's body cannot be read; null for none. */
+  /** Describes the unreadable field of the event's body, or returns null. */
   public String getFault() {
     return event
         .map(ProviderEvent::body)

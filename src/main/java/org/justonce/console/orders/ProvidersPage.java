@@ -77,7 +77,7 @@ public class ProvidersPage {
   }
 
   /** Returns the provider in the {@code id} parameter, or null. */
-  public Row getOne() {
+  public Row getSelected() {
     String name = ConsolePage.request().getParameter("id");
     return getItems().stream()
         .filter(row -> row.provider().name().equals(name))
@@ -87,15 +87,20 @@ public class ProvidersPage {
 
   /** Returns the newest events that polling found because their webhook never arrived. */
   public List<ProviderEvent> getMissed() {
-    return getOne() == null
+    return getSelected() == null
         ? List.of()
         : events.list(
-            getOne().provider().name(), ProviderEvents.Reason.WEBHOOK_MISSED, null, MAX_MISSED);
+            getSelected().provider().name(),
+            ProviderEvents.Reason.WEBHOOK_MISSED,
+            null,
+            MAX_MISSED);
   }
 
   /** Returns the provider's work items that have been failing the longest. */
   public List<WorkItem> getStuck() {
-    return getOne() == null ? List.of() : work.stuck(getOne().provider().name(), MAX_STUCK);
+    return getSelected() == null
+        ? List.of()
+        : work.stuck(getSelected().provider().name(), MAX_STUCK);
   }
 
   /** Returns the order id in the event's body, or null. */
@@ -104,10 +109,10 @@ public class ProvidersPage {
   }
 
   public String checkNow() {
-    if (getOne() == null) {
+    if (getSelected() == null) {
       return null;
     }
-    String name = getOne().provider().name();
+    String name = getSelected().provider().name();
     audit.note(AuditAction.PROVIDER_CHECKED, name, null);
     inquiries.checkNow(name);
     ConsolePage.done("The provider will be asked within seconds. Reload this page for the result.");

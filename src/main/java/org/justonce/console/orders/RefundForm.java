@@ -72,7 +72,7 @@ public class RefundForm {
       ConsolePage.refusedHere("This order does not exist. Nothing was changed.");
       return null;
     }
-    List<String> returnLines = returnedSkus();
+    List<String> returnedSkus = returnedSkus();
     try {
       AskRefund command =
           new FormMembers()
@@ -80,7 +80,7 @@ public class RefundForm {
               .with("reason", reason)
               .with("paymentId", getPayment())
               .with("reference", reference)
-              .withObjects("returnLines", returnLines.stream().map(this::returnLine).toList())
+              .withObjects("returnLines", returnedSkus.stream().map(this::returnLine).toList())
               .read(AskRefund::read);
       if (command.reason() == null) {
         ConsolePage.refusedHere("Give a reason. Nothing was changed.");
@@ -104,18 +104,18 @@ public class RefundForm {
               : "This refund was already requested. Nothing was changed.");
       return "/admin/order.xhtml?faces-redirect=true&id=" + orderId;
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, labels(returnLines));
+      ConsolePage.refusedHere(e, labels(returnedSkus));
       return null;
     }
   }
 
   /** Maps the command's field names to the form's labels, for error messages. */
-  private static Map<String, String> labels(List<String> returnLines) {
+  private static Map<String, String> labels(List<String> returnedSkus) {
     Map<String, String> labels = new HashMap<>();
     labels.put("amountMinor", "Amount");
     labels.put("returnLines", "Returned units");
-    for (int i = 0; i < returnLines.size(); i++) {
-      String label = "Returned units of " + returnLines.get(i);
+    for (int i = 0; i < returnedSkus.size(); i++) {
+      String label = "Returned units of " + returnedSkus.get(i);
       labels.put("returnLines[" + i + "].sku", label);
       labels.put("returnLines[" + i + "].quantity", label);
     }

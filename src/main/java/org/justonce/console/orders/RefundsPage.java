@@ -65,11 +65,11 @@ public class RefundsPage {
     };
   }
 
-  public String isDone() {
+  public String markSucceeded() {
     return decide(true);
   }
 
-  public String hasFailed() {
+  public String markFailed() {
     return decide(false);
   }
 

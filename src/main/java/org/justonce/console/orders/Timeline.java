@@ -57,11 +57,11 @@ public final class Timeline {
   private Timeline() {}
 
   /**
-   * An entry as people read it.
+   * A history entry, formatted for display.
    *
-   * @param details empty for none
-   * @param layer that has stopped a duplicate; null for any other entry
-   * @param note in an operator's words; null for none
+   * @param details may be empty
+   * @param layer the layer that stopped a duplicate; null for any other entry
+   * @param note an operator's note, or null
    */
   public record Entry(Instant at, String title, String details, String layer, String note) {}
 

@@ -55,7 +55,7 @@ public class Address {
   }
 
   /** Returns the URL of the list page after a cursor; a null or empty cursor gives page one. */
-  public String behind(String cursor) {
+  public String afterCursor(String cursor) {
     return join(
         Stream.concat(
             parametersExcept(Set.of("after")),
@@ -64,8 +64,8 @@ public class Address {
 
   /** Returns the URL of the next list page, and remembers the way back for {@link #getPrevious}. */
   public String next(String cursor) {
-    trail.add(current(), behind(cursor));
-    return behind(cursor);
+    trail.add(current(), afterCursor(cursor));
+    return afterCursor(cursor);
   }
 
   /** Returns the URL of the previous list page, or null if it is unknown. */
@@ -74,7 +74,7 @@ public class Address {
   }
 
   private String current() {
-    return behind(ConsolePage.request().getParameter("after"));
+    return afterCursor(ConsolePage.request().getParameter("after"));
   }
 
   /** Returns the URL that exports the whole filtered list as {@code csv} or {@code xlsx}. */

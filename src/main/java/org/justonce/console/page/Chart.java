@@ -18,10 +18,10 @@ import org.justonce.application.BusinessTime;
  *
  * @param figures the summary values, such as the peak
  * @param axis the title of the x-axis
- * @param courses the lines, main line first; none has more values than there are labels
+ * @param lines the lines, main line first; none has more values than there are labels
  */
 public record Chart(
-    String title, List<Figure> figures, String axis, List<String> labels, List<Course> courses) {
+    String title, List<Figure> figures, String axis, List<String> labels, List<Line> lines) {
 
   private static final int HOURS = 24;
 
@@ -33,7 +33,7 @@ public record Chart(
    *
    * @param values {@code NaN} marks a missing value
    */
-  public record Course(String name, List<Double> values) {
+  public record Line(String name, List<Double> values) {
 
     private String textAt(int index) {
       return index < values.size() ? number(values.get(index)) : "–";
@@ -67,7 +67,7 @@ public record Chart(
             .mapToObj(index -> step.multipliedBy(values.size() - 1L - index))
             .map(ago -> String.format(Locale.ROOT, "%d:%02d", ago.toMinutes(), ago.toSecondsPart()))
             .toList(),
-        List.of(new Course("Value", values)));
+        List.of(new Line("Value", values)));
   }
 
   /**
@@ -75,8 +75,8 @@ public record Chart(
    *
    * @param isRunning whether the first day's last hour is still in progress
    */
-  public static Chart ofDays(String title, List<Course> days, boolean isRunning) {
-    Course first = days.get(0);
+  public static Chart ofDays(String title, List<Line> days, boolean isRunning) {
+    Line first = days.get(0);
     int completedHours = first.values().size() - (isRunning ? 1 : 0);
     List<Figure> figures = new ArrayList<>();
     if (isRunning) {
@@ -113,7 +113,7 @@ public record Chart(
             index ->
                 Stream.concat(
                         Stream.of(labels.get(index)),
-                        courses.stream().map(line -> line.textAt(index)))
+                        lines.stream().map(line -> line.textAt(index)))
                     .toList())
         .toList();
   }
@@ -121,7 +121,7 @@ public record Chart(
   /** Returns the Chart.js configuration. The console's script adds the colours. */
   public String json() {
     JsonArrayBuilder datasets = JSON.createArrayBuilder();
-    for (Course line : courses) {
+    for (Line line : lines) {
       JsonArrayBuilder data = JSON.createArrayBuilder();
       line.values()
           .forEach(value -> data.add(value.isNaN() ? JsonValue.NULL : JSON.createValue(value)));

@@ -6,14 +6,14 @@ import java.util.Locale;
 /**
  * A problem or task that needs an operator's attention.
  *
- * @param what the headline, such as "2 dead letters"
+ * @param title the headline, such as "2 dead letters"
  * @param count the number for the menu's badge; 0 if there is nothing to count
  * @param since the time of the oldest affected item; null if unknown
  * @param address the URL of the page with the details
  * @param isUrgent whether orders or money are held up
  */
 public record Concern(
-    String what, long count, Instant since, String advice, String address, boolean isUrgent) {
+    String title, long count, Instant since, String advice, String address, boolean isUrgent) {
 
   /** Whether the concern links to the given page. */
   public boolean isOn(String page) {

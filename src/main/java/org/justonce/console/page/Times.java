@@ -35,11 +35,11 @@ public class Times {
   }
 
   /** Formats a time like "3 min ago" or "in 2 h", or as a date if it is a day or more away. */
-  public String near(Object time) {
-    return near(instant(time), StoredInstant.now());
+  public String relative(Object time) {
+    return relative(instant(time), StoredInstant.now());
   }
 
-  static String near(Instant time, Instant now) {
+  static String relative(Instant time, Instant now) {
     Duration distance = Duration.between(time, now).abs();
     if (distance.toDays() > 0) {
       return DAY.format(time.atZone(BusinessTime.zone()));

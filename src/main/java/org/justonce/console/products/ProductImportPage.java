@@ -83,7 +83,7 @@ public class ProductImportPage {
   }
 
   /** Makes the browser reload the page while the import is running. */
-  public void showSoonAgain() {
+  public void refreshWhileRunning() {
     if (productImport.filter(ProductImport::isRunning).isPresent()) {
       FacesContext.getCurrentInstance()
           .getExternalContext()
@@ -132,13 +132,13 @@ public class ProductImportPage {
         : List.of();
   }
 
-  public List<Field> getTaken() {
+  public List<Field> getMappedFields() {
     return getFields().stream().filter(field -> field.title() != null).toList();
   }
 
   public List<String> getTitles() {
     return Stream.concat(
-            getTaken().stream().map(Field::title), getFound().ignoredColumns().stream())
+            getMappedFields().stream().map(Field::title), getFound().ignoredColumns().stream())
         .distinct()
         .toList();
   }

@@ -44,8 +44,7 @@ public class ProductsPage {
             last -> TextCursor.encode(last.sku()));
   }
 
-  /** Whether no product exists yet. */
-  public boolean isFirst() {
+  public boolean isCatalogueEmpty() {
     return queries.isEmpty();
   }
 

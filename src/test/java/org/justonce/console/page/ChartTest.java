@@ -40,8 +40,8 @@ class ChartTest {
         Chart.ofDays(
             "x",
             List.of(
-                new Chart.Course("Today", List.of(1.0, 2.0, 4.0)),
-                new Chart.Course("Yesterday", Collections.nCopies(24, 10.0))),
+                new Chart.Line("Today", List.of(1.0, 2.0, 4.0)),
+                new Chart.Line("Yesterday", Collections.nCopies(24, 10.0))),
             true);
 
     assertThat(chart.summary()).isEqualTo("This hour 4, Today by 02:00 3, Yesterday by 02:00 20");
@@ -52,7 +52,7 @@ class ChartTest {
 
   @Test
   void inTheFirstHourNothingIsCompared() {
-    assertThat(Chart.ofDays("x", List.of(new Chart.Course("Today", List.of(7.0))), true).summary())
+    assertThat(Chart.ofDays("x", List.of(new Chart.Line("Today", List.of(7.0))), true).summary())
         .isEqualTo("This hour 7");
   }
 }

@@ -24,7 +24,7 @@ class TimesTest {
     "P12D, '1 Jan 2031, 23:51'"
   })
   void aTimeWithinADayIsShownRelativeToNow(Duration fromNow, String words) {
-    assertThat(Times.near(NOW.plus(fromNow), NOW)).isEqualTo(words);
+    assertThat(Times.relative(NOW.plus(fromNow), NOW)).isEqualTo(words);
   }
 
   @Test
